@@ -43,7 +43,13 @@ fn the_pipeline_computes_the_names_that_the_controller_creates() {
     assert_shows(
         &story,
         "collision",
-        &["image: web:v3", "Image:(string)web:v3", "collisionCount: 1"],
+        &[
+            "image: web:v3",
+            "Image:(string)web:v3",
+            "collisionCount: 1",
+            "web-|5669f7dd7f|already taken",
+            "AlreadyExists|ReplicaSet|web-5669f7dd7f",
+        ],
     );
 
     let rollback = example_story("template-hash");

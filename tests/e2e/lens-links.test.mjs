@@ -104,9 +104,9 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
   test(`${lens}: a short link and a reload show the same moment`, async (t) => {
     const page = await open(t, `#/${lens}`);
     if (lens === "hash") {
-      await page.locator(".hash-subject select").selectOption({ label: "Deployment shop/web" });
+      await page.locator(".hash-workload select").selectOption({ label: "Deployment shop/web" });
+      await page.getByRole("button", { name: "Compare" }).click();
       await page.getByLabel("Compare with").selectOption({ label: "Deployment shop/web-1e9" });
-      await page.getByRole("radio", { name: "Compare" }).click();
       await page.locator(".hash-answer", { hasText: "no rollout" }).waitFor();
     } else {
       if (lens === "deletion") {
@@ -197,7 +197,7 @@ for (const [lens, text] of [
 test("hash: the user's templates are shared only after an opt-in, and are not stored", async (t) => {
   const page = await open(t, "#/hash");
   await drop(page, "mine.yaml", ROLLOUT);
-  await page.locator(".hash-answer", { hasText: /shop\/web.*different hashes/ }).waitFor();
+  await page.locator(".hash-answer", { hasText: "shop/web" }).waitFor();
   await button(page, "Share").click();
   assert.ok((await button(page, "Copy link").isDisabled()) && (await button(page, "Save scenario").isDisabled()));
   await page.getByLabel("Include all open pod templates").check();

@@ -38,7 +38,7 @@ const SCREENS = {
   },
   nodes: (page) => page.locator('.outcome[data-side="A"][data-complete="true"]').waitFor(),
   expectations: (page) => page.locator('.expectations-lens .dock[data-complete="true"]').waitFor(),
-  hash: (page) => page.locator('.hash-versions ol[aria-busy="false"]').waitFor(),
+  hash: (page) => page.locator('.hash-lens .outcome[aria-busy="false"]').waitFor(),
 };
 
 const browser = await launch();

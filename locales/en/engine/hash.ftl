@@ -25,11 +25,23 @@ hash_event_rolled_out = { $name } now has all the replicas.
 ## Figure
 
 hash_figure_template = Pod template
-hash_figure_excerpt = selected fields
 hash_figure_text = Hashed text
 hash_figure_bytes = { $count } bytes
+hash_figure_go = Every field is printed, even an empty one.
+hash_figure_json = The template is written as JSON.
 hash_figure_sum = 32-bit sum
 hash_figure_unset = unset
+hash_figure_uncounted = { $function } hashes the text.
+hash_figure_counted = { $function } hashes the text and this count.
+hash_figure_hash = Hash
+hash_figure_mapping = Digit to character
 hash_figure_name = { $kind } name
-hash_figure_hash = Encoded hash
-hash_figure_sets = ReplicaSets
+hash_figure_name_only = Name
+hash_figure_result = Result
+hash_figure_taken = already taken
+hash_figure_current = equal template
+hash_figure_same_name = same name
+hash_figure_replicas = { $count ->
+    [one] 1 replica
+   *[other] { $count } replicas
+    }

@@ -1,7 +1,9 @@
-hash_subject = Workload
+hash_workload = Workload
 hash_invalid_count = collisionCount must be an integer from 0 to 2147483647. The last valid value is still in use.
 hash_count_unset = unset
 hash_compare_with = Compare with
+hash_compare_default = The previous revision or Kubernetes version
+hash_compared_with = compared with { $hash }
 hash_another_version = Another version
 hash_another_template = Another template
 hash_edited = { $title } (edited)
@@ -9,8 +11,8 @@ hash_names = Kubernetes { $version } names the { $kind } of { $workload } { $nam
 hash_value = In Kubernetes { $version }, the pod template of { $workload } has the hash { $hash }.
 hash_uses_count = The hash is computed with collisionCount { $count }.
 hash_distinct = { $count ->
-        [one] The pod template has the same hash in every Kubernetes version from 1.8 to 1.37.
-       *[other] From Kubernetes 1.8 to 1.37, this pod template has { $count } different hashes.
+        [one] The same hash from Kubernetes 1.8 to 1.37
+       *[other] { $count } different hashes from Kubernetes 1.8 to 1.37
     }
 hash_defaults_unverified = The simulated API defaults are not verified for this Kubernetes version. For an exact hash, use the output of kubectl get.
 hash_time_zone = The template's metadata has a timestamp, so the hash depends on the time zone of kube-controller-manager. This result assumes that its container has no time zone data.
@@ -44,14 +46,16 @@ hash_no_labels = No open ReplicaSet has a pod-template-hash label. Enter a label
 hash_search_intro = The hash has only 32 bits, so different pod templates can share one. Find a template that collides with { $workload } in Kubernetes { $version }.
 hash_searching = Searching for an annotation value that gives the same hash…
 hash_found = Two different pod templates have the hash { $hash } in Kubernetes { $version }. The controller increments collisionCount to give the second ReplicaSet a unique name.
-hash_encoding = The FNV-1a checksum { $sum } is encoded as { $hash }. The encoding has no vowels, so names cannot spell words.
+hash_encoding = The checksum { $sum } is encoded as { $hash }. The encoding has no vowels, so names cannot spell words.
 hash_template_title = Template
 hash_form = Treat as
 hash_manifest = Manifest
 hash_manifest_about = Apply the API server's defaults and normalization before hashing
 hash_stored = Stored
 hash_stored_about = Hash the template unchanged, as kubectl get returns it
+hash_open = Open
 hash_open_files = Open files…
+hash_open_files_about = You can also paste or drop a manifest anywhere on the page. Nothing is uploaded.
 hash_samples = Samples
 hash_from_cluster = From the open cluster
 hash_no_cluster_templates = The pod templates of this cluster were not kept, because they can contain secrets. Drop or paste the output of `kubectl get deploy,rs,ds,sts -A -o yaml` here.
@@ -59,15 +63,15 @@ hash_no_workloads = No object in the open cluster has a pod template.
 hash_drawn = Workloads added in the editor have no pod template: { $names }.
 hash_revert = Discard edits
 hash_edit_label = Manifest with the pod template. Edit it to see how the hash changes.
-hash_edit_hint = Edit this manifest to compare it with the original, or paste a Deployment, ReplicaSet, StatefulSet or DaemonSet anywhere on the page.
+hash_edit_hint = Change the image, and the hash changes. Fields outside the template, such as replicas, have no effect.
 hash_too_long = This object is too large to edit here. You can still inspect and compare its hash.
 hash_last_valid = The results are for the last valid manifest.
-hash_private = Nothing is uploaded.
 hash_reading = Reading files: { $done } of { $total } kB
 hash_matching = Matching hashes to versions: { $done } of { $total } ReplicaSets
 hash_skipped = Some input was skipped. { $cause }
 hash_open_failed = No pod templates were opened. { $cause }
-hash_versions_title = Hash by version
+hash_versions = Versions
+hash_version = Kubernetes version
 hash_versions_lead = Kubernetes versions with the same hash share a row. Expand a row to see which fields changed.
 hash_computing = Computing…
 hash_unverified_versions = Simulated API defaults are not verified for { $versions }
@@ -82,26 +86,22 @@ hash_dropped_fields = Dropped or changed by the API server: { $fields }
 hash_field_added = added
 hash_field_removed = removed
 hash_field_changed = changed
-hash_tabs = Hash tools
-hash_tab_overview = Overview
-hash_tab_overview_about = How the template becomes a name
+hash_tools = Tools
+hash_picture = How the template becomes a name
 hash_purpose = { $kind ->
     [StatefulSet] A StatefulSet stores each version of its pod template in a ControllerRevision. A hash of the template gives each revision its own name.
     [DaemonSet] A DaemonSet stores each version of its pod template in a ControllerRevision. A hash of the template gives each revision its own name.
-   *[other] A Deployment has one ReplicaSet for each version of its pod template. A hash of the template gives each ReplicaSet its own name and a pod-template-hash label, so that it selects only its own pods.
+   *[other] A Deployment has one ReplicaSet for each version of its pod template. The hash gives each one its own name and pod-template-hash label.
     }
-hash_pipeline = The pod template is written as text, whose sum { $sum } is encoded in { $name }.
-hash_overview_hint = Change the image in the manifest, and the hash changes. Fields outside the template, such as replicas, have no effect.
-hash_tab_input = Hash input
-hash_tab_input_about = The serialized pod template that the controller hashes, field by field
-hash_tab_compare = Compare
-hash_tab_compare_about = What changed since the previous revision, or which fields make two hashes differ
-hash_tab_versions = Identify version
-hash_tab_versions_about = Which Kubernetes version and collisionCount produced each ReplicaSet's pod-template-hash
-hash_tab_collision = Collision
-hash_tab_collision_about = How the Deployment controller handles two pod templates with the same hash
-hash_tab_encoding = Encoding
-hash_tab_encoding_about = Convert between a checksum and its pod-template-hash value
+hash_input = Hash input
+hash_input_about = The serialized pod template that the controller hashes, field by field
+hash_compare = Compare
+hash_identify = Identify version
+hash_identify_about = Which Kubernetes version and collisionCount produced each ReplicaSet's pod-template-hash
+hash_collision_title = Collision
+hash_collision_about = Set collisionCount, or find a second pod template with the same hash
+hash_encoding_title = Encoding
+hash_encoding_about = Convert between a checksum and its pod-template-hash value
 hash_fields_title = Fields
 hash_all_fields = All
 hash_set_fields = Non-empty
@@ -138,7 +138,6 @@ hash_enter_label = Check a pod-template-hash against { $workload }
 hash_label_format = A pod-template-hash has 1 to 10 characters from 456789bcdf. Up to Kubernetes 1.11, it is a decimal number.
 hash_image_label = Image for the first container of the colliding template
 hash_find = Find a collision
-hash_find_again = Search again
 hash_tried = Tried { $tried } of about { $expected } values
 hash_colliding_template = The second template uses the new image and has the annotation { $annotation }.
 hash_sync_first = The Deployment starts with the first template, and the controller creates ReplicaSet { $name }.

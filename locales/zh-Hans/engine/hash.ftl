@@ -25,11 +25,20 @@ hash_event_rolled_out = 现在所有副本都属于 { $name }。
 ## Figure
 
 hash_figure_template = Pod 模板
-hash_figure_excerpt = 部分字段
 hash_figure_text = 哈希输入文本
 hash_figure_bytes = { $count } 字节
+hash_figure_go = 每个字段都会输出，包括空字段。
+hash_figure_json = 模板被写成 JSON。
 hash_figure_sum = 32 位校验和
 hash_figure_unset = 未设置
+hash_figure_uncounted = { $function } 对文本计算哈希。
+hash_figure_counted = { $function } 对文本和此计数计算哈希。
+hash_figure_hash = 哈希
+hash_figure_mapping = 数字映射为字符
 hash_figure_name = { $kind } 名称
-hash_figure_hash = 编码后的哈希
-hash_figure_sets = ReplicaSet
+hash_figure_name_only = 名称
+hash_figure_result = 结果
+hash_figure_taken = 已被占用
+hash_figure_current = 模板相等
+hash_figure_same_name = 同名
+hash_figure_replicas = { $count } 个副本

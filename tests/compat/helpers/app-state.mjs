@@ -60,23 +60,20 @@ const expectationsState = (page) =>
     };
   });
 
-/** The tabs of the Hash view, in the order shown. */
-const HASH_TABS = ["overview", "input", "compare", "identify", "collision", "encoding"];
-
 const hashState = (page) =>
-  page.evaluate((names) => {
-    const all = (selector) => [...document.querySelectorAll(`.hash-lens ${selector}`)];
-    const [template, version, other] = all(".hash-question select");
-    const tabs = all('.hash-stage-tools [role="radiogroup"]')[0]?.querySelectorAll('[role="radio"]') ?? [];
+  page.evaluate(() => {
+    const lens = document.querySelector(".hash-lens");
+    const label = (key) => lens?.querySelector(`[data-key="${key}"]`)?.getAttribute("aria-label");
+    const { collisionCount = "", comparedWith = "", panel } = lens?.dataset ?? {};
     return {
-      template: template?.selectedIndex,
-      hashedFor: version?.selectedOptions[0]?.textContent.match(/1\.\d+/)?.[0],
-      collisionCount: all(".hash-count input")[0]?.value,
-      comparedWith: other?.value,
-      tab: names[[...tabs].findIndex((tab) => tab.ariaChecked === "true")],
-      hash: all('[aria-busy="false"] .hash-row[aria-current] b')[0]?.textContent,
+      template: lens?.querySelector(".hash-workload select").selectedIndex,
+      hashedFor: label("version")?.match(/1\.\d+/)[0],
+      collisionCount,
+      comparedWith,
+      tab: panel,
+      hash: label("hash")?.match(/\w+$/)[0],
     };
-  }, HASH_TABS);
+  });
 
 const lessonState = (page) =>
   page.evaluate(() => {

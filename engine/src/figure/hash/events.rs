@@ -1,6 +1,7 @@
 //! Follows the templates and ReplicaSets of a scenario's first Deployment.
 
 use super::HashPipeline;
+use super::steps::Progress;
 use crate::events::{KeyEvent, subject_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::Change;
@@ -19,13 +20,12 @@ use std::sync::Arc;
 pub(super) struct Frame {
     pub(super) deployment: String,
     pub(super) pipeline: HashPipeline,
-    /// The index of the last pipeline stage that has a value. 4 means that all have one and none is highlighted.
-    pub(super) stage: usize,
-    pub(super) sets: Vec<SetRow>,
+    pub(super) progress: Progress,
+    pub(super) sets: Vec<ReplicaSet>,
 }
 
 #[derive(Clone)]
-pub(super) struct SetRow {
+pub(super) struct ReplicaSet {
     pub(super) subject: String,
     pub(super) name: String,
     pub(super) image: String,
@@ -34,15 +34,22 @@ pub(super) struct SetRow {
     pub(super) is_current: bool,
 }
 
+/// A template from the scenario's files. The world keeps only its digest.
+pub(super) struct KnownTemplate {
+    pub(super) digest: u128,
+    pub(super) template: Template,
+    pub(super) prepared: Prepared,
+}
+
 #[derive(Default)]
 pub(super) struct HashEvents {
-    /// The templates in the scenario's files. The world keeps only their digests.
-    pub(super) templates: Vec<(u128, Template, Prepared)>,
+    pub(super) templates: Vec<KnownTemplate>,
     pub(super) events: Vec<(KeyEvent, Frame)>,
     pub(super) frame: Frame,
-    pub(super) target: Option<ObjectKey>,
-    pub(super) previous: Option<Arc<DeploymentFacts>>,
-    pub(super) is_rolling: bool,
+    deployment: Option<ObjectKey>,
+    previous: Option<Arc<DeploymentFacts>>,
+    /// Whether a `rolledOut` event is still to come.
+    is_rolling: bool,
 }
 
 /// A position and the world at it.
@@ -67,7 +74,7 @@ impl HashEvents {
                 && let subject = subject_of(step.world.cluster(), after)
                 && let Some(set) = self.frame.sets.iter().find(|set| set.subject == subject).cloned()
             {
-                self.frame.stage = 4;
+                self.frame.progress = Progress::Created;
                 self.add(at, "created", "", |lang| {
                     tr!(lang, hash_event_created, name = set.name)
                 })
@@ -84,9 +91,9 @@ impl HashEvents {
                 .objects()
                 .find(|object| matches!(object.facts, Facts::Deployment(_)))
         };
-        self.target = self.target.or_else(|| Some(first()?.key()));
+        self.deployment = self.deployment.or_else(|| Some(first()?.key()));
         self.frame.sets.clear();
-        let object = world.api().get(&self.target?)?;
+        let object = world.api().get(&self.deployment?)?;
         let Facts::Deployment(new) = &object.facts else {
             return None;
         };
@@ -99,11 +106,12 @@ impl HashEvents {
             Some(old) if old.spec.template == new.spec.template => {
                 if let Some(count) = count.filter(|_| count != old.status.collision_count) {
                     let name = self.frame.pipeline.name.clone();
-                    (self.frame.stage, self.frame.pipeline.collision_count) = (1, Some(count));
+                    self.frame.progress = Progress::Collided;
+                    self.frame.pipeline.collision_count = Some(count);
                     self.add(at, "collision", count, |lang| {
                         tr!(lang, hash_event_collision, name = name, count = count)
                     });
-                    self.hash(at, object, new);
+                    self.add_hash_events(at, object, new);
                 } else if replicas != old.spec.replicas {
                     self.is_rolling = true;
                     self.add(at, "scaled", replicas, |lang| {
@@ -112,15 +120,18 @@ impl HashEvents {
                 }
             }
             old => {
-                let previous = old
-                    .as_ref()
-                    .and_then(|old| self.find(&old.spec.template))
-                    .map(|found| found.0);
-                let found = self.find(&new.spec.template);
-                let pipeline =
-                    found.map(|(template, prepared)| HashPipeline::new(template, previous, &prepared.dump()));
-                (self.frame.stage, self.frame.pipeline) = (0, pipeline.unwrap_or_default());
-                (self.frame.pipeline.collision_count, self.frame.pipeline.kind) = (count, Some("ReplicaSet"));
+                let previous = old.as_ref().and_then(|old| self.find(&old.spec.template));
+                let previous = previous.map(|known| &known.template);
+                let pipeline = self
+                    .find(&new.spec.template)
+                    .map(|known| HashPipeline::new(&known.template, previous, &known.prepared.dump()));
+                self.frame.progress = Progress::Template;
+                self.frame.pipeline = HashPipeline {
+                    collision_count: count,
+                    kind: Some("ReplicaSet"),
+                    minor: Some(world.config().minor),
+                    ..pipeline.unwrap_or_default()
+                };
                 let changed = old.is_some();
                 self.is_rolling = changed;
                 self.add(at, "template", "", |lang| {
@@ -133,12 +144,12 @@ impl HashEvents {
                     })
                     .subject = set.subject;
                 } else {
-                    self.frame.stage = 1;
+                    self.frame.progress = Progress::Serialized;
                     self.add(at, "serialized", "", |lang| {
                         tr!(lang, hash_event_serialized).into()
                     })
                     .important = !changed;
-                    self.hash(at, object, new);
+                    self.add_hash_events(at, object, new);
                 }
             }
         }
@@ -159,7 +170,8 @@ impl HashEvents {
         Some(())
     }
 
-    fn hash(&mut self, at @ (_, world): WorldAt<'_>, object: &Object, facts: &DeploymentFacts) {
+    /// Adds the events that compute the sum and the name.
+    fn add_hash_events(&mut self, at @ (_, world): WorldAt<'_>, object: &Object, facts: &DeploymentFacts) {
         let count = facts.status.collision_count;
         let hash = with_collision_count(Fnv1a(facts.spec.template.hash_state), count);
         let deployment = world.cluster().names.text(object.meta.name);
@@ -168,12 +180,13 @@ impl HashEvents {
             &hash.encoded(),
             truncates_replica_set_names(world.config().minor),
         );
-        (self.frame.stage, self.frame.pipeline.sum) = (2, hash.sum);
+        (self.frame.progress, self.frame.pipeline.sum) = (Progress::Hashed, hash.sum);
         let sum = hash.sum.to_string();
         self.add(at, "hashed", &sum, |lang| {
             tr!(lang, hash_event_hashed, counted = count.is_some(), sum = sum)
         });
-        (self.frame.stage, self.frame.pipeline.name) = (3, name.clone());
+        (self.frame.progress, self.frame.pipeline.name) = (Progress::Named, name.clone());
+        self.frame.pipeline.note = format!("{HASH_LABEL}: {}", hash.label(world.config().minor));
         self.add(at, "named", &name, |lang| {
             tr!(lang, hash_event_named, name = name)
         });
@@ -192,35 +205,37 @@ impl HashEvents {
         &mut self.events[index].0
     }
 
-    fn find(&self, stored: &PodTemplate) -> Option<(&Template, &Prepared)> {
-        let mut equal = self.templates.iter().filter(|found| found.0 == stored.content);
-        let (_, template, prepared) = equal.find(|found| found.2.dump_state().0 == stored.hash_state)?;
-        Some((template, prepared))
+    fn find(&self, stored: &PodTemplate) -> Option<&KnownTemplate> {
+        let mut equal = self
+            .templates
+            .iter()
+            .filter(|known| known.digest == stored.content);
+        equal.find(|known| known.prepared.dump_state().0 == stored.hash_state)
     }
 
     /// The Deployment's ReplicaSets, oldest first.
-    fn sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<SetRow> {
+    fn sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
         let names = &world.cluster().names;
         let label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
         let owned = world
             .api()
             .objects()
-            .filter(|set| controller_of(set).is_some_and(|of| of.uid == owner.meta.uid));
+            .filter(|set| controller_of(set).is_some_and(|reference| reference.uid == owner.meta.uid));
         let mut owned: Vec<_> = owned.collect();
         owned.sort_by_key(|set| set.meta.creation_timestamp);
         let image = |set: &ReplicaSetFacts| {
             let containers = self
                 .find(&set.spec.template)?
-                .0
+                .template
                 .value()
                 .at(&["spec", "containers"])?;
             Some(containers.elements().first()?.get("image")?.as_text()?.to_owned())
         };
-        let rows = owned.into_iter().filter_map(|object| {
+        let sets = owned.into_iter().filter_map(|object| {
             let Facts::ReplicaSet(set) = &object.facts else {
                 return None;
             };
-            Some(SetRow {
+            Some(ReplicaSet {
                 subject: subject_of(world.cluster(), object),
                 name: names.text(object.meta.name).to_owned(),
                 image: image(set).unwrap_or_default(),
@@ -228,6 +243,6 @@ impl HashEvents {
                 is_current: set.spec.template.equals_ignoring(&facts.spec.template, label),
             })
         });
-        rows.collect()
+        sets.collect()
     }
 }

@@ -1,6 +1,9 @@
-//! The lens's background work. Each job follows the state that it depends on.
+//! The lens's background work. Each job restarts when the state that it depends on changes.
 
-use super::state::{Busy, Finder, Finding, HashAct, HashView, Hashing, Load, Search, Tracing};
+use super::state::{
+    Busy, CollisionFinder, HashAction, HashState, LabelMatches, LoadRequest, Search, VersionTable,
+    match_label,
+};
 use crate::hooks::load_yaml;
 use crate::store::use_stores;
 use crate::ui::{use_job, use_lang};
@@ -13,54 +16,49 @@ const SLICE_BYTES: usize = 64 << 10;
 /// Collision candidates to try between checkpoints.
 const SLICE_TRIES: u32 = 4_096;
 
-/// The lens's dispatcher.
+/// Reads files, hashes the selected template in every version, matches labels to versions and searches for collisions.
 #[hook]
-pub fn use_send() -> Callback<HashAct> {
-    use_context().unwrap_or_default()
-}
-
-/// Reads files, hashes the selected template, matches labels to versions and searches for collisions.
-#[hook]
-pub fn use_jobs(view: &HashView, dispatch: &Callback<HashAct>) {
+pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
     let (lang, stores) = (use_lang(), use_stores());
     let report = Callback::from(move |problem: String| stores.shell.report(problem));
 
-    let (send, fail, is_empty) = (dispatch.clone(), report.clone(), view.entries.is_empty());
-    use_job(view.load.clone(), async move |load, mut job| {
+    let (send, fail, is_empty) = (dispatch.clone(), report.clone(), state.workloads.is_empty());
+    use_job(state.load.clone(), async move |load, mut job| {
         let load = load?;
         // The editor uses YAML whatever the format of the files.
         if !load_yaml().await {
             fail.emit(tr!(lang, open_yaml_unavailable).to_owned());
             return None;
         }
-        let (mut reading, mut chunks) = load.start(lang);
-        let read = loop {
+        let (mut reader, mut chunks) = load.start(lang);
+        let result = loop {
             if job.checkpoint().await? {
-                let (read, total) = reading.progress();
-                send.emit(HashAct::Busy(Some(Busy::Reading(read, total))));
+                let (done, total) = reader.progress();
+                send.emit(HashAction::SetBusy(Busy::Reading(done, total)));
             }
-            if let Some(index) = reading.wanted() {
+            if let Some(index) = reader.awaited_file() {
                 let chunk = chunks.next(index, lang).await;
                 job.checkpoint().await?;
                 match chunk {
-                    Ok(chunk) => reading.supply(chunk),
+                    Ok(chunk) => reader.supply(chunk),
                     Err(cause) => break Err(cause),
                 }
             }
-            match reading.advance(SLICE_BYTES) {
+            match reader.advance(SLICE_BYTES) {
                 Ok(false) => {}
-                done => break done.and_then(|_| reading.finish()),
+                done => break done.and_then(|_| reader.finish()),
             }
         };
-        match read {
+        match result {
             Ok(read) => {
-                send.emit(HashAct::Open(Rc::new(read.entries)));
-                send.emit(HashAct::Notes(read.notes.into()));
-                fail.emit(tr!(lang, hash_skipped, cause = read.left_out?));
+                send.emit(HashAction::Open(read.workloads, read.notes));
+                fail.emit(tr!(lang, hash_skipped, cause = read.skip_reason?));
             }
             Err(cause) => {
                 fail.emit(tr!(lang, hash_open_failed, cause = cause));
-                send.emit(HashAct::Load(is_empty.then(|| Rc::new(Load::samples()))));
+                send.emit(HashAction::Load(
+                    is_empty.then(|| Rc::new(LoadRequest::samples())),
+                ));
             }
         }
         Some(())
@@ -68,55 +66,58 @@ pub fn use_jobs(view: &HashView, dispatch: &Callback<HashAct>) {
 
     let send = dispatch.clone();
     use_job(
-        (view.entry().cloned(), view.collision_count()),
-        async move |(entry, count), mut job| {
-            let mut hashing = Hashing::new(entry?, count);
-            while !hashing
-                .advance()
-                .map_err(|error| report.emit(describe_hash_error(&error, lang)))
-                .ok()?
-            {
+        (state.workload().cloned(), state.collision_count()),
+        async move |(workload, count), mut job| {
+            let fail = |error| report.emit(describe_hash_error(&error, lang));
+            let mut table = VersionTable::new(workload?, count);
+            while !table.advance().map_err(fail).ok()? {
                 job.checkpoint().await?;
             }
-            send.emit(HashAct::Hashes(Rc::new(hashing.finish())));
+            send.emit(HashAction::SetVersions(Rc::new(table)));
             Some(())
         },
     );
 
     let send = dispatch.clone();
-    use_job(view.unmatched.clone(), async move |entries, mut job| {
-        let mut tracing = Tracing::new(&entries?);
-        while !tracing.advance() {
+    use_job(state.matching.clone(), async move |workloads, mut job| {
+        let workloads = workloads?;
+        let labelled: Vec<_> = (workloads.iter().filter(|workload| !workload.is_edited))
+            .filter_map(|workload| Some((workload, workload.object.hash_label.as_ref()?)))
+            .collect();
+        let mut matches = Vec::new();
+        for (workload, label) in &labelled {
+            matches.push(match_label(workload, label));
             if job.checkpoint().await? {
-                let (done, total) = tracing.progress();
-                send.emit(HashAct::Busy(Some(Busy::Tracing(done as u64, total as u64))));
+                send.emit(HashAction::SetBusy(Busy::Matching(
+                    matches.len() as u64,
+                    labelled.len() as u64,
+                )));
             }
         }
-        send.emit(HashAct::Makers(Rc::new(tracing.finish())));
+        send.emit(HashAction::SetLabelMatches(Rc::new(LabelMatches::new(matches))));
         Some(())
     });
 
-    let send = dispatch.reform(HashAct::Search);
-    let target = view
-        .entry()
-        .filter(|_| matches!(view.search, Search::On(..)))
-        .cloned();
+    let send = dispatch.reform(HashAction::SetSearch);
+    let target = state.workload().filter(|_| state.search.is_running()).cloned();
     use_job(
-        (target, view.wanted_image(), view.minor),
-        async move |(entry, image, minor), mut job| {
+        (target, state.collision_image(), state.minor),
+        async move |(workload, image, minor), mut job| {
             let fail = |error| send.emit(Search::Failed(describe_hash_error(&error, lang).into()));
-            let mut finder = Finder::new(&entry?, &image, minor).map_err(fail).ok()?;
-            let result = loop {
+            let mut finder = CollisionFinder::new(&workload?, &image, minor)
+                .map_err(fail)
+                .ok()?;
+            loop {
                 let yielded = job.checkpoint().await?;
-                match finder.advance(SLICE_TRIES).map_err(fail).ok()? {
-                    Finding::On(tried, expected) if yielded => send.emit(Search::On(tried, expected)),
-                    Finding::On(..) => {}
-                    Finding::Met(collision) => break Search::Met(collision.into()),
-                    Finding::Nothing => break Search::Idle,
+                let search = finder.advance(SLICE_TRIES).map_err(fail).ok()?;
+                if !search.is_running() {
+                    send.emit(search);
+                    return Some(());
                 }
-            };
-            send.emit(result);
-            Some(())
+                if yielded {
+                    send.emit(search);
+                }
+            }
         },
     );
 }

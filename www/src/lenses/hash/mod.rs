@@ -1,24 +1,24 @@
-//! The hash of a pod template.
+//! The Template hash lens.
 
-mod answer_line;
-mod code_stage;
-mod collide_stage;
-mod compare_stage;
-mod dump_stage;
-mod dump_text;
-mod field_list;
+mod caption;
+mod drawers;
+mod editor;
 mod jobs;
 mod lens;
-mod makers_stage;
-mod overview_stage;
-mod picker;
-mod reveal;
-mod revision_stage;
-mod sentence;
-mod stage_panel;
+mod picture;
+mod results;
 mod state;
-mod subject_bar;
-mod template_panel;
-mod version_list;
+mod toolbar;
 
 pub use lens::HashLens;
+
+use state::{HashAction, HashState};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The properties that the parts of the lens share.
+#[derive(Properties, Clone, PartialEq)]
+struct StateProps {
+    state: Rc<HashState>,
+    send: Callback<HashAction>,
+}

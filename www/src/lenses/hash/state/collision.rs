@@ -1,4 +1,4 @@
-use super::Entry;
+use super::Workload;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
@@ -9,179 +9,160 @@ use kubeloupe_formats::template::with_image;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// A search for a template that has the hash of an entry's though it runs another image.
-pub struct Finder {
-    entry: Rc<Entry>,
+/// The state of the search for a colliding template.
+#[derive(Clone, Debug, Default)]
+pub enum Search {
+    /// The search has not started, was cancelled, or ran out of candidates.
+    #[default]
+    Idle,
+    Running {
+        tried: u32,
+        expected: u32,
+    },
+    Found(Rc<Collision>),
+    Failed(Rc<str>),
+}
+
+impl Search {
+    pub const START: Search = Search::Running {
+        tried: 0,
+        expected: 0,
+    };
+
+    pub fn is_running(&self) -> bool {
+        matches!(self, Search::Running { .. })
+    }
+}
+
+/// Two templates with the same hash, and the names that a Deployment gives their ReplicaSets.
+#[derive(Debug)]
+pub struct Collision {
+    pub original: Rc<Workload>,
+    pub colliding: Rc<Workload>,
+    /// The minor version that was searched.
+    pub minor: u32,
+    /// All minor versions in which the templates collide.
+    pub minors: Vec<u32>,
+    /// The value of the annotation that causes the collision.
+    pub annotation: String,
+    /// The hash of both templates without a `collisionCount`, and the resulting name.
+    pub hash: String,
+    pub name: String,
+    /// The `collisionCount` that the controller writes, and the second ReplicaSet's name with it.
+    pub count: i32,
+    pub retry_name: String,
+}
+
+/// Searches for a template that has a workload's hash, but another image in its first container.
+pub struct CollisionFinder {
+    workload: Rc<Workload>,
     minor: u32,
     search: CollisionSearch,
-    /// What was found, and the versions that are still to be asked whether it collides there too.
-    met: Option<(Meeting, RangeInclusive<u32>)>,
+    /// The result, and the minor versions in which it has yet to be checked.
+    found: Option<(Collision, RangeInclusive<u32>)>,
 }
 
-/// How far a search is.
-pub enum Finding {
-    /// It goes on: tried, and about how many it takes.
-    On(u32, u32),
-    /// It has found one.
-    Met(Box<Meeting>),
-    /// Nothing collides.
-    Nothing,
-}
-
-/// Two templates with one hash, and what a Deployment makes of them.
-#[derive(Debug)]
-pub struct Meeting {
-    /// The template that was there.
-    pub first: Rc<Entry>,
-    /// The one that collides with it.
-    pub second: Rc<Entry>,
-    /// The version `1.minor` in which they do.
-    pub minor: u32,
-    /// The value of the annotation that makes them collide.
-    pub value: String,
-    /// The hash of both, without a collisionCount.
-    pub hash: String,
-    /// What happens when a Deployment goes from one to the other and back.
-    pub rounds: Vec<Round>,
-    /// The minors in which they collide too.
-    pub minors: Vec<u32>,
-}
-
-impl PartialEq for Meeting {
-    /// It is found once and never changes.
-    fn eq(&self, other: &Self) -> bool {
-        std::ptr::eq(self, other)
-    }
-}
-
-/// One sync of the Deployment controller.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Round {
-    /// No ReplicaSet has the first template: this one is made.
-    First(String),
-    /// None has the second template either, but the name is taken: this count is written, and the sync fails.
-    Taken(String, i32),
-    /// The sync is tried again with the count: this one is made.
-    Again(String, i32),
-    /// Back to the first template: the ReplicaSet is found by its template, whatever its name.
-    Back(String),
-}
-
-impl Finder {
-    /// Begins to look for a template with this image in its first container and the hash of the entry's.
-    ///
-    /// # Errors
-    /// Where the template cannot be read.
-    pub fn new(entry: &Rc<Entry>, image: &str, minor: u32) -> Result<Self, HashError> {
-        let changed = with_image(&entry.template, image)?;
-        Ok(Finder {
-            search: CollisionSearch::new(&entry.template, &changed, entry.object.form, minor)?,
-            entry: entry.clone(),
+impl CollisionFinder {
+    pub fn new(workload: &Rc<Workload>, image: &str, minor: u32) -> Result<Self, HashError> {
+        let changed = with_image(&workload.template, image)?;
+        Ok(CollisionFinder {
+            search: CollisionSearch::new(&workload.template, &changed, workload.object.form, minor)?,
+            workload: workload.clone(),
             minor,
-            met: None,
+            found: None,
         })
     }
 
-    /// Tries this many more; once it has found one, asks the next version about it.
-    ///
-    /// # Errors
-    /// Where the template that was found is beyond a limit.
-    pub fn advance(&mut self, tries: u32) -> Result<Finding, HashError> {
-        if let Some((mut meeting, mut minors)) = self.met.take() {
-            let Some(minor) = minors.next() else {
-                return Ok(Finding::Met(Box::new(meeting)));
+    /// Tries more candidates, or checks the result in one more version. Fails if the result exceeds a limit.
+    pub fn advance(&mut self, tries: u32) -> Result<Search, HashError> {
+        const CHECKING: Search = Search::Running {
+            tried: 1,
+            expected: 1,
+        };
+        if let Some((mut collision, mut unchecked)) = self.found.take() {
+            let Some(minor) = unchecked.next() else {
+                return Ok(Search::Found(collision.into()));
             };
-            let hash =
-                |entry: &Entry| prepare(&entry.template, entry.object.form, minor).map(|p| p.hash(None));
-            if hash(&meeting.first)? == hash(&meeting.second)? {
-                meeting.minors.push(minor);
+            if hash(&collision.original, minor, None)? == hash(&collision.colliding, minor, None)? {
+                collision.minors.push(minor);
             }
-            self.met = Some((meeting, minors));
-            return Ok(Finding::On(1, 1));
+            self.found = Some((collision, unchecked));
+            return Ok(CHECKING);
         }
         Ok(match self.search.run(tries)? {
-            SearchState::Searching { tried, expected } => Finding::On(tried, expected),
-            SearchState::Exhausted => Finding::Nothing,
+            SearchState::Searching { tried, expected } => Search::Running { tried, expected },
+            SearchState::Exhausted => Search::Idle,
             SearchState::Found(found) => {
-                let second = Rc::new(self.entry.with_template(found.template));
-                let meeting = self.meet(second, found.value)?;
-                self.met = Some((meeting, OLDEST_MINOR..=NEWEST_MINOR));
-                Finding::On(1, 1)
+                let collision = self.resolve(self.workload.with_template(found.template), found.value)?;
+                self.found = Some((collision, OLDEST_MINOR..=NEWEST_MINOR));
+                CHECKING
             }
         })
     }
 
-    fn meet(&self, second: Rc<Entry>, value: String) -> Result<Meeting, HashError> {
-        let (first, minor) = (self.entry.clone(), self.minor);
-        let name = |entry: &Entry, count| -> Result<String, HashError> {
-            let hash = prepare(&entry.template, entry.object.form, minor)?.hash(count);
-            Ok(replica_set_name(
-                entry.object.deployment(),
-                &hash.encoded(),
+    /// Resolves the collision as the Deployment controller does (HS-9).
+    fn resolve(&self, colliding: Workload, annotation: String) -> Result<Collision, HashError> {
+        let (original, minor) = (&self.workload, self.minor);
+        let name = |hash: &str| {
+            replica_set_name(
+                original.object.deployment(),
+                hash,
                 truncates_replica_set_names(minor),
-            ))
+            )
         };
-        let taken = name(&second, None)?;
-        // HS-9: whose template is another one.
         let count = match deployment_collision(None, ExistingReplicaSet::Other) {
             DeploymentCollision::Count(count) => count,
             DeploymentCollision::Use | DeploymentCollision::NotFound => 0,
         };
-        let rounds = vec![
-            Round::First(name(&first, None)?),
-            Round::Taken(taken, count),
-            Round::Again(name(&second, Some(count))?, count),
-            Round::Back(name(&first, None)?),
-        ];
-        let hash = prepare(&first.template, first.object.form, minor)?.hash(None);
-        Ok(Meeting {
-            first,
-            second,
+        let shared_hash = hash(original, minor, None)?;
+        Ok(Collision {
+            name: name(&shared_hash),
+            retry_name: name(&hash(&colliding, minor, Some(count))?),
+            original: original.clone(),
+            colliding: colliding.into(),
             minor,
-            value,
-            hash: hash.encoded(),
-            rounds,
             minors: Vec::new(),
+            annotation,
+            hash: shared_hash,
+            count,
         })
     }
 }
 
+fn hash(workload: &Workload, minor: u32, collision_count: Option<i32>) -> Result<String, HashError> {
+    let prepared = prepare(&workload.template, workload.object.form, minor)?;
+    Ok(prepared.hash(collision_count).encoded())
+}
+
 #[cfg(test)]
 mod tests {
-    use super::super::entry::sample_entries;
+    use super::super::reader::sample_workloads;
     use super::*;
 
     #[test]
-    fn a_collision_is_found_and_gets_around_by_its_count() {
-        let entries = sample_entries();
-        let mut finder = Finder::new(&entries[0], "nginx:2", 37).unwrap();
-        let mut tried = 0;
-        let meeting = loop {
+    fn collision_is_found_and_resolved_by_collision_count() {
+        let mut finder = CollisionFinder::new(&sample_workloads()[0], "nginx:2", 37).unwrap();
+        let mut progress = 0;
+        let collision = loop {
             match finder.advance(20_000).unwrap() {
-                Finding::On(now, expected) => {
-                    assert!(expected == 1 || now > tried);
-                    tried = now;
+                Search::Running { tried, expected } => {
+                    assert!(expected == 1 || tried > progress);
+                    progress = tried;
                 }
-                Finding::Met(meeting) => break meeting,
-                Finding::Nothing => panic!("one in 10^40"),
+                Search::Found(collision) => break collision,
+                other => panic!("{other:?}"),
             }
         };
-        assert!(meeting.minors.contains(&37));
-        let [
-            Round::First(first),
-            Round::Taken(taken, 1),
-            Round::Again(again, 1),
-            Round::Back(back),
-        ] = &meeting.rounds[..]
-        else {
-            panic!("{:?}", meeting.rounds);
-        };
-        assert_eq!((first, first), (taken, back));
-        assert_ne!(first, again);
-        assert!(first.ends_with(&meeting.hash));
-        let text = meeting.second.text.as_deref().unwrap();
+        assert!(collision.minors.contains(&37));
+        assert_eq!(hash(&collision.colliding, 37, None).unwrap(), collision.hash);
+        assert_eq!(
+            (&collision.name, collision.count),
+            (&format!("nginx-{}", collision.hash), 1)
+        );
+        assert_ne!(collision.retry_name, collision.name);
+        let text = collision.colliding.text.as_deref().unwrap();
         assert!(
-            text.contains("nginx:2") && text.contains(&meeting.value),
+            text.contains("nginx:2") && text.contains(&collision.annotation),
             "{text}"
         );
     }

@@ -1,62 +1,78 @@
-use super::Subject;
+use super::HashedTemplate;
 use kubeloupe_core::hash::analyse::{Difference, compare};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// Two subjects side by side.
+/// The second side of a comparison.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum CompareWith {
+    /// The workload with this index, in the same Kubernetes version.
+    #[serde(rename = "entry")]
+    Workload(usize),
+    /// The same workload in this minor version.
+    #[serde(rename = "minor")]
+    Version(u32),
+}
+
+impl CompareWith {
+    /// The value of its `<option>`.
+    pub fn key(self) -> String {
+        match self {
+            CompareWith::Workload(index) => format!("entry {index}"),
+            CompareWith::Version(minor) => format!("minor {minor}"),
+        }
+    }
+
+    pub fn from_key(key: &str) -> Option<Self> {
+        match key.split_once(' ')? {
+            ("entry", index) => index.parse().ok().map(CompareWith::Workload),
+            (_, minor) => minor.parse().ok().map(CompareWith::Version),
+        }
+    }
+}
+
+/// Two hashed templates and the differences of their hashed texts. It is immutable, and compared by address.
 #[derive(Debug)]
 pub struct Comparison {
-    /// The one that is looked at.
-    pub first: Rc<Subject>,
-    /// The one that it is compared with.
-    pub second: Rc<Subject>,
-    /// The fields that make what is hashed differ.
+    /// The selected template.
+    pub first: Rc<HashedTemplate>,
+    pub second: Rc<HashedTemplate>,
     pub differences: Vec<Difference>,
-    /// What comes of it.
     pub verdict: Verdict,
 }
 
 impl PartialEq for Comparison {
-    /// It is computed once and never changes.
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-/// What comes of two templates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// The same hash, and equal for the API.
+    /// Equal templates with the same hash.
     Same,
-    /// The same hash, though the API calls them different.
+    /// Different templates with the same hash.
     Collision,
-    /// Different hashes, though the API calls them equal: no rollout.
-    EqualAllTheSame,
-    /// Different hashes, and different for the API: a rollout.
+    /// Semantically equal templates with different hashes. The change triggers no rollout.
+    Equivalent,
+    /// Different templates with different hashes.
     Different,
-    /// Two versions look at it, and come to the same hash.
+    /// One template has the same hash in two Kubernetes versions.
     VersionsAgree,
-    /// Two versions look at it, and come to different hashes.
     VersionsDiffer,
 }
 
 impl Comparison {
-    /// Compares; between two versions nobody asks whether the templates are equal.
-    pub fn new(first: Rc<Subject>, second: Rc<Subject>) -> Self {
-        let same_hash = first.row.hash == second.row.hash;
-        let verdict = if first.minor != second.minor {
-            if same_hash {
-                Verdict::VersionsAgree
-            } else {
-                Verdict::VersionsDiffer
-            }
-        } else {
-            let equal = first.prepared.equals_ignoring_hash(&second.prepared);
-            match (same_hash, equal) {
-                (true, true) => Verdict::Same,
-                (true, false) => Verdict::Collision,
-                (false, true) => Verdict::EqualAllTheSame,
-                (false, false) => Verdict::Different,
-            }
+    pub fn new(first: Rc<HashedTemplate>, second: Rc<HashedTemplate>) -> Self {
+        let same_version = first.result.minor == second.result.minor;
+        let is_equal = same_version.then(|| first.prepared.equals_ignoring_hash(&second.prepared));
+        let verdict = match (first.result.hash == second.result.hash, is_equal) {
+            (true, Some(true)) => Verdict::Same,
+            (true, Some(false)) => Verdict::Collision,
+            (false, Some(true)) => Verdict::Equivalent,
+            (false, Some(false)) => Verdict::Different,
+            (true, None) => Verdict::VersionsAgree,
+            (false, None) => Verdict::VersionsDiffer,
         };
         Comparison {
             differences: compare(&first.explained, &second.explained),
@@ -69,22 +85,25 @@ impl Comparison {
 
 #[cfg(test)]
 mod tests {
-    use super::super::entry::sample_entries;
+    use super::super::reader::sample_workloads;
     use super::*;
 
     #[test]
-    fn one_number_in_two_spellings_is_equal_with_another_hash() {
-        let entries = sample_entries();
-        let named = |name: &str| {
-            let entry = entries.iter().find(|entry| entry.object.name == name).unwrap();
-            Rc::new(Subject::new(entry, 37, None).unwrap())
+    fn two_spellings_of_a_quantity_are_equivalent() {
+        let workloads = sample_workloads();
+        let hashed = |name: &str| {
+            let workload = workloads
+                .iter()
+                .find(|workload| workload.object.name == name)
+                .unwrap();
+            Rc::new(HashedTemplate::new(workload, 37, None).unwrap())
         };
-        let compared = Comparison::new(named("web"), named("web-1e9"));
-        assert_eq!(compared.verdict, Verdict::EqualAllTheSame);
-        let fields: Vec<&str> = compared
+        let comparison = Comparison::new(hashed("web"), hashed("web-1e9"));
+        assert_eq!(comparison.verdict, Verdict::Equivalent);
+        let fields: Vec<_> = comparison
             .differences
             .iter()
-            .map(|one| one.field.as_str())
+            .map(|difference| &difference.field)
             .collect();
         assert_eq!(
             fields,
@@ -93,23 +112,28 @@ mod tests {
                 "spec.containers[0].resources.requests[memory]"
             ]
         );
-        assert_eq!(Comparison::new(named("web"), named("web")).verdict, Verdict::Same);
         assert_eq!(
-            Comparison::new(named("web"), named("nginx")).verdict,
+            Comparison::new(hashed("web"), hashed("web")).verdict,
+            Verdict::Same
+        );
+        assert_eq!(
+            Comparison::new(hashed("web"), hashed("nginx")).verdict,
             Verdict::Different
         );
     }
 
     #[test]
-    fn versions_are_compared_by_what_they_hash() {
-        let entries = sample_entries();
-        let seen = |minor| Rc::new(Subject::new(&entries[0], minor, None).unwrap());
+    fn versions_are_compared_by_their_hashed_text() {
+        let workloads = sample_workloads();
+        let hashed = |minor| Rc::new(HashedTemplate::new(&workloads[0], minor, None).unwrap());
         assert_eq!(
-            Comparison::new(seen(37), seen(30)).verdict,
+            Comparison::new(hashed(37), hashed(30)).verdict,
             Verdict::VersionsDiffer
         );
-        let same = Comparison::new(seen(20), seen(21));
-        assert_eq!(same.verdict, Verdict::VersionsAgree);
-        assert_eq!(same.differences, []);
+        let same = Comparison::new(hashed(20), hashed(21));
+        assert_eq!(
+            (same.verdict, same.differences),
+            (Verdict::VersionsAgree, Vec::new())
+        );
     }
 }

@@ -1,4 +1,6 @@
-use super::{HashOptions, OpenNow, TemplateReading};
+use super::HashOptions;
+use super::cluster_workloads::ClusterWorkloads;
+use super::reader::WorkloadReader;
 use crate::cluster::{Sample, Source};
 use crate::hooks::BlobChunks;
 use crate::state::{Input, Inputs, LensSource, is_scenario};
@@ -7,33 +9,33 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The slug of the lens's own preset.
-const SAMPLES: &str = "templates";
+pub(super) const SAMPLES: &str = "templates";
 
-/// A request to read templates.
+/// A request to read templates. It is compared by address.
 #[derive(Default)]
-pub struct Load {
+pub struct LoadRequest {
     /// Taken when reading starts.
     inputs: RefCell<Inputs>,
     /// What a link can refer to instead of the templates.
     pub source: Option<LensSource>,
     /// The open cluster, if the files are its own. Its edits then apply.
     pub cluster: Option<Rc<Source>>,
-    /// The view to restore afterwards.
+    /// The options to restore afterwards.
     pub options: Option<HashOptions>,
 }
 
-impl PartialEq for Load {
+impl PartialEq for LoadRequest {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl Load {
+impl LoadRequest {
     /// Reads the user's files.
     pub fn files(inputs: Inputs) -> Self {
-        Load {
+        LoadRequest {
             inputs: inputs.into(),
-            ..Load::default()
+            ..LoadRequest::default()
         }
     }
 
@@ -43,24 +45,24 @@ impl Load {
             "templates.yaml",
             &include_bytes!("../../../../samples/templates.yaml")[..],
         );
-        Load {
+        LoadRequest {
             source: Some(LensSource::Preset(SAMPLES.to_owned())),
-            ..Load::files(inputs)
+            ..LoadRequest::files(inputs)
         }
     }
 
     /// Reads a preset, a sample cluster or a scenario with its files.
     pub fn from_source(source: LensSource, lang: Lang) -> Result<Self, String> {
         let inputs = match &source {
-            LensSource::Preset(slug) if slug == SAMPLES => return Ok(Load::samples()),
+            LensSource::Preset(slug) if slug == SAMPLES => return Ok(LoadRequest::samples()),
             LensSource::Preset(slug) => {
                 let sample =
                     Sample::of_slug(slug).ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
                 Inputs::one(sample.name, sample.json.as_bytes())
             }
             LensSource::Scenario(script) => {
-                let own = (script.name.to_string(), script.text.as_bytes().to_vec());
-                let files = [own].into_iter().chain(script.files.iter().cloned());
+                let main = (script.name.to_string(), script.text.as_bytes().to_vec());
+                let files = [main].into_iter().chain(script.files.iter().cloned());
                 let files = files.map(|(name, bytes)| Input {
                     found: true,
                     ..Input::new(name, bytes)
@@ -72,14 +74,14 @@ impl Load {
             }
             LensSource::Cluster => return Err(tr!(lang, hash_no_cluster_templates).to_owned()),
         };
-        Ok(Load {
+        Ok(LoadRequest {
             source: Some(source),
-            ..Load::files(inputs)
+            ..LoadRequest::files(inputs)
         })
     }
 
-    /// Starts reading, and returns the source of the chunks that the reading wants. The YAML parser must be loaded.
-    pub fn start(&self, lang: Lang) -> (TemplateReading, BlobChunks) {
+    /// Returns a reader, and the source of the chunks that it needs. The YAML parser must be loaded.
+    pub fn start(&self, lang: Lang) -> (WorkloadReader, BlobChunks) {
         let mut inputs = self.inputs.take();
         let has_scenario = inputs.files.iter().any(is_scenario);
         for file in &mut inputs.files {
@@ -88,12 +90,10 @@ impl Load {
             }
         }
         let chunks = BlobChunks::new(&inputs.files);
-        let mut reading = TemplateReading::new(inputs, lang);
-        reading.is_scenario = has_scenario;
-        match self.cluster.clone() {
-            Some(cluster) => (reading.of_open(OpenNow::new(cluster)), chunks),
-            None => (reading, chunks),
-        }
+        let mut reader = WorkloadReader::new(inputs, lang);
+        reader.is_scenario = has_scenario;
+        reader.cluster = self.cluster.clone().map(ClusterWorkloads::new);
+        (reader, chunks)
     }
 }
 

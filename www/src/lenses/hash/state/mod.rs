@@ -1,28 +1,31 @@
-//! What the lens knows of templates, apart from how it looks. Nothing here knows Yew.
+//! The state of the hash lens, and the computations behind it. Nothing here depends on Yew.
 
+mod cluster_workloads;
 mod collision;
 mod comparison;
-mod entry;
-mod hashes;
+mod fields;
+mod hashed_template;
+mod label_matches;
 mod load;
-mod makers;
-mod open_now;
-mod parts;
-mod revision;
+mod manifest;
+mod panel;
+mod reader;
+mod reducer;
+mod revision_data;
 mod saved;
-mod span;
-mod subject;
-mod view;
+mod version_text;
+mod versions;
+mod workload;
 
-pub use collision::{Finder, Finding, Meeting, Round};
-pub use comparison::{Comparison, Verdict};
-pub use entry::{Entry, MAX_EDITED_BYTES, TemplateReading, edited};
-pub use hashes::{Group, Hashes, Hashing, Row};
-pub use load::Load;
-pub use makers::{Made, Makers, Tracing, makers_of_label};
-pub use open_now::OpenNow;
-pub use parts::{changed_parts, name_of_way, shown, value};
+pub use collision::{Collision, CollisionFinder, Search};
+pub use comparison::{CompareWith, Comparison, Verdict};
+pub use fields::{changed_parts, field_path, field_rows, part_value};
+pub use hashed_template::{HashedTemplate, VersionHash};
+pub use label_matches::{LabelMatch, LabelMatches, match_label};
+pub use load::LoadRequest;
+pub use panel::Panel;
+pub use reducer::{Busy, HashAction, HashState};
 pub use saved::HashOptions;
-pub use span::{minors_text, version};
-pub use subject::{Subject, by_revision};
-pub use view::{Busy, HashAct, HashView, Other, Search, Stage};
+pub use version_text::{version, version_ranges};
+pub use versions::{VersionRange, VersionTable};
+pub use workload::{MAX_EDITED_BYTES, Workload};

@@ -1,7 +1,7 @@
 //! The lens's state in links and scenario files.
 
-use super::entry::manifest;
-use super::{Entry, HashView, Other, Search, Stage};
+use super::manifest::manifest;
+use super::{CompareWith, HashState, Panel, Search, Workload};
 use crate::state::{LensSource, LensState, ScenarioSource};
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{Form, Integers, go_json};
@@ -10,15 +10,16 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// The view options. Templates are referred to by index.
+/// The options in links and storage, which refer to workloads by index. The field names are part of the format.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct HashOptions {
     template: usize,
     minor: Option<u32>,
     count: Option<i32>,
+    /// The discriminant of the [`Panel`].
     tab: Option<usize>,
-    other: Option<Other>,
+    other: Option<CompareWith>,
     field: Option<usize>,
     all_fields: bool,
     raw: bool,
@@ -37,10 +38,10 @@ impl HashOptions {
         let checks = [
             ("minor", self.minor.is_none_or(is_known)),
             ("count", self.count.is_none_or(|count| count >= 0)),
-            ("tab", self.tab < Some(Stage::ALL.len())),
+            ("tab", self.tab < Some(Panel::ALL.len())),
             (
                 "other",
-                !matches!(self.other, Some(Other::Minor(minor)) if !is_known(minor)),
+                !matches!(self.other, Some(CompareWith::Version(minor)) if !is_known(minor)),
             ),
             ("field", self.field < Some(1 << 24)),
             ("label", self.label.len() <= 128),
@@ -54,73 +55,76 @@ impl HashOptions {
             .find_map(|(name, is_valid)| (!is_valid).then_some(name))
     }
 
-    /// Applies the options to a view whose templates were just read.
-    pub(super) fn apply(&self, view: &mut HashView) {
+    /// Applies the options to a state whose templates were just read.
+    pub(super) fn apply(&self, state: &mut HashState) {
         if let Some(stored) = &self.stored {
-            view.forms_changed = true;
-            for (index, entry) in Rc::make_mut(&mut view.entries).iter_mut().enumerate() {
+            state.forms_changed = true;
+            for (index, workload) in Rc::make_mut(&mut state.workloads).iter_mut().enumerate() {
                 let form = if stored.binary_search(&index).is_ok() {
                     Form::Stored
                 } else {
                     Form::Manifest
                 };
-                *entry = Rc::new(Entry {
-                    changed: index > 0 && self.edited.binary_search(&index).is_ok(),
-                    ..entry.taken_as(form)
+                *workload = Rc::new(Workload {
+                    is_edited: index > 0 && self.edited.binary_search(&index).is_ok(),
+                    ..workload.with_form(form)
                 });
             }
         }
-        view.chosen = self.template.min(view.entries.len().saturating_sub(1));
-        view.minor = self.minor.unwrap_or(view.minor);
-        view.count = self.count;
-        view.stage = self.tab.map_or(Stage::Overview, |tab| Stage::ALL[tab]);
-        view.other = self
-            .other
-            .filter(|other| !matches!(other, Other::Entry(index) if *index >= view.entries.len()));
-        view.part = self.field;
-        view.all_fields = self.all_fields;
-        view.broken = !self.raw;
-        view.label = self.label.as_str().into();
-        view.image = self.image.as_deref().map(Rc::from);
+        state.selected = self.template.min(state.workloads.len().saturating_sub(1));
+        state.minor = self.minor.unwrap_or(state.minor);
+        state.count_override = self.count;
+        state.panel = self.tab.and_then(Panel::from_saved).unwrap_or_default();
+        state.compare_with = self.other.filter(
+            |other| !matches!(other, CompareWith::Workload(index) if *index >= state.workloads.len()),
+        );
+        state.part = self.field;
+        state.all_fields = self.all_fields;
+        state.raw = self.raw;
+        state.label = self.label.as_str().into();
+        state.image = self.image.as_deref().map(Rc::from);
         if self.collision {
-            view.search = Search::On(0, 0);
+            state.search = Search::START;
         }
     }
 }
 
-impl HashView {
+impl HashState {
     /// The state for a link. Unless the templates are built in and unedited, its source is a file that lists them.
     pub fn saved(&self, page_minor: u32) -> LensState<HashOptions> {
-        let indexes = |wanted: fn(&Entry) -> bool| {
-            (0..self.entries.len())
-                .filter(|&index| wanted(&self.entries[index]))
+        let indexes = |predicate: fn(&Workload) -> bool| {
+            (0..self.workloads.len())
+                .filter(|&index| predicate(&self.workloads[index]))
                 .collect::<Vec<_>>()
         };
-        let edited = indexes(|entry| entry.changed);
+        let edited = indexes(|workload| workload.is_edited);
         let source = self
             .source
             .clone()
             .filter(|source| edited.is_empty() && !source.is_private());
         let options = HashOptions {
-            template: self.chosen,
+            template: self.selected,
             minor: (self.minor != page_minor).then_some(self.minor),
-            count: self.count,
-            tab: Some(self.stage as usize),
-            other: self.other,
+            count: self.count_override,
+            tab: Some(self.panel as usize),
+            other: self.compare_with,
             field: self.part,
             all_fields: self.all_fields,
-            raw: !self.broken,
+            raw: self.raw,
             label: self.label.to_string(),
             image: self.image.as_deref().map(str::to_owned),
-            collision: matches!(self.search, Search::On(..) | Search::Met(_)),
+            collision: matches!(self.search, Search::Running { .. } | Search::Found(_)),
             stored: (self.forms_changed || source.is_none())
-                .then(|| indexes(|entry| entry.object.form != Form::Manifest)),
+                .then(|| indexes(|workload| workload.object.form != Form::Manifest)),
             edited,
         };
         let source = source.unwrap_or_else(|| {
-            let objects: Value = self.entries.iter().map(|entry| object(entry)).collect();
+            let objects: Value = self.workloads.iter().map(|workload| object(workload)).collect();
             LensSource::Scenario(ScenarioSource {
-                name: self.entry().map_or("", |entry| &entry.object.source).into(),
+                name: self
+                    .workload()
+                    .map_or("", |workload| &workload.object.source)
+                    .into(),
                 text: objects.to_string().into(),
                 files: [].into(),
                 minor: None,
@@ -137,14 +141,14 @@ impl HashView {
     /// A scenario with the open workloads. Each further template of a workload is an update, one minute after the last.
     pub fn scenario(&self, minor: u32) -> String {
         let (mut objects, mut actions, mut seen) = (Vec::new(), Vec::new(), kubeloupe_core::Set::default());
-        for entry in self.entries.iter() {
-            let mut object = object(entry);
-            if entry.object.kind.is_empty() {
+        for workload in self.workloads.iter() {
+            let mut object = object(workload);
+            if workload.object.kind.is_empty() {
                 let name = format!("template-{}", objects.len());
                 object = json!({ "apiVersion": "v1", "kind": "PodTemplate", "metadata": { "name": name }, "template": object });
             } else if object["apiVersion"] == "apps/v1" {
                 let spec = &mut object["spec"];
-                if let Some(label) = &entry.object.hash_label {
+                if let Some(label) = &workload.object.hash_label {
                     merge_fields(
                         spec,
                         &json!({ "template": { "metadata": { "labels": { "pod-template-hash": label } } } }),
@@ -152,7 +156,7 @@ impl HashView {
                 }
                 spec["selector"] = json!({ "matchLabels": spec["template"]["metadata"]["labels"] });
             }
-            if entry.object.kind.is_empty() || seen.insert(entry.title()) {
+            if workload.object.kind.is_empty() || seen.insert(workload.title()) {
                 objects.push(object);
             } else {
                 actions.push(json!({ "at": format!("{}m", actions.len() + 1), "update": object }));
@@ -169,13 +173,13 @@ impl HashView {
     }
 }
 
-fn object(entry: &Entry) -> Value {
-    let text = go_json(&manifest(&entry.object, &entry.template), Integers::Exact);
+fn object(workload: &Workload) -> Value {
+    let text = go_json(&manifest(&workload.object, &workload.template), Integers::Exact);
     let mut object = serde_json::from_str(&text).unwrap_or_default();
-    if !entry.object.kind.is_empty() {
+    if !workload.object.kind.is_empty() {
         merge_fields(
             &mut object,
-            &json!({ "metadata": entry.lineage.metadata(&entry.object) }),
+            &json!({ "metadata": workload.lineage.metadata(&workload.object) }),
         );
     }
     object
@@ -183,64 +187,70 @@ fn object(entry: &Entry) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use super::super::entry::sample_entries;
-    use super::super::{HashAct, Load, Subject, edited};
+    use super::super::reader::sample_workloads;
+    use super::super::{HashAction, HashedTemplate, LoadRequest};
     use super::*;
     use kubeloupe_formats::scenario::{RunOptions, run_scenario};
     use kubeloupe_formats::template::RevisionComparison;
     use kubeloupe_formats::text::Lang::En;
 
-    fn reopened(source: LensSource, options: HashOptions) -> HashView {
-        let mut load = Load::from_source(source, En).unwrap();
+    fn reopened(source: LensSource, options: HashOptions) -> HashState {
+        let mut load = LoadRequest::from_source(source, En).unwrap();
         load.options = Some(options);
-        let (mut reading, _) = load.start(En);
-        while !reading.advance(1 << 16).unwrap() {}
-        HashView::default()
-            .after(HashAct::Load(Some(load.into())))
-            .after(HashAct::Open(reading.finish().unwrap().entries.into()))
+        let read = load.start(En).0.read_all().unwrap();
+        HashState::default()
+            .after(HashAction::Load(Some(load.into())))
+            .after(HashAction::Open(read.workloads, read.notes))
     }
 
-    fn hashes(view: &HashView) -> Vec<String> {
-        view.entries
+    fn hashes(state: &HashState) -> Vec<String> {
+        state
+            .workloads
             .iter()
-            .map(|entry| Subject::new(entry, 37, None).unwrap().row.hash)
+            .map(|workload| HashedTemplate::new(workload, 37, None).unwrap().result.hash)
             .collect()
     }
 
     #[test]
     fn edited_templates_are_private_and_keep_their_hashes_and_revisions() {
-        let view = HashView::default().after(HashAct::Open(sample_entries().into()));
-        assert!(!view.saved(37).source.is_private());
-        let text = view.entries[0]
+        let state = HashState::default().after(HashAction::Open(sample_workloads(), Vec::new()));
+        assert!(!state.saved(37).source.is_private());
+        let text = state.workloads[0]
             .text
             .as_ref()
             .unwrap()
             .replace("image: nginx", "image: nginx:2");
-        let view = view.after(HashAct::Edit(edited(&view.entries[0], &text, En).unwrap().into()));
-        let saved = view.saved(37);
+        let state = state.after(HashAction::Edit(
+            state.workloads[0].with_text(&text, En).unwrap().into(),
+        ));
+        let saved = state.saved(37);
         assert!(saved.source.is_private());
-        let again = reopened(saved.source, saved.options);
-        assert_eq!(hashes(&again), hashes(&view));
+        let restored = reopened(saved.source, saved.options);
+        assert_eq!(hashes(&restored), hashes(&state));
         assert_eq!(
-            (again.chosen, again.other, again.entries[1].changed),
-            (1, view.other, true)
+            (
+                restored.selected,
+                restored.compare_with,
+                restored.workloads[1].is_edited
+            ),
+            (1, state.compare_with, true)
         );
-        let revisions = |view: &HashView| {
-            let objects: Vec<_> = view
-                .entries
+        let revisions = |state: &HashState| {
+            let objects: Vec<_> = state
+                .workloads
                 .iter()
-                .map(|entry| (&entry.object, &entry.lineage))
+                .map(|workload| (&workload.object, &workload.lineage))
                 .collect();
             RevisionComparison::with_previous(&objects, 7)
                 .unwrap()
                 .summary(En)
         };
-        assert_eq!(revisions(&again), revisions(&view));
+        assert_eq!(revisions(&restored), revisions(&state));
 
         // The exported scenario rolls the edit out, and the simulated controller computes the same hash.
         let script = ScenarioSource {
             name: "export".into(),
-            text: view.scenario(37).into(),
+            text: state.scenario(37).into(),
             files: [].into(),
             minor: None,
             reconcilers: true,
@@ -249,9 +259,9 @@ mod tests {
         assert!(
             serde_json::to_string(&result)
                 .unwrap()
-                .contains(&format!("nginx-{}", hashes(&view)[1]))
+                .contains(&format!("nginx-{}", hashes(&state)[1]))
         );
-        let mut expected = hashes(&view);
+        let mut expected = hashes(&state);
         expected[1..].rotate_left(1);
         assert_eq!(
             hashes(&reopened(LensSource::Scenario(script), HashOptions::default())),

@@ -4,8 +4,7 @@ use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_formats::template::TemplateObject;
 use std::rc::Rc;
 
-/// Kinds that have a template.
-const KINDS: [&str; 8] = [
+const WORKLOAD_KINDS: [&str; 8] = [
     "Deployment",
     "ReplicaSet",
     "DaemonSet",
@@ -16,93 +15,93 @@ const KINDS: [&str; 8] = [
     "PodTemplate",
 ];
 
-/// What is open on the page, as it is drawn. The page keeps no templates, so they come from the files that it was opened
-/// from; which objects there are and what they are called is said here.
-pub struct OpenNow {
+/// The workloads of the open cluster, after the user's edits.
+///
+/// The cluster keeps no templates, so they are read again from its files and matched to these objects.
+pub struct ClusterWorkloads {
     source: Rc<Source>,
-    /// Things with a template by their uids.
     by_uid: Map<String, ObjectId>,
-    /// The same by kind, namespace and name. Those that were found are taken away.
+    /// By kind, namespace and name. An object is removed once its template is found.
     by_name: Map<(String, String, String), ObjectId>,
 }
 
-impl OpenNow {
-    /// What is in a source.
+impl ClusterWorkloads {
     pub fn new(source: Rc<Source>) -> Self {
         let catalog = &source.catalog;
         let (mut by_uid, mut by_name) = (Map::default(), Map::default());
         for id in catalog.opened() {
             let kind = catalog.kind_of(id);
-            if !KINDS.contains(&kind) {
+            if !WORKLOAD_KINDS.contains(&kind) {
                 continue;
             }
             let identity = &catalog.get(id).identity;
             let text = |name| catalog.text(name).to_owned();
             by_uid.insert(text(identity.uid), id);
-            let called = (kind.to_owned(), text(identity.namespace), text(identity.name));
-            by_name.insert(called, id);
+            let name_key = (kind.to_owned(), text(identity.namespace), text(identity.name));
+            by_name.insert(name_key, id);
         }
-        OpenNow {
+        ClusterWorkloads {
             source,
             by_uid,
             by_name,
         }
     }
 
-    /// An object of the files as it is now, and whether it is called what it is called in them; `None` where it is not
-    /// there any more. What was called otherwise kept its uid.
-    pub fn of(&mut self, read: TemplateObject) -> Option<(TemplateObject, bool)> {
+    /// Updates an object from the files with its current identity and label, and returns whether these are unchanged.
+    /// Returns `None` if the object was removed. A renamed object is found by its UID.
+    pub fn resolve(&mut self, read: TemplateObject) -> Option<(TemplateObject, bool)> {
         let catalog = &self.source.catalog;
-        let namespace = match (read.namespace.as_str(), read.kind.as_str()) {
-            ("", _) => "default",
-            (namespace, _) => namespace,
+        let namespace = if read.namespace.is_empty() {
+            "default"
+        } else {
+            &read.namespace
         };
-        let called = (read.kind.clone(), namespace.to_owned(), read.name.clone());
+        let name_key = (read.kind.clone(), namespace.to_owned(), read.name.clone());
         let text = |name| catalog.text(name).to_owned();
-        // Manifests say no uid, and in copies two objects may say the same one.
+        // A manifest has no UID, and a duplicated object can share one.
         let has_uid = |id: &ObjectId| catalog.text(catalog.get(*id).identity.uid) == read.uid;
-        let same = self.by_name.get(&called).copied();
-        let same = same.filter(|id| read.uid.is_empty() || has_uid(id));
-        let id = same.or_else(|| self.by_uid.get(&read.uid).copied())?;
+        let same_name = self.by_name.get(&name_key).copied();
+        let same_name = same_name.filter(|id| read.uid.is_empty() || has_uid(id));
+        let id = same_name.or_else(|| self.by_uid.get(&read.uid).copied())?;
         let entry = catalog.get(id);
         let identity = &entry.identity;
-        let now = (
+        let current = (
             catalog.kind_of(id).to_owned(),
             text(identity.namespace),
             text(identity.name),
         );
-        if now.0 != read.kind {
+        if current.0 != read.kind {
             return None;
         }
-        self.by_name.remove(&now);
+        self.by_name.remove(&current);
         let labels = entry.object.as_ref().map(|object| object.meta.labels.clone());
         let label = labels.iter().flatten().find_map(|&(key, value)| {
             (read.kind == "ReplicaSet" && catalog.text(key) == HASH_LABEL).then(|| text(value))
         });
-        let is_as_read = now == called && label == read.hash_label;
+        let is_unchanged = current == name_key && label == read.hash_label;
         let object = TemplateObject {
-            namespace: now.1,
-            name: now.2,
+            namespace: current.1,
+            name: current.2,
             uid: text(identity.uid),
             hash_label: label,
             ..read
         };
-        Some((object, is_as_read))
+        Some((object, is_unchanged))
     }
 
-    /// What would have a template and was found in no file: it was drawn.
+    /// The names of the workloads that are in no file, because the user drew them.
     pub fn without_template(&self) -> Vec<String> {
-        let mut things: Vec<ObjectId> = self.by_name.values().copied().collect();
-        things.sort_unstable();
+        let mut ids: Vec<ObjectId> = self.by_name.values().copied().collect();
+        ids.sort_unstable();
         let catalog = &self.source.catalog;
-        let call_it = |id: &ObjectId| call(catalog, &catalog.get(*id).identity);
-        things.iter().map(call_it).collect()
+        let display_name = |id: &ObjectId| call(catalog, &catalog.get(*id).identity);
+        ids.iter().map(display_name).collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::TemplateReading;
+    use super::super::reader::WorkloadReader;
     use super::*;
     use crate::cluster::Sample;
     use crate::state::opened_sample;
@@ -112,20 +111,20 @@ mod tests {
 
     fn read(source: Rc<Source>) -> (Vec<String>, Option<String>) {
         let inputs = crate::state::Inputs::one("shop.json", Sample::SHOP.json.as_bytes());
-        let mut reading = TemplateReading::new(inputs, Lang::En).of_open(OpenNow::new(source));
-        while !reading.advance(1 << 10).expect("the sample is readable") {}
-        let read = reading.finish().expect("there is something");
+        let mut reader = WorkloadReader::new(inputs, Lang::En);
+        reader.cluster = Some(ClusterWorkloads::new(source));
+        let read = reader.read_all().unwrap();
         (
-            read.entries.iter().map(|entry| entry.title()).collect(),
-            read.left_out,
+            read.workloads.iter().map(|workload| workload.title()).collect(),
+            read.skip_reason,
         )
     }
 
     #[test]
-    fn what_was_drawn_counts() {
+    fn edits_of_the_open_cluster_apply() {
         let before = opened_sample(Sample::SHOP);
-        let (titles, left_out) = read(before.clone());
-        assert_eq!(left_out, None);
+        let (titles, skip_reason) = read(before.clone());
+        assert_eq!(skip_reason, None);
         assert!(titles.contains(&"Deployment shop/web".to_owned()), "{titles:?}");
         let key = |kind: &str, name: &str| {
             let id = before.catalog.find(kind, "shop", name).expect(name);
@@ -147,15 +146,15 @@ mod tests {
             Edit::Remove(key("Deployment", "api")),
         ];
         for edit in edits {
-            document = apply(&document, &edit).expect("it can be done").document;
+            document = apply(&document, &edit).unwrap().document;
         }
-        let (now, left_out) = read(Rc::new(document.source()));
-        assert!(now.contains(&"Deployment shop/front".to_owned()), "{now:?}");
-        assert!(!now.contains(&"Deployment shop/web".to_owned()), "{now:?}");
-        assert!(!now.contains(&"Deployment shop/api".to_owned()), "{now:?}");
-        assert_eq!(now.len(), titles.len() - 1);
+        let (edited, skip_reason) = read(Rc::new(document.source()));
+        assert!(edited.contains(&"Deployment shop/front".to_owned()), "{edited:?}");
+        assert!(!edited.contains(&"Deployment shop/web".to_owned()), "{edited:?}");
+        assert!(!edited.contains(&"Deployment shop/api".to_owned()), "{edited:?}");
+        assert_eq!(edited.len(), titles.len() - 1);
         assert_eq!(
-            left_out.as_deref(),
+            skip_reason.as_deref(),
             Some("Workloads added in the editor have no pod template: Deployment api-2.")
         );
     }

@@ -1,15 +1,15 @@
 use kubeloupe_core::hash::analyse::{Explained, Origin, Part};
 use kubeloupe_core::hash::{Integers, Prepared, Template, Value, go_json};
 
-/// The data of a StatefulSet's revision with the fields that its pieces come from (HS-19). Nothing in it is zero: what is
-/// not set is left out.
+/// The JSON data of a StatefulSet's ControllerRevision, annotated with the field of each byte range (HS-19). JSON omits
+/// unset fields, so no part has [`Origin::Zero`].
 pub(super) fn explain(prepared: &Prepared, given: &Template) -> Explained {
     let mut encoded = prepared.encoded();
     encoded.as_map_mut().set("$patch", Value::text("replace"));
     let mut writer = Writer {
         text: String::from("{\"spec\":{\"template\":"),
         parts: Vec::new(),
-        way: String::new(),
+        path: String::new(),
         depth: 0,
     };
     writer.value(&encoded, Some(given.value()));
@@ -23,27 +23,28 @@ pub(super) fn explain(prepared: &Prepared, given: &Template) -> Explained {
 struct Writer {
     text: String,
     parts: Vec<Part>,
-    way: String,
+    /// The JSON path of the current value.
+    path: String,
     depth: usize,
 }
 
 impl Writer {
     fn value(&mut self, value: &Value, given: Option<&Value>) {
         match value {
-            Value::Map(members) => {
+            Value::Map(fields) => {
                 self.text.push('{');
-                for (number, (name, value)) in members.iter().enumerate() {
-                    if number > 0 {
+                for (index, (name, value)) in fields.iter().enumerate() {
+                    if index > 0 {
                         self.text.push(',');
                     }
-                    let step = if self.way.is_empty() {
+                    let segment = if self.path.is_empty() {
                         name.to_string()
                     } else {
                         format!(".{name}")
                     };
                     let key = go_json(&Value::text(name), Integers::Float64);
                     self.part(
-                        &step,
+                        &segment,
                         &format!("{key}:"),
                         value,
                         given.and_then(|given| given.get(name)),
@@ -66,15 +67,15 @@ impl Writer {
         }
     }
 
-    fn part(&mut self, step: &str, key: &str, value: &Value, given: Option<&Value>) {
-        let (length, start, place) = (self.way.len(), self.text.len(), self.parts.len());
-        self.way.push_str(step);
+    fn part(&mut self, segment: &str, key: &str, value: &Value, given: Option<&Value>) {
+        let (length, start, part_index) = (self.path.len(), self.text.len(), self.parts.len());
+        self.path.push_str(segment);
         self.parts.push(Part {
             start,
             end: start,
             depth: self.depth,
-            field: self.way.clone(),
-            go: self.way.clone(),
+            field: self.path.clone(),
+            go: self.path.clone(),
             origin: match given {
                 None => Origin::Default,
                 Some(given) if is_scalar(value) && given != value => Origin::Rewritten,
@@ -86,8 +87,8 @@ impl Writer {
         self.depth += 1;
         self.value(value, given);
         self.depth -= 1;
-        self.parts[place].end = self.text.len();
-        self.way.truncate(length);
+        self.parts[part_index].end = self.text.len();
+        self.path.truncate(length);
     }
 }
 
@@ -101,16 +102,16 @@ fn is_empty(value: &Value) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::entry::sample_entries;
+    use super::super::reader::sample_workloads;
     use super::*;
     use kubeloupe_core::hash::{Form, prepare, revision_data};
 
     #[test]
-    fn the_text_is_the_data_that_is_hashed() {
-        for entry in sample_entries() {
+    fn explained_text_equals_the_hashed_data() {
+        for workload in sample_workloads() {
             for minor in [29, 33, 34, 37] {
-                let prepared = prepare(&entry.template, Form::Manifest, minor).unwrap();
-                let explained = explain(&prepared, &entry.template);
+                let prepared = prepare(&workload.template, Form::Manifest, minor).unwrap();
+                let explained = explain(&prepared, &workload.template);
                 assert_eq!(explained.text, revision_data(&prepared, Integers::Float64));
                 for part in &explained.parts {
                     assert!(part.start < part.end);

@@ -1,0 +1,163 @@
+//! The geometry of the hash picture.
+
+use crate::figure::Viewport;
+use crate::picture::Rect;
+
+/// The most digits that a 32-bit sum has.
+pub(super) const DIGITS: usize = 10;
+/// From this width, headings have a column of their own.
+const MIN_WIDE: f64 = 540.0;
+const MAX_ZOOM: f64 = 1.8;
+const MIN_SET_WIDTH: f64 = 200.0;
+
+/// The places and text sizes of everything in the picture. They do not depend on the content.
+pub(super) struct Layout {
+    pub width: f64,
+    pub height: f64,
+    pub is_wide: bool,
+    pub interactive: bool,
+    /// The font size of labels and excerpts.
+    pub size: f64,
+    /// The font size of digits and of the name.
+    pub large_size: f64,
+    pub line_height: f64,
+    /// The space between a card's border and its text.
+    pub padding: f64,
+    pub pill_height: f64,
+    /// The distance between two steps.
+    pub gap: f64,
+    pub heading_x: f64,
+    /// The background of the pipeline.
+    pub panel: Rect,
+    pub template: Rect,
+    pub text: Rect,
+    /// The rows of tiles, which can end before the cards do.
+    pub sum: Rect,
+    pub hash: Rect,
+    pub name: Rect,
+    pub sets: Vec<Rect>,
+}
+
+impl Layout {
+    /// The largest layout that fits. With a number of ReplicaSets, it has room for them and for a title.
+    pub(super) fn new(viewport: Viewport, sets: Option<usize>) -> Self {
+        let Some(height) = viewport.height else {
+            return Self::zoomed(viewport, sets, 0.0, 0.0);
+        };
+        let mut zoom = (viewport.width / 560.0).min(MAX_ZOOM);
+        while zoom > 0.0 && Self::zoomed(viewport, sets, zoom, 0.0).height > height {
+            zoom = (zoom - 0.05).max(0.0);
+        }
+        let spare = (height - Self::zoomed(viewport, sets, zoom, 0.0).height).max(0.0);
+        let mut layout = Self::zoomed(viewport, sets, zoom, spare);
+        layout.height = layout.height.max(height);
+        layout
+    }
+
+    /// `zoom` is 0 for the compact layout. The `spare` height widens the gaps, and then the panel's margins.
+    fn zoomed(viewport: Viewport, sets: Option<usize>, zoom: f64, spare: f64) -> Self {
+        let grow = |base: f64, rate: f64| (base + rate * zoom).round();
+        let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDE);
+        let margin = match (viewport.interactive, is_wide) {
+            (false, _) => 1.0,
+            (true, false) => 12.0,
+            (true, true) => 20.0,
+        };
+        let size = grow(if viewport.height.is_some() { 13.0 } else { 12.0 }, 1.8);
+        let (line_height, padding, pill_height) = ((size * 1.4).round(), grow(5.0, 6.0), grow(20.0, 6.0));
+        let extra_gap = (spare / 5.0).min(24.0).floor();
+        let gap = pill_height + grow(6.0, 14.0) + extra_gap;
+        let inset = if is_wide { grow(12.0, 10.0) } else { grow(7.0, 6.0) };
+        let vertical_inset = grow(8.0, 12.0) + ((spare - 4.0 * extra_gap) / 2.0).floor();
+
+        let heading_x = margin + inset;
+        let x = heading_x + if is_wide { size * 10.5 } else { 0.0 };
+        let card_width = width - heading_x - x;
+        let top = match sets {
+            Some(_) => line_height + grow(4.0, 6.0),
+            None => 4.0,
+        };
+        let mut y = top + vertical_inset;
+        let mut place = |before: f64, width: f64, height: f64| {
+            let rect = Rect::new(x, y + before, width, height);
+            y += before + height;
+            rect
+        };
+        let template = match is_wide {
+            true => place(0.0, card_width, pill_height + 2.0 * padding),
+            false => place(line_height + 2.0, card_width, 2.0 * (pill_height + padding) + 4.0),
+        };
+        let text_rows = 2.0 + (2.0 * zoom + 0.2).floor();
+        let text = place(gap, card_width, text_rows * line_height + 2.0 * padding);
+        // The tiles leave room for the table of digits, unless that would make them too small.
+        let beside_table = (card_width - size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
+        let room = if beside_table >= size * 2.0 {
+            beside_table
+        } else {
+            card_width / DIGITS as f64
+        };
+        let tile = grow(24.0, 22.0).min(room.floor());
+        let row_width = match is_wide {
+            true => card_width.min((tile + 4.0) * DIGITS as f64),
+            false => card_width,
+        };
+        let sum = place(gap, row_width, tile);
+        let hash = place(if is_wide { (gap * 0.65).round() } else { gap }, row_width, tile);
+        let name = place(gap, card_width, grow(30.0, 28.0));
+        let panel = Rect::new(margin, top, width - 2.0 * margin, y + vertical_inset - top);
+
+        let count = sets.unwrap_or(0);
+        let columns = match is_wide {
+            true => ((panel.width / MIN_SET_WIDTH) as usize).min(count.max(2)),
+            false => 1,
+        };
+        let (spacing, lines) = if is_wide { (12.0, 3.0) } else { (4.0, 2.0) };
+        let set_width = ((panel.width + spacing) / columns as f64 - spacing).floor();
+        let set_height = lines * line_height + 2.0 * padding;
+        let sets_top = top + panel.height + if is_wide { grow(24.0, 14.0) } else { 8.0 };
+        let place_set = |index: usize| {
+            let x = margin + (index % columns) as f64 * (set_width + spacing);
+            let y = sets_top + (index / columns) as f64 * (set_height + spacing);
+            Rect::new(x, y, set_width, set_height)
+        };
+        let sets: Vec<_> = (0..count).map(place_set).collect();
+        let last = sets.last().unwrap_or(&panel);
+        Layout {
+            width,
+            height: last.y + last.height + if viewport.interactive { 12.0 } else { 2.0 },
+            is_wide,
+            interactive: viewport.interactive,
+            size,
+            large_size: grow(14.0, if is_wide { 11.0 } else { 8.0 }).min((tile * 0.65).round()),
+            line_height,
+            padding,
+            pill_height,
+            gap,
+            heading_x,
+            panel,
+            template,
+            text,
+            sum,
+            hash,
+            name,
+            sets,
+        }
+    }
+
+    /// The tile with this index in a row.
+    pub(super) fn tile(row: Rect, index: usize) -> Rect {
+        let pitch = (row.width + 4.0) / DIGITS as f64;
+        Rect::new(
+            (row.x + index as f64 * pitch).round(),
+            row.y,
+            (pitch - 4.0).floor(),
+            row.height,
+        )
+    }
+
+    /// Where the arrows between the steps run.
+    pub(super) fn arrow_x(&self) -> f64 {
+        let first = Self::tile(self.sum, 0);
+        first.x + if self.is_wide { first.width / 2.0 } else { 8.0 }
+    }
+}

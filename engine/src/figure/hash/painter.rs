@@ -1,0 +1,175 @@
+//! Draws and animates the events of a hash story.
+
+use super::events::Frame;
+use super::layout::Layout;
+use super::replica_sets::draw_replica_sets;
+use super::shapes::{Style, label, pill};
+use super::steps::{NAME_KEY, Progress, draw_steps};
+use crate::events::KeyEvent;
+use crate::figure::Viewport;
+use crate::figure::painter::Painter;
+use crate::picture::{Clip, Drawing, Ink, Pen, Rect, Transition, fit};
+use crate::text::format_time;
+use kubeloupe_formats::text::Lang;
+
+/// The real time of one beat, and of all the beats of a clip, in milliseconds.
+const BEAT_MS: u32 = 650;
+const MAX_CLIP_MS: u32 = 4500;
+/// A clip animates at most this many of its last events.
+const MAX_ANIMATED_EVENTS: usize = 12;
+
+pub(super) struct HashPainter {
+    /// One frame for each event.
+    pub frames: Vec<Frame>,
+}
+
+impl HashPainter {
+    fn layout(&self, viewport: Viewport) -> Layout {
+        Layout::new(viewport, self.frames.iter().map(|frame| frame.sets.len()).max())
+    }
+
+    /// The drawing before the event `index`, with the create request that causes it on the ReplicaSet of that name.
+    fn draw_request(
+        &self,
+        index: usize,
+        events: &[KeyEvent],
+        viewport: Viewport,
+        lang: Lang,
+    ) -> Option<Drawing> {
+        let (frame, layout) = (&self.frames[index], self.layout(viewport));
+        let target = frame
+            .sets
+            .iter()
+            .position(|set| set.name == frame.pipeline.name)?;
+        let (set, width, height) = (layout.sets[target], layout.size * 6.5, layout.pill_height);
+        let rect = Rect::new(
+            set.x + (set.width - width) / 2.0,
+            set.y + (set.height - height) / 2.0,
+            width,
+            height,
+        );
+        let mut drawing = self.draw(index - 1, &events[index - 1], viewport, lang);
+        pill(
+            &mut drawing,
+            "request",
+            rect,
+            "CREATE",
+            layout.size,
+            Style::REQUEST,
+        )
+        .enter_from(NAME_KEY);
+        Some(drawing)
+    }
+}
+
+impl Painter for HashPainter {
+    fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
+        let (frame, layout) = (&self.frames[index], self.layout(viewport));
+        let mut drawing = Drawing::new(layout.width, layout.height);
+        let (panel, size, middle) = (layout.panel, layout.size + 1.0, layout.line_height / 2.0);
+        let title = fit(&frame.deployment, size * 1.14, panel.width - 7.0 * size);
+        drawing
+            .group("title", panel.x, 0.0)
+            .text(label(&title, 2.0, middle, size, Ink::Text).bold());
+        let time = format_time(lang, event.time);
+        drawing
+            .group("clock", panel.x + panel.width - 2.0, 0.0)
+            .describe("", tr!(lang, figure_time, time = time))
+            .text(
+                label(&time, 0.0, middle, layout.size, Ink::Heading)
+                    .bold()
+                    .right(),
+            );
+        draw_steps(&mut drawing, &frame.pipeline, frame.progress, &layout, lang);
+        draw_replica_sets(&mut drawing, frame, event.name == "template", &layout, lang);
+        drawing
+    }
+
+    fn animate(
+        &self,
+        clip: &mut Clip,
+        events: &[KeyEvent],
+        (from, to): (usize, usize),
+        viewport: Viewport,
+        lang: Lang,
+    ) {
+        let first = (from + 1).max(to.saturating_sub(MAX_ANIMATED_EVENTS)).min(to);
+        let mut beats = Vec::new();
+        for (index, event) in events.iter().enumerate().take(to + 1).skip(first) {
+            let is_request = event.name == "created" || self.frames[index].progress == Progress::Collided;
+            if is_request && index > from {
+                beats.extend(
+                    self.draw_request(index, events, viewport, lang)
+                        .map(|drawing| (drawing, event)),
+                );
+            }
+            beats.push((self.draw(index, event, viewport, lang), event));
+        }
+        let transition = Transition::Change(BEAT_MS.min(MAX_CLIP_MS / beats.len() as u32));
+        for (drawing, event) in beats {
+            clip.push(drawing, transition, event.position, event.time);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::examples::Example;
+    use crate::figure::{Story, Viewport};
+    use crate::lens::Lens;
+    use crate::picture::{Clip, Rect, Shape};
+    use kubeloupe_formats::text::Lang;
+
+    fn collision_story() -> Story {
+        let example = Example::find("collision").unwrap();
+        Story::open(example.file(), Lens::Hash.into()).unwrap()
+    }
+
+    fn viewport(width: f64, height: f64) -> Viewport {
+        Viewport {
+            width,
+            height: Some(height),
+            interactive: false,
+        }
+    }
+
+    #[test]
+    fn drawing_fills_its_viewport_with_legible_text() {
+        let story = collision_story();
+        for (width, height) in [(360.0, 560.0), (560.0, 480.0), (860.0, 600.0), (1900.0, 1000.0)] {
+            for event in 0..story.events().len() {
+                let drawing = story.draw_in(event, viewport(width, height), Lang::En);
+                assert_eq!((drawing.width, drawing.height), (width, height));
+                for group in &drawing.groups {
+                    let page = Rect::new(-group.x, -group.y, width, height);
+                    assert!(
+                        group.bounds().is_none_or(|bounds| page.covers(&bounds)),
+                        "{group:?}"
+                    );
+                    let is_small = |shape: &Shape| matches!(shape, Shape::Text { size, .. } if *size < 13.0);
+                    assert!(!group.shapes.iter().any(is_small), "{group:?}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn collision_clip_sends_the_request_and_ends_with_the_event() {
+        let (story, viewport, mut clip) = (collision_story(), viewport(860.0, 600.0), Clip::default());
+        let collision = story
+            .events()
+            .iter()
+            .position(|event| event.name == "collision")
+            .unwrap();
+        story.animate(&mut clip, collision - 1, collision, viewport, Lang::En);
+        let has_request: Vec<_> = clip
+            .drawings()
+            .map(|drawing| drawing.groups.iter().any(|group| group.key == "request"))
+            .collect();
+        assert_eq!(has_request, [true, false]);
+        assert_eq!(
+            clip.drawings().next_back(),
+            Some(story.draw_in(collision, viewport, Lang::En))
+        );
+    }
+}

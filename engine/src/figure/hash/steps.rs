@@ -1,0 +1,419 @@
+//! Draws the pipeline: the template, the hashed text, the sum, the hash and the name.
+
+use super::HashPipeline;
+use super::layout::{DIGITS, Layout};
+use super::shapes::{Style, arrow, card, label, mono_width, pill, split_mono, truncate_mono};
+use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, text_width};
+use kubeloupe_core::hash::safe_encode;
+use kubeloupe_formats::text::Lang;
+use std::cmp::Ordering;
+
+/// The key of the name's card.
+pub(super) const NAME_KEY: &str = "name";
+const RADIUS: f64 = 10.0;
+const ALL_DIGITS: &str = "0123456789";
+
+/// How far the controller has come. The current step is highlighted, and later steps are empty.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub(super) enum Progress {
+    #[default]
+    Template,
+    Serialized,
+    Hashed,
+    Named,
+    Created,
+    /// The name is taken, and `collisionCount` was incremented. The sum is still that of the previous count.
+    Collided,
+}
+
+pub(super) fn draw_steps(
+    drawing: &mut Drawing,
+    pipeline: &HashPipeline,
+    progress: Progress,
+    layout: &Layout,
+    lang: Lang,
+) {
+    let steps = Steps {
+        pipeline,
+        progress,
+        layout,
+        lang,
+    };
+    drawing
+        .group("panel", 0.0, 0.0)
+        .rect(layout.panel, 14.0, Some(Ink::Sunk), None);
+    steps.headings(drawing);
+    steps.template(drawing);
+    steps.text(drawing);
+    steps.digit_table(drawing);
+    steps.name(drawing);
+    steps.tiles(drawing);
+    steps.parameters(drawing);
+}
+
+struct Steps<'a> {
+    pipeline: &'a HashPipeline,
+    progress: Progress,
+    layout: &'a Layout,
+    lang: Lang,
+}
+
+impl Steps<'_> {
+    fn style(&self, step: Progress) -> Style {
+        match self.progress.cmp(&step) {
+            Ordering::Less => Style::EMPTY,
+            Ordering::Equal => Style::ACTIVE,
+            Ordering::Greater => Style::PLAIN,
+        }
+    }
+
+    fn name_heading(&self) -> String {
+        match self.pipeline.kind {
+            Some(kind) => tr!(self.lang, hash_figure_name, kind = kind),
+            None => tr!(self.lang, hash_figure_result).into(),
+        }
+    }
+
+    /// Draws each step's heading and the arrow that leads to it.
+    fn headings(&self, drawing: &mut Drawing) {
+        let (layout, lang, size) = (self.layout, self.lang, self.layout.size);
+        let bytes = match self.progress >= Progress::Serialized {
+            true => tr!(lang, hash_figure_bytes, count = self.pipeline.bytes),
+            false => String::new(),
+        };
+        // A long kind goes on the second line.
+        let name = self.name_heading();
+        let (name, kind) = match self.pipeline.kind {
+            Some(kind) if layout.is_wide => (tr!(lang, hash_figure_name_only), kind),
+            _ => (name.as_str(), ""),
+        };
+        let steps = [
+            (layout.template, tr!(lang, hash_figure_template), ""),
+            (layout.text, tr!(lang, hash_figure_text), bytes.as_str()),
+            (layout.sum, tr!(lang, hash_figure_sum), ""),
+            (layout.hash, tr!(lang, hash_figure_hash), ""),
+            (layout.name, name, kind),
+        ];
+        let pen = drawing.group("headings", 0.0, 0.0);
+        let mut previous_bottom = None;
+        for (rect, heading, note) in steps {
+            let (x, middle) = match (layout.is_wide, previous_bottom) {
+                (true, _) if note.is_empty() => (layout.heading_x, rect.y + rect.height / 2.0),
+                (true, _) => (
+                    layout.heading_x,
+                    rect.y + (rect.height - layout.line_height) / 2.0,
+                ),
+                (false, None) => (rect.x, rect.y - layout.line_height / 2.0 - 4.0),
+                (false, Some(_)) => (rect.x + 20.0, rect.y - layout.gap / 2.0),
+            };
+            pen.text(label(heading, x, middle, size + 1.0, Ink::Text).bold());
+            if layout.is_wide && !note.is_empty() {
+                pen.text(label(note, x, middle + layout.line_height, size, Ink::Kind));
+            }
+            if let Some(top) = previous_bottom.replace(rect.y + rect.height) {
+                let digits = self.pipeline.sum.to_string().len();
+                let is_per_digit = layout.is_wide && rect == layout.hash && self.progress >= Progress::Named;
+                for index in 0..if is_per_digit { digits } else { 1 } {
+                    let x = layout.arrow_x() + Layout::tile(layout.sum, index).x - layout.sum.x;
+                    arrow(
+                        pen,
+                        Point::new(x, top + 4.0),
+                        Point::new(x, rect.y - 4.0),
+                        Ink::Kind,
+                    );
+                }
+            }
+        }
+    }
+
+    /// Draws as many fields as fit, and counts the rest.
+    fn template(&self, drawing: &mut Drawing) {
+        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
+        let (rect, padding, height) = (layout.template, layout.padding, layout.pill_height);
+        let pen = card(drawing, "template", rect, RADIUS, self.style(Progress::Template));
+        let right = rect.width - padding - 2.5 * size;
+        let (mut x, mut y, mut shown) = (padding, padding, Vec::new());
+        for (field, is_changed) in &pipeline.fields {
+            let text = truncate_mono(field, size, right - padding - size);
+            let width = mono_width(&text, size) + size;
+            if x + width > right + 0.5 {
+                if y + 2.0 * height + padding > rect.height {
+                    break;
+                }
+                (x, y) = (padding, y + height + 4.0);
+            }
+            let (fill, ink) = if *is_changed {
+                (Ink::Accent, Ink::OnAccent)
+            } else {
+                (Ink::Sunk, Ink::Text)
+            };
+            pen.rect(Rect::new(x, y, width, height), 6.0, Some(fill), None);
+            pen.text(
+                label(&text, x + width / 2.0, y + height / 2.0, size, ink)
+                    .mono()
+                    .centred(),
+            );
+            x += width + 6.0;
+            shown.push(text);
+        }
+        if pipeline.field_count > shown.len() {
+            let more = format!("+{}", pipeline.field_count - shown.len());
+            pen.text(label(&more, x, y + height / 2.0, size, Ink::Kind));
+        }
+        pen.describe(
+            "",
+            format!("{}: {}", tr!(self.lang, hash_figure_template), shown.join(", ")),
+        );
+    }
+
+    /// Draws the start of the text, and below it the part with the field in focus.
+    fn text(&self, drawing: &mut Drawing) {
+        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
+        let pen = card(
+            drawing,
+            "text",
+            layout.text,
+            RADIUS,
+            self.style(Progress::Serialized),
+        );
+        if self.progress < Progress::Serialized {
+            return;
+        }
+        let bytes = tr!(self.lang, hash_figure_bytes, count = pipeline.bytes);
+        pen.describe("", format!("{}: {bytes}", tr!(self.lang, hash_figure_text)));
+        let rows = ((layout.text.height - 2.0 * layout.padding) / layout.line_height).round() as usize;
+        let focus_row = if pipeline.focus.is_some() { rows / 2 } else { rows };
+        let (left, mut rest) = (layout.padding + 4.0, pipeline.head.as_str());
+        for row in 0..rows {
+            let (mut x, middle) = (left, layout.padding + (row as f64 + 0.5) * layout.line_height);
+            let room = |x: f64| layout.text.width - left - x;
+            if let Some((field, after)) = pipeline.focus.as_ref().filter(|_| row == focus_row) {
+                let field = truncate_mono(field, size, room(x) - size);
+                pen.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
+                (x, rest) = (x + mono_width(&field, size), after.as_str());
+            }
+            let (line, remainder) = split_mono(rest, size, room(x));
+            let is_last = row + 1 == rows || row + 1 == focus_row;
+            let line = if is_last {
+                truncate_mono(rest, size, room(x))
+            } else {
+                line.to_owned()
+            };
+            pen.text(label(&line, x, middle, size, Ink::Kind).mono());
+            rest = remainder;
+        }
+        self.card_control(drawing, "input", layout.text, tr!(self.lang, hash_figure_text));
+    }
+
+    /// Draws each digit of the sum above its character. A tile's key includes its text, so a changed tile arrives anew.
+    fn tiles(&self, drawing: &mut Drawing) {
+        let (layout, lang) = (self.layout, self.lang);
+        let sum = self.pipeline.sum.to_string();
+        let hash = safe_encode(&sum);
+        let rows = [
+            (
+                "sum",
+                layout.sum,
+                &sum,
+                Progress::Hashed,
+                tr!(lang, hash_figure_sum),
+            ),
+            (
+                "hash",
+                layout.hash,
+                &hash,
+                Progress::Named,
+                tr!(lang, hash_figure_hash),
+            ),
+        ];
+        for (key, row, text, step, heading) in rows {
+            let pen = drawing.group(key, 0.0, 0.0);
+            if self.progress < step {
+                for index in 0..DIGITS {
+                    pen.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
+                }
+                continue;
+            }
+            pen.describe("", format!("{heading}: {text}"));
+            // The description needs a shape to belong to.
+            pen.rect(row, 0.0, None, None);
+            for index in 0..text.len() {
+                let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
+                let (style, source) = match step {
+                    Progress::Hashed => (self.style(step), "text".to_owned()),
+                    _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
+                };
+                let tile = card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
+                let line = label(
+                    character,
+                    rect.width / 2.0,
+                    rect.height / 2.0,
+                    layout.large_size,
+                    style.ink,
+                );
+                tile.enter_from(source).text(line.mono().bold().centred());
+            }
+        }
+    }
+
+    /// Draws the character of each digit beside the tiles, if there is room.
+    fn digit_table(&self, drawing: &mut Drawing) {
+        let (layout, size) = (self.layout, self.layout.size);
+        let right = layout.text.x + layout.text.width;
+        let width = (right - layout.sum.x - layout.sum.width - 16.0).min(size * 17.0);
+        if width < size * 12.5 {
+            return;
+        }
+        let height = layout.hash.y + layout.hash.height - layout.sum.y;
+        let rect = Rect::new(right - width, layout.sum.y, width, height);
+        let (heading, characters) = (tr!(self.lang, hash_figure_mapping), safe_encode(ALL_DIGITS));
+        let pen = card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
+        pen.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
+        let row = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
+        pen.text(label(heading, width / 2.0, row(-1.0), size, Ink::Kind).centred());
+        for index in 0..ALL_DIGITS.len() {
+            let x = width * (index as f64 + 1.0) / 11.0;
+            pen.text(
+                label(&ALL_DIGITS[index..=index], x, row(0.1), size, Ink::Text)
+                    .mono()
+                    .centred(),
+            );
+            pen.text(
+                label(&characters[index..=index], x, row(1.0), size, Ink::Accent)
+                    .mono()
+                    .bold()
+                    .centred(),
+            );
+        }
+        self.card_control(drawing, "encoding", rect, heading);
+    }
+
+    fn name(&self, drawing: &mut Drawing) {
+        let (layout, name, size) = (self.layout, &self.pipeline.name, self.layout.large_size);
+        let (style, ink, note) = match self.progress {
+            Progress::Collided => (Style::ERROR, Ink::Deleted, tr!(self.lang, hash_figure_taken)),
+            _ => (
+                self.style(Progress::Named),
+                Ink::Accent,
+                self.pipeline.note.as_str(),
+            ),
+        };
+        let pen = card(drawing, NAME_KEY, layout.name, RADIUS, style);
+        if self.progress < Progress::Named {
+            return;
+        }
+        pen.describe("", format!("{}: {name}", self.name_heading()));
+        let (prefix, hash) = name.split_at(name.rfind('-').map_or(0, |dash| dash + 1));
+        let (left, middle) = (layout.padding + 4.0, layout.name.height / 2.0);
+        let right = layout.name.width - left;
+        let prefix = truncate_mono(prefix, size, right - left - mono_width(hash, size));
+        // Both parts are anchored where they meet, so that they join in any font.
+        let joint = left + mono_width(&prefix, size);
+        pen.text(
+            label(&prefix, joint, middle, size, Ink::Text)
+                .mono()
+                .bold()
+                .right(),
+        );
+        pen.text(label(hash, joint, middle, size, ink).mono().bold());
+        if joint + mono_width(hash, size) + 12.0 + text_width(note, layout.size) <= right {
+            let ink = if style == Style::ERROR { ink } else { Ink::Kind };
+            pen.text(label(note, right, middle, layout.size, ink).right());
+        }
+    }
+
+    /// Draws the Kubernetes version and `collisionCount` beside the arrows that they affect.
+    fn parameters(&self, drawing: &mut Drawing) {
+        let (pipeline, lang) = (self.pipeline, self.lang);
+        let (format, function) = match pipeline.is_revision_data() {
+            true => (tr!(lang, hash_figure_json), "FNV-1"),
+            false => (tr!(lang, hash_figure_go), "FNV-1a"),
+        };
+        if let Some(minor) = pipeline.minor {
+            let version = format!("Kubernetes 1.{minor}");
+            let pen = self.parameter(
+                drawing,
+                "version",
+                self.layout.text,
+                &version,
+                format,
+                Style::PLAIN,
+            );
+            self.pill_control(pen, "versions", version);
+        }
+        let (count, about) = match pipeline.collision_count {
+            Some(count) => (
+                count.to_string(),
+                tr!(lang, hash_figure_counted, function = function),
+            ),
+            None => (
+                tr!(lang, hash_figure_unset).into(),
+                tr!(lang, hash_figure_uncounted, function = function),
+            ),
+        };
+        let count = format!("collisionCount: {count}");
+        let style = if self.progress == Progress::Collided {
+            Style::WARNING
+        } else {
+            Style::PLAIN
+        };
+        let pen = self.parameter(drawing, &count, self.layout.sum, &count, &about, style);
+        if self.progress == Progress::Collided {
+            pen.enter_from(NAME_KEY);
+        }
+        self.pill_control(pen, "collision", count);
+    }
+
+    /// Adds a pill above `step`, and an explanation beside it if there is room.
+    fn parameter<'d>(
+        &self,
+        drawing: &'d mut Drawing,
+        key: &str,
+        step: Rect,
+        text: &str,
+        about: &str,
+        style: Style,
+    ) -> &'d mut Group {
+        let (layout, size) = (self.layout, self.layout.size);
+        let (width, right) = (
+            (text_width(text, size) + 1.5 * size).round(),
+            layout.text.x + layout.text.width,
+        );
+        let x = if layout.is_wide {
+            layout.arrow_x() + 18.0
+        } else {
+            right - width
+        };
+        let middle = step.y - layout.gap / 2.0;
+        if layout.is_wide && x + width + 10.0 + text_width(about, size) <= right {
+            let pen = drawing.group(format!("about {key}"), x + width + 10.0, middle);
+            pen.text(label(about, 0.0, 0.0, size, Ink::Heading));
+        }
+        let rect = Rect::new(x, middle - layout.pill_height / 2.0, width, layout.pill_height);
+        // A pill that is a control has the colour of a link.
+        let ink = if layout.interactive {
+            Ink::Accent
+        } else {
+            style.ink
+        };
+        pill(drawing, key, rect, text, size, Style { ink, ..style })
+    }
+
+    /// Lays a button over a card. A button's name must contain its visible text, which is too long in a card.
+    fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
+        if self.layout.interactive {
+            let button = drawing.group(format!("open {id}"), 0.0, 0.0);
+            button
+                .describe("", name)
+                .control(id)
+                .rect(rect, RADIUS, None, None);
+        }
+    }
+
+    fn pill_control(&self, group: &mut Group, id: &str, label: String) {
+        group.describe("", label);
+        if self.layout.interactive {
+            group.control(id);
+        }
+    }
+}

@@ -1,0 +1,201 @@
+//! The sentence below the picture, which states the result of the open panel.
+
+use super::results::Results;
+use super::state::{
+    Busy, Comparison, HashState, HashedTemplate, LabelMatches, Panel, Search, Verdict, version,
+    version_ranges,
+};
+use crate::components::RuleLink;
+use kubeloupe_formats::catalogue::Piece;
+use kubeloupe_formats::text::Lang;
+use yew::prelude::*;
+
+/// The main sentence, further sentences in smaller text, and the ids of the rules behind them.
+type Caption = (Html, Vec<String>, &'static [&'static str]);
+
+pub fn caption(state: &HashState, results: Option<&Results>, lang: Lang) -> Html {
+    let caption = results.and_then(|results| panel_caption(state, results, lang));
+    let is_busy = caption.is_none() || matches!(state.busy, Some(Busy::Reading(..)));
+    let (sentence, notes, rules) =
+        caption.unwrap_or_else(|| (tr!(lang, hash_computing).into(), Vec::new(), &[]));
+    html! {
+        <div class="hash-answer" aria-busy={is_busy.to_string()}>
+            <div aria-live="polite">
+                <p>{sentence}</p>
+                <p class="note">{notes.join(if lang == Lang::En { " " } else { "" })}</p>
+            </div>
+            for &rule in rules {
+                <RuleLink {rule} />
+            }
+        </div>
+    }
+}
+
+/// Renders a message from `tr_parts!` with its slots in bold.
+pub fn emphasized(pieces: Vec<Piece<&String>>) -> Html {
+    let render = |piece: Piece<&String>| match piece {
+        Piece::Text(text) => html! { {text} },
+        Piece::Slot(text) => html! { <b>{text.clone()}</b> },
+    };
+    pieces.into_iter().map(render).collect()
+}
+
+/// Returns `None` while the result is being computed.
+fn panel_caption(state: &HashState, results: &Results, lang: Lang) -> Option<Caption> {
+    let HashedTemplate { workload, result, .. } = &*results.hashed;
+    Some(match state.panel {
+        Panel::Overview | Panel::Input | Panel::Versions => name_caption(state, &results.hashed, lang),
+        Panel::Compare => match &results.revisions {
+            Some(revisions) => (revisions.summary(lang).into(), Vec::new(), &["HS-6"]),
+            None => (
+                verdict(results.comparison.as_ref()?, lang),
+                Vec::new(),
+                &["HS-5", "HS-6"],
+            ),
+        },
+        Panel::Identify => matches_caption(state.label_matches.as_ref()?, lang),
+        Panel::Collision => {
+            let sentence = match &state.search {
+                Search::Idle => tr!(
+                    lang,
+                    hash_search_intro,
+                    workload = workload.title(),
+                    version = version(result.minor)
+                )
+                .into(),
+                Search::Running { .. } => tr!(lang, hash_searching).into(),
+                Search::Found(found) => emphasized(tr_parts!(
+                    lang,
+                    hash_found,
+                    [hash = &found.hash],
+                    version = version(found.minor)
+                )),
+                Search::Failed(cause) => cause.to_string().into(),
+            };
+            (sentence, Vec::new(), &["HS-9"])
+        }
+        Panel::Encoding => {
+            let sentence = tr_parts!(
+                lang,
+                hash_encoding,
+                [hash = &result.hash],
+                sum = result.sum.to_string()
+            );
+            (emphasized(sentence), Vec::new(), &["HS-1", "HS-4"])
+        }
+    })
+}
+
+fn name_caption(
+    state: &HashState,
+    HashedTemplate { workload, result, .. }: &HashedTemplate,
+    lang: Lang,
+) -> Caption {
+    let (title, minor, kind) = (workload.title(), version(result.minor), workload.named_kind());
+    let sentence = match &result.name {
+        Some(name) => tr_parts!(
+            lang,
+            hash_names,
+            [name = name],
+            version = minor,
+            kind = kind,
+            workload = title
+        ),
+        None => tr_parts!(
+            lang,
+            hash_value,
+            [hash = &result.hash],
+            version = minor,
+            workload = title
+        ),
+    };
+    let mut notes = Vec::new();
+    notes.extend(
+        state
+            .collision_count()
+            .map(|count| tr!(lang, hash_uses_count, count = count.to_string())),
+    );
+    notes.extend((!result.is_verified).then(|| tr!(lang, hash_defaults_unverified).into()));
+    notes.extend(result.depends_on_zone.then(|| tr!(lang, hash_time_zone).into()));
+    if notes.is_empty() {
+        notes.push(tr!(lang, hash_purpose, kind = workload.object.kind));
+    }
+    let rules: &[&str] = if workload.hashes_revision_data() {
+        &["HS-17", "HS-19"]
+    } else {
+        &["HS-3", "SP-3"]
+    };
+    (emphasized(sentence), notes, rules)
+}
+
+fn matches_caption(all: &LabelMatches, lang: Lang) -> Caption {
+    let mut unmatched = (all.unmatched > 0).then(|| tr!(lang, hash_labels_unmatched, count = all.unmatched));
+    let sentence = if all.matched > 0 {
+        let versions = version_ranges(&all.best_minors);
+        emphasized(tr_parts!(
+            lang,
+            hash_labels_matched,
+            [versions = &versions],
+            count = all.matched,
+            total = all.matches.len()
+        ))
+    } else {
+        unmatched
+            .take()
+            .unwrap_or_else(|| tr!(lang, hash_no_labels).into())
+            .into()
+    };
+    (sentence, unmatched.into_iter().collect(), &["HS-11", "HS-12"])
+}
+
+fn verdict(comparison: &Comparison, lang: Lang) -> Html {
+    let sides = [&comparison.first, &comparison.second];
+    let [hash, other] = sides.map(|side| &side.result.hash);
+    let [first, second] = match comparison.verdict {
+        Verdict::VersionsAgree | Verdict::VersionsDiffer => sides.map(|side| version(side.result.minor)),
+        _ => sides.map(|side| side.workload.label(lang)),
+    };
+    let count = comparison.differences.len();
+    emphasized(match comparison.verdict {
+        Verdict::Same => tr_parts!(lang, hash_same, [hash = hash], first = first, second = second),
+        Verdict::Collision => tr_parts!(
+            lang,
+            hash_collision,
+            [hash = hash],
+            first = first,
+            second = second,
+            count = count
+        ),
+        Verdict::Equivalent => tr_parts!(
+            lang,
+            hash_equivalent,
+            [hash = hash, other = other],
+            first = first,
+            second = second,
+            count = count
+        ),
+        Verdict::Different => tr_parts!(
+            lang,
+            hash_different,
+            [hash = hash, other = other],
+            first = first,
+            second = second,
+            count = count
+        ),
+        Verdict::VersionsAgree => tr_parts!(
+            lang,
+            hash_versions_agree,
+            [hash = hash],
+            first = first,
+            second = second
+        ),
+        Verdict::VersionsDiffer => tr_parts!(
+            lang,
+            hash_versions_differ,
+            [hash = hash, other = other],
+            first = first,
+            second = second,
+            count = count
+        ),
+    })
+}
