@@ -10,6 +10,9 @@ use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
 
+/// The width of a countdown or a status at a font size of 1.
+const STATUS_WIDTH: f64 = 8.6;
+
 /// An object that exists at some position, or an owner that appears only in references.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Entity {
@@ -77,7 +80,9 @@ impl Model {
                 is_namespace: is(NAMESPACE),
                 is_volume: is(VOLUME),
                 row_count: finalizers(object).count() + extra_rows,
-                row_width: names.map(|name| text_width(name, 1.0)).fold(0.0, f64::max),
+                row_width: names
+                    .map(|name| text_width(name, 1.0))
+                    .fold(extra_rows as f64 * STATUS_WIDTH, f64::max),
                 ..Entity::default()
             });
         }

@@ -88,7 +88,15 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         let widths = rows.flatten().map(|row| match row {
             Row::Note(text) | Row::Finalizer(text) => text_width(text, 1.0),
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
-            Row::Countdown(_) => 0.0,
+            Row::Countdown(countdown) => text_width(
+                &tr!(
+                    Lang::En,
+                    deletion_countdown,
+                    purpose = countdown.purpose,
+                    seconds = 30
+                ),
+                1.0,
+            ),
         });
         entity.row_width = widths.fold(0.0, f64::max);
     }

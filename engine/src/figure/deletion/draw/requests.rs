@@ -156,9 +156,10 @@ impl Scene<'_> {
             .as_ref()
             .map_or(reserved.bottom(), |object| object.rect.bottom());
         // Off-centre places leave the edges visible.
+        let offset = (0.22 * reserved.width).min(32.0);
         let lefts = [
-            reserved.centre().x + 18.0,
-            reserved.centre().x - 18.0 - width,
+            reserved.centre().x + offset,
+            reserved.centre().x - offset - width,
             pill.x,
         ];
         let row = |y: f64| lefts.map(|x| self.within_area(x, y, width, height));
@@ -167,7 +168,7 @@ impl Scene<'_> {
             &beside(reserved.right() - OVERLAP)[..],
             &row(bottom - OVERLAP),
             &beside(reserved.x + OVERLAP - width),
-            &row(reserved.y - height),
+            &row(reserved.y - height - 1.0),
         ];
         let page = Rect {
             height: self.layout.height - self.layout.area.y,
