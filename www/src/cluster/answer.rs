@@ -1,31 +1,28 @@
+//! A forecast, indexed by object.
+
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::{Fate, Impact, Verdict};
 use kubeloupe_formats::text::Lang;
 
-/// How a fate is marked: a shape, and a colour second.
+/// The categories of outcomes that have their own symbol and colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Mark {
-    /// It goes.
     Deleted,
-    /// It lives on without its owner.
     Orphaned,
-    /// It stays half deleted, or is never collected.
+    /// Its deletion is blocked, or it is never collected.
     Stuck,
-    /// Its deletion is still under way.
+    /// Its deletion is in progress.
     Waiting,
-    /// It is created.
     Created,
-    /// It is modified.
     Changed,
-    /// It was looked at and stays.
+    /// The garbage collector checked it and kept it.
     Kept,
-    /// Nothing happens to it.
     Untouched,
 }
 
 impl Mark {
-    /// The marks that are counted, in the order in which they are shown.
+    /// The marks that summaries count, in display order.
     pub const COUNTED: [Mark; 6] = [
         Mark::Deleted,
         Mark::Stuck,
@@ -35,7 +32,6 @@ impl Mark {
         Mark::Changed,
     ];
 
-    /// The mark of a fate.
     pub fn of(fate: Fate) -> Self {
         match fate {
             Fate::Deleted => Mark::Deleted,
@@ -49,7 +45,7 @@ impl Mark {
         }
     }
 
-    /// The word for style sheets and for the filter, the same in every language.
+    /// The name in style sheets and tests.
     pub fn word(self) -> &'static str {
         match self {
             Mark::Deleted => "deleted",
@@ -63,7 +59,6 @@ impl Mark {
         }
     }
 
-    /// The text of the legend.
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             Mark::Deleted => tr!(lang, outcome_deleted),
@@ -78,30 +73,27 @@ impl Mark {
     }
 }
 
-/// How many things have which mark because of the question.
+/// The number of objects with each mark, counting only what the deletion causes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Counts {
     marks: [usize; 8],
-    /// Things that go or change without the question being asked.
+    /// The objects that are deleted or changed even without it.
     pub anyway: usize,
 }
 
 impl Counts {
-    /// How many things have this mark.
     pub fn of(&self, mark: Mark) -> usize {
         self.marks[mark as usize]
     }
 }
 
-/// A forecast, laid over the catalog.
 #[derive(Clone, Debug)]
 pub struct Outcomes {
     /// Both stages of the forecast. Resolve the names in its verdicts with its own cluster: the catalog lacks those of
     /// created objects.
     pub impact: Impact,
-    /// What is counted in it.
     pub counts: Counts,
-    by_thing: Vec<u32>,
+    by_id: Vec<u32>,
     /// Indexes into [`Impact::if_finalized`].
     finalized: Map<ObjectId, usize>,
 }
@@ -109,9 +101,8 @@ pub struct Outcomes {
 const NO_VERDICT: u32 = u32::MAX;
 
 impl Outcomes {
-    /// Lays a forecast over the things that it is about.
     pub fn new(catalog: &Catalog, impact: Impact) -> Self {
-        let mut by_thing = vec![NO_VERDICT; catalog.entry_count()];
+        let mut by_id = vec![NO_VERDICT; catalog.entry_count()];
         let mut counts = Counts::default();
         for (number, verdict) in impact.forecast.verdicts.iter().enumerate() {
             let mark = Mark::of(verdict.fate);
@@ -121,7 +112,7 @@ impl Outcomes {
                 counts.anyway += 1;
             }
             if let Some(id) = catalog.of_object(&verdict.object) {
-                by_thing[id.0 as usize] = u32::try_from(number).expect("fewer verdicts than objects");
+                by_id[id.0 as usize] = u32::try_from(number).expect("fewer verdicts than objects");
             }
         }
         let finalized = impact
@@ -134,13 +125,13 @@ impl Outcomes {
             impact,
             finalized,
             counts,
-            by_thing,
+            by_id,
         }
     }
 
-    /// The verdict on a thing; `None` when nothing happens to it.
+    /// `None` if nothing happens to the object.
     pub fn verdict(&self, id: ObjectId) -> Option<&Verdict> {
-        let number = *self.by_thing.get(id.0 as usize)?;
+        let number = *self.by_id.get(id.0 as usize)?;
         (number != NO_VERDICT).then(|| &self.impact.forecast.verdicts[number as usize])
     }
 
@@ -155,30 +146,27 @@ impl Outcomes {
     pub fn thing(&self, catalog: &Catalog, verdict: &Verdict) -> Option<ObjectId> {
         catalog
             .of_object(&verdict.object)
-            .filter(|id| (id.0 as usize) < self.by_thing.len())
+            .filter(|id| (id.0 as usize) < self.by_id.len())
     }
 
-    /// The mark of a thing.
     pub fn mark(&self, id: ObjectId) -> Mark {
         self.verdict(id)
             .map_or(Mark::Untouched, |verdict| Mark::of(verdict.fate))
     }
 
-    /// Every thing that has a fate, with its mark.
+    /// Every object that has a verdict, with its mark.
     pub fn marks(&self) -> impl Iterator<Item = (ObjectId, Mark)> {
-        let things = self.by_thing.iter().zip(0_u32..);
-        things
-            .filter(|(number, _)| **number != NO_VERDICT)
-            .map(|(&number, thing)| {
+        let ids = self.by_id.iter().zip(0_u32..);
+        ids.filter(|(number, _)| **number != NO_VERDICT)
+            .map(|(&number, id)| {
                 let verdict = &self.impact.forecast.verdicts[number as usize];
-                (ObjectId(thing), Mark::of(verdict.fate))
+                (ObjectId(id), Mark::of(verdict.fate))
             })
     }
 }
 
 impl PartialEq for Outcomes {
-    /// An answer is made once and never changes. Every row of every list compares it when it is drawn anew, so what is
-    /// in it cannot be looked at.
+    /// Outcomes are immutable and large, so only their addresses are compared.
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }

@@ -1,3 +1,5 @@
+//! The objects of a cluster with their owners and dependents.
+
 use super::natural::natural;
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::Cluster;
@@ -6,58 +8,53 @@ use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::{Kinds, Name, Names, Object, ObjectKey, OwnerReference};
 use std::sync::Arc;
 
-/// The number of a thing in a [`Catalog`]: an object of the source, or an owner that only references name.
+/// An index into a [`Catalog`]: an object, or an owner that exists only in references.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ObjectId(pub u32);
 
-/// One thing and its neighbours.
 #[derive(Clone, Debug)]
 pub struct ObjectEntry {
-    /// The object as it was read; `None` for an owner that is not in the source.
+    /// The object as it was read or created. `None` for an absent owner.
     pub object: Option<Arc<Object>>,
-    /// What it is called.
     pub identity: Identity,
-    /// Its owners, in the order of its references.
+    /// In the order of its owner references.
     pub owners: Vec<Link>,
-    /// Who names it as an owner.
     pub dependents: Vec<ObjectId>,
 }
 
-/// One owner reference.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Link {
-    /// The owner that has the reference's uid.
+    /// The entry with the reference's UID.
     pub owner: ObjectId,
-    /// The reference itself.
     pub reference: OwnerReference,
 }
 
-/// Every thing of a source with its neighbours. Made once; the world changes, this does not.
+/// The entries are the objects that were read, then absent owners, then implied Namespaces, then the objects that
+/// playback creates. Entries never change, and ids stay valid when the catalog grows.
 #[derive(Clone, Debug)]
 pub struct Catalog {
     entries: Vec<ObjectEntry>,
     objects: usize,
-    /// Where the objects begin that came into being after the source was read.
+    /// The index of the first entry after the absent owners.
     later: usize,
     /// How many of the later entries are implied Namespaces. They come first.
     implied: usize,
     /// How many of the later entries [`Catalog::object_count`] omits.
     uncounted: usize,
-    /// The first thing with a uid.
+    /// The first entry with each UID.
     by_uid: Map<Name, ObjectId>,
-    /// The further ones, where different objects have one uid.
-    twins: Map<Name, Vec<ObjectId>>,
+    /// The other entries, if different objects share a UID.
+    duplicates: Map<Name, Vec<ObjectId>>,
     by_key: Map<ObjectKey, ObjectId>,
     names: Arc<Names>,
     kinds: Arc<Kinds>,
 }
 
 impl Catalog {
-    /// Numbers the objects in their order, then the owners that are missing among them.
     pub async fn new(objects: &[Arc<Object>], names: Arc<Names>, kinds: Arc<Kinds>, pace: &mut Pace) -> Self {
         let mut entries: Vec<ObjectEntry> = Vec::with_capacity(objects.len());
         let mut by_uid: Map<Name, ObjectId> = Map::default();
-        let mut twins: Map<Name, Vec<ObjectId>> = Map::default();
+        let mut duplicates: Map<Name, Vec<ObjectId>> = Map::default();
         let mut by_key = Map::default();
         for object in objects {
             pace.spend(3).await;
@@ -65,7 +62,7 @@ impl Catalog {
             let kind = kinds.get(object.kind);
             by_key.insert(object.key(), id);
             if *by_uid.entry(object.meta.uid).or_insert(id) != id {
-                twins.entry(object.meta.uid).or_default().push(id);
+                duplicates.entry(object.meta.uid).or_default().push(id);
             }
             entries.push(ObjectEntry {
                 object: Some(object.clone()),
@@ -87,7 +84,7 @@ impl Catalog {
                     ObjectId(number(entries.len() - 1))
                 });
                 let named = Identity::of_reference(&reference, object.meta.namespace);
-                let owner = best(&entries, first, twins.get(&reference.uid), &named);
+                let owner = best(&entries, first, duplicates.get(&reference.uid), &named);
                 entries[dependent].owners.push(Link { owner, reference });
                 let dependents = &mut entries[owner.0 as usize].dependents;
                 if dependents.last() != Some(&dependent_id) {
@@ -102,14 +99,13 @@ impl Catalog {
             entries,
             objects: count,
             by_uid,
-            twins,
+            duplicates,
             by_key,
             names,
             kinds,
         }
     }
 
-    /// One thing.
     pub fn get(&self, id: ObjectId) -> &ObjectEntry {
         &self.entries[id.0 as usize]
     }
@@ -119,15 +115,15 @@ impl Catalog {
         (id.0 as usize) < self.entries.len()
     }
 
-    /// All objects of the source.
+    /// All entries except absent owners.
     pub fn objects(&self) -> impl DoubleEndedIterator<Item = ObjectId> + use<> {
         let later = number(self.later)..number(self.entries.len());
         (0..number(self.objects)).chain(later).map(ObjectId)
     }
 
-    /// The same with objects that came into being while the source was watched: every thing keeps its number.
+    /// A copy with objects that playback has created.
     #[must_use]
-    pub fn grown(&self, created: &[Arc<Object>], names: Arc<Names>) -> Self {
+    pub fn with_created(&self, created: &[Arc<Object>], names: Arc<Names>) -> Self {
         let mut grown = self.clone();
         grown.names = names;
         for object in created {
@@ -155,14 +151,14 @@ impl Catalog {
         self.uncounted += usize::from(self.push(object));
     }
 
-    /// Whether this object has an entry. Different branches can give one uid to different objects.
+    /// Whether this object has an entry. After a rewind, another object can get the same UID.
     pub fn contains(&self, object: &Object) -> bool {
         let uid = object.meta.uid;
         let mut ids = self
             .by_uid
             .get(&uid)
             .into_iter()
-            .chain(self.twins.get(&uid).into_iter().flatten());
+            .chain(self.duplicates.get(&uid).into_iter().flatten());
         ids.any(|&id| {
             self.get(id)
                 .object
@@ -200,7 +196,7 @@ impl Catalog {
             }
         }
         if *self.by_uid.entry(object.meta.uid).or_insert(id) != id {
-            self.twins.entry(object.meta.uid).or_default().push(id);
+            self.duplicates.entry(object.meta.uid).or_default().push(id);
         }
         self.by_key.entry(object.key()).or_insert(id);
         let kind = self.kinds.get(object.kind);
@@ -213,39 +209,37 @@ impl Catalog {
         true
     }
 
-    /// The owners that only references name. They have their numbers between the objects that were read and those that
-    /// came into being later.
+    /// The owners that exist only in references.
     pub fn absent(&self) -> impl DoubleEndedIterator<Item = ObjectId> + use<> {
         (number(self.objects)..number(self.later)).map(ObjectId)
     }
 
-    /// The objects of the source as it was read.
+    /// The objects that were read.
     pub fn opened(&self) -> impl DoubleEndedIterator<Item = ObjectId> + ExactSizeIterator + use<> {
         (0..number(self.objects)).map(ObjectId)
     }
 
-    /// How many objects the source has.
+    /// The number of objects to display for the source.
     pub fn object_count(&self) -> usize {
         self.objects + self.entries.len() - self.later - self.uncounted
     }
 
-    /// How many things there are, missing owners among them.
+    /// The number of entries, including absent owners.
     pub fn entry_count(&self) -> usize {
         self.entries.len()
     }
 
-    /// The thing that this object is, or is a later state of.
+    /// The entry of an object, in any of its states.
     pub fn of_object(&self, object: &Object) -> Option<ObjectId> {
         let kind = self.kinds.get(object.kind);
         self.by_identity(&Identity::of(object, kind.preferred(), kind.kind))
     }
 
-    /// The thing with the uid of a reference of something in `namespace`; of several the one that it names.
+    /// The entry with the UID of a reference from an object in `namespace`.
     pub fn owner(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectId> {
         self.by_identity(&Identity::of_reference(reference, namespace))
     }
 
-    /// The object that the source has under this key.
     pub fn by_key(&self, key: &ObjectKey) -> Option<ObjectId> {
         self.by_key.get(key).copied()
     }
@@ -255,19 +249,19 @@ impl Catalog {
         self.by_uid.get(&uid).copied()
     }
 
-    /// The thing that an effect or a verdict speaks of.
+    /// The entry with this UID. Of several, the one that matches the rest of the identity best.
     pub fn by_identity(&self, identity: &Identity) -> Option<ObjectId> {
         let first = *self.by_uid.get(&identity.uid)?;
         Some(best(
             &self.entries,
             first,
-            self.twins.get(&identity.uid),
+            self.duplicates.get(&identity.uid),
             identity,
         ))
     }
 
-    /// The thing that a thing of the catalog before a change is now: what has its place, or else its uid. The strings
-    /// of the two have the same numbers, as far as the earlier one has them.
+    /// Maps an id of the catalog before an edit to this one, by key or else by UID. This catalog's names must extend
+    /// those of `before`.
     pub fn carried(&self, before: &Catalog, id: ObjectId) -> Option<ObjectId> {
         let entry = before.entries.get(id.0 as usize)?;
         let same_place = entry
@@ -277,42 +271,36 @@ impl Catalog {
         same_place.or_else(|| self.by_uid.get(&entry.identity.uid).copied())
     }
 
-    /// The text of a name.
     pub fn text(&self, name: Name) -> &str {
         self.names.text(name)
     }
 
-    /// The strings of the source.
     pub fn names(&self) -> &Arc<Names> {
         &self.names
     }
 
-    /// The kinds of the source.
     pub fn kinds(&self) -> &Arc<Kinds> {
         &self.kinds
     }
 
-    /// The kind's name of a thing.
     pub fn kind_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.kind)
     }
 
-    /// The thing's own name.
     pub fn name_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.name)
     }
 
-    /// The thing's namespace, empty where it has none.
+    /// Empty for a cluster-scoped object.
     pub fn namespace_of(&self, id: ObjectId) -> &str {
         self.text(self.get(id).identity.namespace)
     }
 
-    /// Whether the thing is an owner that the source does not have.
+    /// Whether this is an owner that exists only in references.
     pub fn is_absent(&self, id: ObjectId) -> bool {
         self.get(id).object.is_none()
     }
 
-    /// The first object of this kind, namespace and name.
     pub fn find(&self, kind: &str, namespace: &str, name: &str) -> Option<ObjectId> {
         let (kind, namespace, name) = (
             self.names.find(kind)?,
@@ -325,7 +313,7 @@ impl Catalog {
         })
     }
 
-    /// Orders two things as lists show them: by kind, then by name, numbers by their value.
+    /// Orders by kind, then by name, with numbers by their value.
     pub fn compare(&self, left: ObjectId, right: ObjectId) -> std::cmp::Ordering {
         let (one, other) = (&self.get(left).identity, &self.get(right).identity);
         self.names
@@ -335,26 +323,28 @@ impl Catalog {
     }
 }
 
-/// Of the things with one uid the one that `named` fits best; the first of those that fit equally well.
+/// Of the entries with one UID, the first that matches `named` best.
 fn best(
     entries: &[ObjectEntry],
     first: ObjectId,
-    twins: Option<&Vec<ObjectId>>,
+    duplicates: Option<&Vec<ObjectId>>,
     named: &Identity,
 ) -> ObjectId {
-    let Some(twins) = twins else { return first };
+    let Some(duplicates) = duplicates else {
+        return first;
+    };
     let fit = |id: ObjectId| {
         let one = &entries[id.0 as usize].identity;
         u8::from(one.kind == named.kind)
             + u8::from(one.name == named.name)
             + u8::from(one.namespace == named.namespace)
     };
-    let alike = twins.iter().take(TWINS_LOOKED_AT).copied();
+    let alike = duplicates.iter().take(MAX_DUPLICATES_COMPARED).copied();
     alike.fold(first, |best, one| if fit(one) > fit(best) { one } else { best })
 }
 
-/// How many things with one uid are looked at; in a real cluster there is one.
-const TWINS_LOOKED_AT: usize = 64;
+/// Bounds the search. In a real cluster, UIDs are unique.
+const MAX_DUPLICATES_COMPARED: usize = 64;
 
 fn absent(reference: &OwnerReference, namespace: Name) -> ObjectEntry {
     ObjectEntry {

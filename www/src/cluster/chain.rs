@@ -1,3 +1,5 @@
+//! Short descriptions of objects and verdicts.
+
 use super::catalog::Catalog;
 use crate::text::call_in;
 use kubeloupe_core::analyse::{ExplanationStep, Verdict};

@@ -1,11 +1,11 @@
+//! The owner graph as trees.
+
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::Name;
 
-/// Each object below one of its owners, so that ownership, which is a graph, can be listed as trees.
-///
-/// An object stands below its controlling owner, else below its first one, as long as that is an object of the same
-/// namespace; of a circle, one member stands at the top.
+/// An object's parent is its controller, or else its first owner, among the owners in its namespace. One object of
+/// each cycle is a root.
 #[derive(Clone, Debug)]
 pub struct Forest {
     parents: Vec<Option<ObjectId>>,
@@ -16,16 +16,15 @@ pub struct Forest {
 }
 
 impl Forest {
-    /// The trees of a catalog.
     pub async fn new(catalog: &Catalog, pace: &mut Pace) -> Self {
-        // Owners that only references name have their numbers among the objects'.
+        // Absent owners have ids too.
         let count = catalog.entry_count();
         let mut parents: Vec<Option<ObjectId>> = vec![None; count];
         for id in catalog.objects() {
             parents[id.0 as usize] = parent_of(catalog, id);
             pace.spend(1).await;
         }
-        break_circles(&mut parents);
+        break_cycles(&mut parents);
         let mut children: Vec<Vec<ObjectId>> = vec![Vec::new(); count];
         let mut namespaces: Vec<Name> = catalog
             .objects()
@@ -34,23 +33,23 @@ impl Forest {
         pace.spend(count).await;
         namespaces.sort_unstable();
         namespaces.dedup();
-        // The things without a namespace come last.
+        // Cluster-scoped objects come last.
         namespaces.sort_by(|&left, &right| {
             (left == Name::EMPTY)
                 .cmp(&(right == Name::EMPTY))
                 .then_with(|| catalog.names().compare(left, right))
         });
         let mut roots: Vec<Vec<ObjectId>> = vec![Vec::new(); namespaces.len()];
-        let place_of: kubeloupe_core::Map<Name, usize> = namespaces
+        let index_of: kubeloupe_core::Map<Name, usize> = namespaces
             .iter()
             .enumerate()
-            .map(|(place, &namespace)| (namespace, place))
+            .map(|(index, &namespace)| (namespace, index))
             .collect();
         for id in catalog.objects() {
             pace.spend(1).await;
             match parents[id.0 as usize] {
                 Some(parent) => children[parent.0 as usize].push(id),
-                None => roots[place_of[&catalog.get(id).identity.namespace]].push(id),
+                None => roots[index_of[&catalog.get(id).identity.namespace]].push(id),
             }
         }
         for list in children.iter_mut().chain(roots.iter_mut()) {
@@ -58,7 +57,7 @@ impl Forest {
             pace.spend(4 * list.len()).await;
         }
         let below = count_below(&parents);
-        // Trees first, single objects after them: what owns something is what one looks for.
+        // Owners come before objects without dependents.
         for list in &mut roots {
             list.sort_by_key(|id| below[id.0 as usize] == 0);
         }
@@ -71,22 +70,20 @@ impl Forest {
         }
     }
 
-    /// Below whom an object stands.
     pub fn parent(&self, id: ObjectId) -> Option<ObjectId> {
         self.parents.get(id.0 as usize).copied().flatten()
     }
 
-    /// Who stands directly below an object.
     pub fn children(&self, id: ObjectId) -> &[ObjectId] {
         self.children.get(id.0 as usize).map_or(&[], Vec::as_slice)
     }
 
-    /// How many objects stand below this one, at any depth.
+    /// The number of descendants.
     pub fn below(&self, id: ObjectId) -> u32 {
         self.below.get(id.0 as usize).copied().unwrap_or(0)
     }
 
-    /// The namespaces with the objects at the top of each.
+    /// Each namespace with its roots.
     pub fn namespaces(&self) -> impl ExactSizeIterator<Item = (Name, &[ObjectId])> {
         self.namespaces
             .iter()
@@ -110,18 +107,18 @@ fn parent_of(catalog: &Catalog, id: ObjectId) -> Option<ObjectId> {
         .map(|link| link.owner)
 }
 
-/// Takes the parent from one member of every circle.
-fn break_circles(parents: &mut [Option<ObjectId>]) {
-    // 0: not seen, 1: on the way up that is being followed, 2: known to lead to a root.
+/// Removes the parent of one object in every cycle.
+fn break_cycles(parents: &mut [Option<ObjectId>]) {
+    // 0: unvisited, 1: on the current path, 2: leads to a root.
     let mut seen = vec![0u8; parents.len()];
-    let mut way = Vec::new();
+    let mut path = Vec::new();
     for start in 0..parents.len() {
         let mut at = start;
         loop {
             match seen[at] {
                 0 => {
                     seen[at] = 1;
-                    way.push(at);
+                    path.push(at);
                     let Some(up) = parents[at] else { break };
                     at = up.0 as usize;
                 }
@@ -132,7 +129,7 @@ fn break_circles(parents: &mut [Option<ObjectId>]) {
                 _ => break,
             }
         }
-        for passed in way.drain(..) {
+        for passed in path.drain(..) {
             seen[passed] = 2;
         }
     }

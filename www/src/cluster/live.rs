@@ -1,3 +1,5 @@
+//! The state of an object at one step.
+
 use super::answer::Mark;
 use super::catalog::{Catalog, ObjectId};
 use super::log::ObjectLog;
@@ -6,34 +8,31 @@ use kubeloupe_core::sim::World;
 use kubeloupe_engine::picture::grace_percent;
 use kubeloupe_formats::text::Lang;
 
-/// What a thing is like at the present step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Live {
-    /// It is there, as it was.
+    /// It exists and is not being deleted.
     Here,
-    /// It lost a reference to an owner.
+    /// It has lost an owner reference.
     Freed,
     /// It is being deleted in the foreground and waits for its blocking dependents.
     WaitsForDependents,
-    /// It is being deleted, and its dependents are about to lose their reference to it.
+    /// It is being deleted with the Orphan policy.
     Orphaning,
-    /// A pod in its grace period; `percent` of it is over.
+    /// A Pod in its grace period, of which `percent` has elapsed.
     Stopping {
-        /// How much of the grace period is over.
         percent: u8,
     },
-    /// It is being deleted and a finalizer holds it.
+    /// A finalizer blocks its deletion.
     Held,
-    /// It was there and is gone.
     Gone,
-    /// Only references know of it.
+    /// It exists only in owner references.
     Absent,
-    /// It comes into being at a later step.
+    /// It is created at a later step.
     NotYet,
 }
 
 impl Live {
-    /// The word for style sheets and tests.
+    /// The name in style sheets and tests.
     pub fn word(self) -> &'static str {
         match self {
             Live::Here => "here",
@@ -48,7 +47,6 @@ impl Live {
         }
     }
 
-    /// The symbol for this state.
     pub fn mark(self) -> Mark {
         match self {
             Live::Here | Live::Absent | Live::NotYet => Mark::Untouched,
@@ -58,7 +56,6 @@ impl Live {
         }
     }
 
-    /// The status in words.
     pub fn label(self, lang: Lang) -> &'static str {
         match self {
             Live::Here => tr!(lang, status_exists),
@@ -74,20 +71,19 @@ impl Live {
     }
 }
 
-/// What a thing is like in this world.
 pub fn live(world: &World, catalog: &Catalog, id: ObjectId) -> Live {
     let Some(read) = &catalog.get(id).object else {
         return Live::Absent;
     };
     match world.api().get(&read.key()) {
         Some(stored) if stored.meta.uid == read.meta.uid => of_stored(world, read, stored),
-        // What was created while the history was watched has the version of its creation.
+        // An object that playback creates has the resourceVersion of its creation.
         Some(_) | None if read.meta.resource_version > world.api().last_version() => Live::NotYet,
         Some(_) | None => Live::Gone,
     }
 }
 
-/// Like [`live`], on the branch with this log: an object that only other branches create was never there.
+/// Like [`live`], for the run with this log. An object that only discarded steps created has never existed.
 pub fn live_on_branch(world: &World, catalog: &Catalog, log: &ObjectLog, id: ObjectId) -> Live {
     match live(world, catalog, id) {
         Live::Gone if catalog.is_created(id) && log.of(id).is_empty() => Live::NotYet,

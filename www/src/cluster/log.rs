@@ -1,37 +1,35 @@
+//! The history of each object during a run.
+
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Effect, Item};
 
-/// How much is kept of how a thing's story begins, and of how it ends.
+/// The number of events that are kept from the start of an object's history, and from its end.
 pub const KEPT_AT_EACH_END: usize = 24;
 
-/// Something that happened to a thing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Happened {
-    /// The position in the history after it.
+    /// The position after the event's step.
     pub position: usize,
-    /// When.
     pub at: Time,
-    /// What.
     pub effect: Effect,
 }
 
-/// What happened to each thing on the way that is shown.
 #[derive(Clone, Debug, Default)]
 pub struct ObjectLog {
-    by_thing: Map<ObjectId, Vec<Happened>>,
+    by_id: Map<ObjectId, Vec<Happened>>,
     left_out: Map<ObjectId, usize>,
 }
 
 impl ObjectLog {
-    /// Takes in the effects of a step.
+    /// Records the effects of a step.
     pub fn record(&mut self, catalog: &Catalog, position: usize, at: Time, effects: &[Effect]) {
         for effect in effects {
-            let Some(thing) = about(catalog, effect) else {
+            let Some(id) = about(catalog, effect) else {
                 continue;
             };
-            let list = self.by_thing.entry(thing).or_default();
+            let list = self.by_id.entry(id).or_default();
             list.push(Happened {
                 position,
                 at,
@@ -39,40 +37,35 @@ impl ObjectLog {
             });
             if list.len() > 2 * KEPT_AT_EACH_END {
                 list.remove(KEPT_AT_EACH_END);
-                *self.left_out.entry(thing).or_default() += 1;
+                *self.left_out.entry(id).or_default() += 1;
             }
         }
     }
 
-    /// Everything that something happened to.
     pub fn objects(&self) -> impl Iterator<Item = ObjectId> {
-        self.by_thing.keys().copied()
+        self.by_id.keys().copied()
     }
 
-    /// What happened to a thing, oldest first. Where something is left out, it stands after the first
-    /// [`KEPT_AT_EACH_END`].
-    pub fn of(&self, thing: ObjectId) -> &[Happened] {
-        self.by_thing.get(&thing).map_or(&[], Vec::as_slice)
+    /// An object's events, oldest first. Omitted events would come after the first [`KEPT_AT_EACH_END`].
+    pub fn of(&self, id: ObjectId) -> &[Happened] {
+        self.by_id.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// How much more happened to a thing than is kept.
-    pub fn left_out(&self, thing: ObjectId) -> usize {
-        self.left_out.get(&thing).copied().unwrap_or(0)
+    /// The number of omitted events.
+    pub fn left_out(&self, id: ObjectId) -> usize {
+        self.left_out.get(&id).copied().unwrap_or(0)
     }
 
-    /// The part of the log up to a position, for a branch that begins there.
+    /// The log up to a position.
     pub fn up_to(&self, position: usize) -> Self {
         let mut log = self.clone();
-        for list in log.by_thing.values_mut() {
+        for list in log.by_id.values_mut() {
             list.retain(|happened| happened.position <= position);
         }
-        // What is left out stands after the beginning, so it is of the part only where something after it is.
-        let by_thing = &log.by_thing;
-        log.left_out.retain(|thing, _| {
-            by_thing
-                .get(thing)
-                .is_some_and(|list| list.len() > KEPT_AT_EACH_END)
-        });
+        // Events are only omitted between two kept parts.
+        let by_id = &log.by_id;
+        log.left_out
+            .retain(|id, _| by_id.get(id).is_some_and(|list| list.len() > KEPT_AT_EACH_END));
         log
     }
 }

@@ -1,11 +1,13 @@
+//! Natural sort order.
+
 use std::cmp::Ordering;
 
-/// Orders two names as people count: `web-2` before `web-10`.
+/// Compares numbers by their value: `web-2` comes before `web-10`.
 pub fn natural(left: &str, right: &str) -> Ordering {
     let (mut one, mut other) = (left.as_bytes(), right.as_bytes());
     loop {
         let (Some(&first), Some(&second)) = (one.first(), other.first()) else {
-            // Equal but for zeros in front of a number: some order has to hold.
+            // Names that differ only in leading zeros still need an order.
             return one.len().cmp(&other.len()).then_with(|| left.cmp(right));
         };
         if first.is_ascii_digit() && second.is_ascii_digit() {
@@ -27,7 +29,7 @@ pub fn natural(left: &str, right: &str) -> Ordering {
     }
 }
 
-/// The digits at the beginning, without zeros in front, and what follows them.
+/// Splits off the leading digits, without leading zeros.
 fn number(text: &[u8]) -> (&[u8], &[u8]) {
     let end = text
         .iter()
@@ -43,7 +45,7 @@ mod tests {
     use super::natural;
 
     #[test]
-    fn numbers_count() {
+    fn numbers_sort_by_value() {
         let mut names = ["web-10", "web-2", "web", "web-02", "web-2a", "db-1", "web-1"];
         names.sort_by(|left, right| natural(left, right));
         assert_eq!(

@@ -1,42 +1,38 @@
+//! Classifies owner references as the garbage collector would.
+
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::object::{Name, Object, ObjectKey, OwnerReference};
 use kubeloupe_core::sim::{ReferenceClass, World};
 
-/// One owner reference as a collector would find it now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ownership {
-    /// The reference.
     pub reference: OwnerReference,
-    /// The thing with its uid.
+    /// The entry with the reference's UID.
     pub thing: Option<ObjectId>,
-    /// Its class; `None` where the collector cannot tell.
+    /// `None` if the collector cannot look the owner up.
     pub class: Option<ReferenceClass>,
-    /// Why.
     pub because: OwnerState,
-    /// The rule by which that is so.
+    /// The id of the rule that applies.
     pub rule: &'static str,
 }
 
-/// What the owner that a reference names is like.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OwnerState {
-    /// It is there.
     Lives,
-    /// It is taken as being there, since objects of its kind were not opened.
+    /// It is assumed to exist, because the dump has no objects of its kind.
     Assumed,
     /// It is being deleted in the foreground.
     Waits,
-    /// It is being deleted otherwise.
+    /// It is being deleted with another policy.
     Deleting,
-    /// There is no such object.
     Gone,
-    /// The name is there with another uid.
+    /// An object has this name, but another UID.
     OtherUid,
-    /// The uid is that of an object in this other namespace.
+    /// The UID belongs to an object in this other namespace.
     Elsewhere(Name),
     /// The kind is not served.
     UnknownKind,
-    /// Something without a namespace names an owner of a namespaced kind.
+    /// A cluster-scoped object references a namespaced kind.
     WrongScope,
 }
 

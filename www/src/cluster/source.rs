@@ -1,3 +1,5 @@
+//! An open cluster, and the built-in samples.
+
 use super::catalog::Catalog;
 use super::forest::Forest;
 use kubeloupe_core::analyse::Cascade;
@@ -9,20 +11,18 @@ use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 
-/// Something that was opened: its objects, arranged for looking at.
+/// The objects of an open cluster, indexed for display.
 #[derive(Clone, Debug)]
 pub struct Source {
-    /// What it is called: a file's name, a sample's.
+    /// The name of the file, sample or drawing.
     pub name: String,
-    /// Its objects and their neighbours.
     pub catalog: Catalog,
-    /// Its objects as trees.
     pub forest: Forest,
-    /// What was assumed, made up or left out while it was read.
+    /// What was skipped or assumed while reading the input.
     pub notes: Vec<Note>,
-    /// Strings and kinds, and the version that is simulated.
+    /// The names, the kinds and the simulated version.
     pub cluster: Cluster,
-    /// Which moment is time 0.
+    /// The time that is virtual time 0.
     pub epoch: Epoch,
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
@@ -32,14 +32,13 @@ pub struct Source {
     pub inferred_version: Option<InferredVersion>,
 }
 
-/// A cluster that comes with the page.
+/// A built-in cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Sample {
-    /// What it is called in addresses and attributes.
+    /// Its name in links and in the element's `sample` attribute.
     pub slug: &'static str,
-    /// What it is called.
     pub name: &'static str,
-    /// `kubectl get -o json` of it.
+    /// The output of `kubectl get -o json`.
     pub json: &'static str,
     /// The kind, namespace and name of the object that is planned for deletion when the sample opens.
     pub target: (&'static str, &'static str, &'static str),
@@ -56,7 +55,7 @@ impl Sample {
         cascade: Cascade::Background,
         target: ("Deployment", "shop", "web"),
     };
-    /// A healthy cluster with a few odd references in it.
+    /// A healthy cluster with a few unusual owner references.
     pub const SHOP: Sample = Sample {
         slug: "shop",
         name: "shop-cluster",
@@ -64,7 +63,7 @@ impl Sample {
         cascade: Cascade::Foreground,
         target: ("Deployment", "shop", "web"),
     };
-    /// The same cluster later, full of objects that will not go.
+    /// The same cluster with many blocked deletions.
     pub const STUCK: Sample = Sample {
         slug: "stuck",
         name: "stuck-cluster",
@@ -74,17 +73,14 @@ impl Sample {
     };
     /// The sample that a new tab opens.
     pub const DEFAULT: Sample = Sample::BASIC;
-    /// All of them.
     pub const ALL: [Sample; 3] = [Sample::BASIC, Sample::SHOP, Sample::STUCK];
 
-    /// The sample with this slug.
     pub fn of_slug(slug: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|sample| sample.slug == slug)
     }
 }
 
 impl Source {
-    /// Arranges the objects of something that was read.
     pub fn new(name: String, objects: &[Arc<Object>], cluster: &Cluster, notes: Vec<Note>) -> Self {
         complete(Source::in_slices(
             name,
@@ -139,7 +135,7 @@ impl Source {
 }
 
 impl PartialEq for Source {
-    /// A source is opened once and never changes.
+    /// A source is immutable, so comparing addresses suffices.
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }

@@ -1,6 +1,8 @@
+//! Writes to the clipboard.
+
 use wasm_bindgen_futures::JsFuture;
 
-/// Puts a text on the clipboard. Returns whether the browser lets it.
+/// Returns whether the browser allowed it.
 pub async fn copy(text: &str) -> bool {
     let Some(window) = web_sys::window() else {
         return false;

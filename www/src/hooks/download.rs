@@ -1,8 +1,10 @@
+//! Saves data as a file.
+
 use js_sys::{Array, JsString};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// Saves a text as a file. Returns whether the browser lets it.
+/// Returns whether the browser allowed it.
 pub fn download(name: &str, media_type: &str, text: &str) -> bool {
     let parts = Array::of1(&JsString::from(text));
     let options = BlobPropertyBag::new();
@@ -12,7 +14,6 @@ pub fn download(name: &str, media_type: &str, text: &str) -> bool {
         .is_ok()
 }
 
-/// Saves a blob as a file.
 pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
     let document = web_sys::window()
         .and_then(|window| window.document())
@@ -22,6 +23,6 @@ pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
     anchor.set_href(&url);
     anchor.set_download(name);
     anchor.click();
-    // The click has begun the download, which holds the blob from here on.
+    // The download holds its own reference to the blob.
     Url::revoke_object_url(&url)
 }

@@ -12,13 +12,13 @@ use web_sys::{
     Blob, DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 
-/// Folders in folders are followed so far.
-const DEEPEST: usize = 32;
+/// The maximum depth of folders.
+const MAX_FOLDER_DEPTH: usize = 32;
 /// Small files are read at once up to this total, so that scenarios can be recognised. The others are streamed.
 const PRELOADED_BYTES: f64 = (2 << 20) as f64;
 /// How much of each end of a larger file is searched for the key of a scenario.
 const PROBED_BYTES: f64 = (64 << 10) as f64;
-/// The maximum number of larger files that are searched in this way.
+/// The maximum number of larger files that are searched in this path.
 const PROBED_FILES: usize = 64;
 
 /// Files that the user chose. It holds only references to them, so they can be read again.
@@ -45,7 +45,7 @@ impl FileSelection {
         }
     }
 
-    /// The files of a file picker. Those of a folder have their path in it as their name.
+    /// The files of a file picker. Those in a folder are named by their path.
     pub(super) fn of_list(list: &FileList) -> Self {
         let mut selection = FileSelection::default();
         let mut in_folder = Vec::new();
@@ -130,19 +130,18 @@ async fn may_be_scenario(blob: &Blob) -> bool {
             .any(|key| text.contains(key))
     };
     let head = text(0.0).await;
-    let first_key = head.trim_start_matches(|letter: char| !letter.is_ascii_alphabetic());
+    let first_key = head.trim_start_matches(|character: char| !character.is_ascii_alphabetic());
     !first_key.starts_with("apiVersion")
         && (has_key(&head) || has_key(&text((blob.size() - PROBED_BYTES).max(0.0)).await))
 }
 
-/// What is dropped on the page. It has to be looked through at once: the browser takes it away after the event.
+/// The content of a drop. It must be taken during the event, after which the browser withdraws it.
 pub(super) struct Dropped {
     entries: Vec<FileSystemEntry>,
     files: Vec<File>,
 }
 
 impl Dropped {
-    /// The files and folders of a drop.
     pub(super) fn of(transfer: &DataTransfer) -> Self {
         let items = transfer.items();
         let mut dropped = Dropped {
@@ -151,7 +150,7 @@ impl Dropped {
         };
         for number in 0..items.length() {
             let Some(item) = items.get(number) else { continue };
-            // A browser that knows no entries, or has none for this item, has the file.
+            // Without an entry, the item is a plain file.
             match item.webkit_get_as_entry() {
                 Ok(Some(entry)) => dropped.entries.push(entry),
                 _ => dropped.files.extend(item.get_as_file().ok().flatten()),
@@ -184,7 +183,7 @@ impl Dropped {
                 break;
             }
             if entry.is_directory() {
-                let listed = if depth <= DEEPEST {
+                let listed = if depth <= MAX_FOLDER_DEPTH {
                     children(entry.unchecked_ref()).await
                 } else {
                     None
@@ -211,18 +210,18 @@ impl Dropped {
     }
 }
 
-/// What is in a folder: it is told in parts, until a part is empty.
+/// Lists a folder. The browser returns batches until one is empty.
 async fn children(folder: &FileSystemDirectoryEntry) -> Option<Vec<FileSystemEntry>> {
     let reader = folder.create_reader();
     let mut children = Vec::new();
     loop {
-        let told = Promise::new(&mut |resolve, reject| {
+        let promise = Promise::new(&mut |resolve, reject| {
             if let Err(error) = reader.read_entries_with_callback_and_callback(&resolve, &reject) {
-                // Nobody listens to what a rejection returns.
+                // Rejecting a promise cannot fail.
                 let _ = reject.call1(&JsValue::NULL, &error);
             }
         });
-        let part: Array = JsFuture::from(told).await.ok()?.unchecked_into();
+        let part: Array = JsFuture::from(promise).await.ok()?.unchecked_into();
         if part.length() == 0 {
             return Some(children);
         }
@@ -231,6 +230,7 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Option<Vec<FileSystemEnt
 }
 
 async fn file_of(entry: &FileSystemFileEntry) -> Option<File> {
-    let told = Promise::new(&mut |resolve, reject| entry.file_with_callback_and_callback(&resolve, &reject));
-    JsFuture::from(told).await.ok().map(JsCast::unchecked_into)
+    let promise =
+        Promise::new(&mut |resolve, reject| entry.file_with_callback_and_callback(&resolve, &reject));
+    JsFuture::from(promise).await.ok().map(JsCast::unchecked_into)
 }

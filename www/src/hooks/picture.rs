@@ -1,3 +1,5 @@
+//! Exports a picture as SVG or PNG.
+
 use super::download::download_blob;
 use js_sys::{Array, JsString, Promise};
 use wasm_bindgen::closure::Closure;
@@ -5,24 +7,21 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
-/// How many pixels a unit of the picture gets in a PNG.
+/// Pixels per unit of the picture in a PNG.
 const SCALE: f64 = 2.0;
 
-/// The widest and highest PNG, in pixels: what every browser's canvas can hold.
-const MOST_PIXELS: f64 = 8_192.0;
+/// The largest canvas side that every browser supports.
+const MAX_PIXELS: f64 = 8_192.0;
 
-/// A drawing of the page as a file of its own.
 pub struct SavedPicture {
-    /// The file.
+    /// The SVG source.
     pub text: String,
-    /// Its width, in the picture's units.
     pub width: f64,
-    /// Its height.
     pub height: f64,
 }
 
 impl SavedPicture {
-    /// Saves it as a PNG. Returns whether the browser lets it.
+    /// Returns whether the browser allowed it.
     pub async fn save_png(&self, name: &str) -> bool {
         match self.png().await {
             Ok(blob) => download_blob(name, &blob).is_ok(),
@@ -41,7 +40,7 @@ impl SavedPicture {
         let loaded = JsFuture::from(image.decode()).await;
         Url::revoke_object_url(&url)?;
         loaded?;
-        let scale = SCALE.min(MOST_PIXELS / self.width.max(self.height));
+        let scale = SCALE.min(MAX_PIXELS / self.width.max(self.height));
         let document = web_sys::window()
             .and_then(|window| window.document())
             .ok_or(JsValue::NULL)?;
@@ -65,7 +64,7 @@ impl SavedPicture {
         )?;
         let blob = Promise::new(&mut |resolve, _| {
             let done = Closure::once_into_js(move |blob: JsValue| resolve.call1(&JsValue::NULL, &blob));
-            // A canvas refuses only what it may not read, and that calls nobody: then the promise is never kept.
+            // This fails only for a canvas with cross-origin content.
             let _ = canvas.to_blob(done.unchecked_ref());
         });
         JsFuture::from(blob).await?.dyn_into()

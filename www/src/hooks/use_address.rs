@@ -1,3 +1,5 @@
+//! Routing by URL fragment.
+
 use super::{address, addressed_lens};
 use crate::state::Screen;
 use crate::store::{use_shell, use_stores};

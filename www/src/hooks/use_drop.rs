@@ -1,3 +1,5 @@
+//! Opens dropped, pasted and chosen files.
+
 use super::gather::{Dropped, FileSelection};
 use crate::state::Inputs;
 use crate::store::{Stores, use_stores};
@@ -7,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, DragEvent, Element, EventTarget, FileList, Node};
 use yew::prelude::*;
 
-/// Opens what is dropped anywhere on the page, or pasted outside a field. Returns whether something is held over it.
+/// Opens what is dropped anywhere, or pasted outside a text field. Returns whether a drag is over the app.
 #[hook]
 pub fn use_drop(pasted_name: &'static str) -> bool {
     let stores = use_stores();
@@ -30,7 +32,7 @@ fn listen(
     pasted_name: &'static str,
 ) -> [EventListener; 4] {
     let options = EventListenerOptions::enable_prevent_default;
-    // A window contains every node of its page.
+    // For a page, this is the window, which is not a node and contains everything.
     let ground: Option<Node> = listened.dyn_ref().cloned();
     let (entering, leaving, dropping) = (over.setter(), over.setter(), over.setter());
     let (dropped, pasted) = (stores.clone(), stores.clone());
@@ -77,7 +79,7 @@ fn listen(
     ]
 }
 
-/// Reads the files of a list and opens them together.
+/// Opens the files of a picker together.
 pub fn open_list(stores: &Stores, list: FileList) {
     open(stores, FileSelection::of_list(&list));
 }
@@ -87,7 +89,7 @@ pub fn open_text(stores: &Stores, name: &str, text: &str) {
     open(stores, FileSelection::of_text(name, text));
 }
 
-/// Reads the files of a list for somebody else.
+/// Reads the files of a picker without opening them.
 pub fn gather_list(list: FileList, take: impl FnOnce(Inputs) + 'static) {
     let selection = FileSelection::of_list(&list);
     spawn_local(async move { take(selection.gather().await.inputs) });

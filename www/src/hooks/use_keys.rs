@@ -1,3 +1,5 @@
+//! Keyboard shortcuts. The focused control gets each key first.
+
 use crate::state::{Screen, Sheet};
 use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -6,14 +8,14 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-/// The keys that work anywhere in what the visualizer has of the page. Whoever has the focus comes first and keeps what it understands.
+/// The shell's shortcuts.
 #[hook]
 pub fn use_keys() {
     let stores = use_stores();
     use_window_keys(true, move |event| press(&stores, event));
 }
 
-/// The keys of a lens, while it is looked through. The handler says whether it understood the key.
+/// The shortcuts of a lens while it is shown. The handler returns whether it used the key.
 #[hook]
 pub fn use_lens_keys(hidden: bool, handler: Callback<KeyboardEvent, bool>) {
     use_window_keys(!hidden, move |event| handler.emit(event.clone()));
@@ -21,7 +23,7 @@ pub fn use_lens_keys(hidden: bool, handler: Callback<KeyboardEvent, bool>) {
 
 #[hook]
 fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, press: F) {
-    // The handler of the latest render is the one that is called.
+    // A new handler must not add the listener again.
     let latest = use_mut_ref(|| None::<F>);
     *latest.borrow_mut() = Some(press);
     let stores = use_stores();
@@ -76,7 +78,7 @@ fn is_typing(event: &KeyboardEvent) -> bool {
     let Some(element) = element else { return false };
     let name = element.tag_name();
     match name.as_str() {
-        // A slider moves by some keys, and types nothing.
+        // A slider uses navigation keys, but no characters.
         "INPUT" if element.get_attribute("type").as_deref() == Some("range") => {
             event.key().chars().count() > 1
         }

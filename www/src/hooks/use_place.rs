@@ -1,3 +1,5 @@
+//! Observes the size of an element.
+
 use gloo_events::EventListener;
 use kubeloupe_engine::picture::Size;
 use wasm_bindgen::JsCast;
@@ -5,7 +7,6 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
-/// The size of an element, kept up to date.
 #[hook]
 pub fn use_size(node: NodeRef) -> Size {
     let size = use_state_eq(|| Size {
@@ -16,21 +17,21 @@ pub fn use_size(node: NodeRef) -> Size {
         let size = size.clone();
         use_effect_with(node, move |node| {
             let element = node.cast::<Element>();
-            let watched = element.map(|element| Watched::new(&element, size.setter()));
-            move || drop(watched)
+            let observer = element.map(|element| SizeObserver::new(&element, size.setter()));
+            move || drop(observer)
         });
     }
     *size
 }
 
-/// An element whose size is watched, until this is dropped.
-struct Watched {
+/// Observes an element until it is dropped.
+struct SizeObserver {
     observer: Option<ResizeObserver>,
     _closure: Closure<dyn FnMut()>,
     _listener: Option<EventListener>,
 }
 
-impl Watched {
+impl SizeObserver {
     fn new(element: &Element, setter: UseStateSetter<Size>) -> Self {
         let measured = element.clone();
         let measure = move || {
@@ -46,10 +47,10 @@ impl Watched {
         if let Some(observer) = &observer {
             observer.observe(element);
         }
-        // Without an observer at least the window tells.
+        // Without `ResizeObserver`, follow the window's size.
         let window = web_sys::window().filter(|_| observer.is_none());
         let listener = window.map(|window| EventListener::new(&window, "resize", move |_| measure()));
-        Watched {
+        SizeObserver {
             observer,
             _closure: closure,
             _listener: listener,
@@ -57,7 +58,7 @@ impl Watched {
     }
 }
 
-impl Drop for Watched {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();

@@ -1,3 +1,5 @@
+//! Loads the YAML parser, which is a separate WebAssembly module, on demand.
+
 use crate::state::ScenarioSource;
 use js_sys::{Function, Promise};
 use kubeloupe_formats::input::use_yaml_parser;
@@ -11,14 +13,14 @@ thread_local! {
     static LOADED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Says how the parser of YAML is loaded, which is a module of its own: `load` promises the bindings of `web/yaml`, and may
-/// be called more than once.
+/// Sets the function that loads the parser. It returns a promise of the bindings of `web/yaml`, and can be called
+/// repeatedly.
 #[wasm_bindgen(js_name = useYaml)]
 pub fn use_yaml(load: Function) {
     LOADER.set(Some(load));
 }
 
-/// Loads the parser of YAML unless it is there. Returns whether it is.
+/// Returns whether the parser is available.
 pub async fn load_yaml() -> bool {
     if LOADED.get() {
         return true;
@@ -44,11 +46,11 @@ async fn loaded() -> Option<JsValue> {
     JsFuture::from(promise).await.ok()
 }
 
-/// Whether something is no JSON, and what reads it is not there.
+/// Whether the parser is not loaded yet and one of the texts is not JSON.
 pub fn wants_yaml<'b>(texts: impl IntoIterator<Item = &'b [u8]>) -> bool {
     let is_other = |bytes: &[u8]| {
         let first = bytes.trim_ascii_start().first();
-        // What is compressed says so once it is unpacked.
+        // The reader asks for the parser later if a gzip file needs it.
         first.is_some_and(|first| !matches!(first, b'{' | b'[' | 0x1f))
     };
     !LOADED.get() && texts.into_iter().any(is_other)

@@ -1,12 +1,11 @@
-use super::{DeletionSession, Frame};
-use crate::text::{Narration, describe_action, rule_of, tell};
-use kubeloupe_core::sim::{Action, Effect};
-use kubeloupe_formats::text::Lang;
+//! The caption of a step. The engine writes those of key steps.
 
-/// More sentences than these are evidence, not narration; the calls and queues show it.
-const SENTENCES: usize = 3;
-/// More rules than these do not fit beside the sentence.
-const RULES: usize = 3;
+use super::{DeletionSession, Frame};
+use crate::text::{Narration, describe_action, rule_of};
+use kubeloupe_core::sim::{Action, Effect};
+use kubeloupe_formats::text::{Lang, sentence};
+
+const MAX_SENTENCES: usize = 3;
 
 /// Texts for one step, in the order of [`Lang::ALL`].
 #[derive(Clone, Debug, Default)]
@@ -20,18 +19,17 @@ pub(super) struct Captions {
 }
 
 impl Captions {
-    pub(super) fn of(player: &DeletionSession) -> Self {
-        let (world, position, steps) = (player.world(), player.position(), player.key_steps());
-        let closing =
-            (player.is_complete() && position == player.length()).then(|| steps.closing(world, position));
-        let action = player
+    pub(super) fn of(run: &DeletionSession) -> Self {
+        let (world, position, steps) = (run.world(), run.position(), run.key_steps());
+        let closing = (run.is_complete() && position == run.length()).then(|| steps.closing(world, position));
+        let action = run
             .last_action()
-            .filter(|action| player.effects().is_empty() || matches!(action, Action::Fault(_)));
+            .filter(|action| run.effects().is_empty() || matches!(action, Action::Fault(_)));
         Captions {
             key: Lang::ALL.map(|lang| steps.caption(position, &world.cluster().names, lang)),
             closing: closing.map(|event| Lang::ALL.map(|lang| event.caption(lang).to_owned())),
             action: action.map(|action| {
-                Lang::ALL.map(|lang| describe_action(lang, world, &|time| player.since_start(time), action))
+                Lang::ALL.map(|lang| describe_action(lang, world, &|time| run.since_start(time), action))
             }),
         }
     }
@@ -54,28 +52,9 @@ pub fn narrate(frame: &Frame, lang: Lang, detailed: bool) -> Narration {
     narration
 }
 
-/// Describes the most significant effects of a step.
-fn describe_effects(frame: &Frame, language: Lang) -> Narration {
+/// Describes a step by its decisions and writes, or else by its first effects.
+fn describe_effects(frame: &Frame, lang: Lang) -> Narration {
     let (names, kinds) = (&frame.cluster.names, &frame.cluster.kinds);
-    let mut told: Vec<(u8, usize, &Effect)> = frame
-        .effects
-        .iter()
-        .enumerate()
-        .filter_map(|(number, effect)| Some((weight(effect)?, number, effect)))
-        .collect();
-    if told.is_empty() {
-        told.extend(
-            frame
-                .effects
-                .iter()
-                .enumerate()
-                .map(|(number, effect)| (0, number, effect)),
-        );
-    }
-    told.sort_by_key(|&(weight, number, _)| (weight, number));
-    told.truncate(SENTENCES);
-    // Told in the order in which it happened.
-    told.sort_by_key(|&(_, number, _)| number);
     let mut narration = Narration::default();
     if let Some((controller, key)) = frame.reconciler {
         let object = format!(
@@ -83,47 +62,19 @@ fn describe_effects(frame: &Frame, language: Lang) -> Narration {
             names.text(kinds.get(key.kind).kind),
             names.text(key.name)
         );
-        let text = tr!(language, action_sync, controller = controller, object = object);
-        narration.add(&tr!(language, app_sentence, text = text));
+        let text = tr!(lang, action_sync, controller = controller, object = object);
+        narration.add(&tr!(lang, app_sentence, text = text));
     }
-    for (_, _, effect) in told {
-        narration.add(&tell(effect, names, kinds, language));
+    let is_result = |effect: &Effect| matches!(effect, Effect::Decided { .. } | Effect::Written { .. });
+    let has_results = frame.effects.iter().any(is_result);
+    let effects = frame
+        .effects
+        .iter()
+        .filter(|effect| !has_results || is_result(effect));
+    for effect in effects.take(MAX_SENTENCES) {
+        narration.add(&sentence(effect, names, kinds, lang));
         let rule = rule_of(effect).filter(|rule| !narration.rules.contains(rule));
-        if narration.rules.len() < RULES {
-            narration.rules.extend(rule);
-        }
+        narration.rules.extend(rule);
     }
     narration
-}
-
-/// How much an effect matters to the story of a step, the weightiest first; `None` for evidence.
-fn weight(effect: &Effect) -> Option<u8> {
-    match effect {
-        Effect::Decided { .. } => Some(0),
-        Effect::Written { .. }
-        | Effect::EventRecorded(_)
-        | Effect::MonitorStarted { .. }
-        | Effect::MonitorsStarted { .. }
-        | Effect::MonitorStopped { .. }
-        | Effect::MonitorBroke { .. }
-        | Effect::WorkersStarted { .. } => Some(1),
-        Effect::Delivered { .. }
-        | Effect::TakenIn { .. }
-        | Effect::Dropped { .. }
-        | Effect::ClockMoved { .. }
-        | Effect::DiscoveryRound { .. }
-        | Effect::MapperReset { .. }
-        | Effect::Throttled { .. }
-        | Effect::Waits { .. } => Some(2),
-        Effect::NodeAdded { .. }
-        | Effect::VirtualAdded { .. }
-        | Effect::NodeObserved { .. }
-        | Effect::NodeReidentified { .. }
-        | Effect::NodeUpdated { .. }
-        | Effect::NodeRemoved { .. } => Some(3),
-        Effect::Dequeued { .. } => Some(4),
-        Effect::Enqueued { .. } => Some(5),
-        Effect::Forgotten { .. } => Some(6),
-        _ => None,
-    }
 }

@@ -1,3 +1,5 @@
+//! The run of the Deletion lens.
+
 use super::recorder::{DeletionRecorder, relative};
 use crate::cluster::{ObjectLog, Source};
 use kubeloupe_core::object::Time;
@@ -6,13 +8,18 @@ use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{Run, Session};
 use kubeloupe_formats::result::StepResult;
 use kubeloupe_formats::scenario::Scenario;
+use serde_json::Value;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// The Deletion lens's queries on a session with one run. Times are relative to the run's start.
 #[derive(Clone, Debug)]
-pub struct DeletionSession(Session<DeletionRecorder>);
+pub struct DeletionSession {
+    session: Session<DeletionRecorder>,
+    /// The user's requests as scenario actions, each with the position before it.
+    pub(super) performed: Vec<(usize, Value)>,
+}
 
 /// Why a step or a seek failed.
 pub type PlayerError = HistoryError;
@@ -21,13 +28,13 @@ impl Deref for DeletionSession {
     type Target = Run<DeletionRecorder>;
 
     fn deref(&self) -> &Self::Target {
-        self.0.primary()
+        self.session.primary()
     }
 }
 
 impl DerefMut for DeletionSession {
     fn deref_mut(&mut self) -> &mut Self::Target {
-        &mut self.0.runs_mut()[0]
+        &mut self.session.runs_mut()[0]
     }
 }
 
@@ -35,9 +42,7 @@ impl DeletionSession {
     /// Starts with `actions`, in a world whose controllers are running.
     pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, PlayerError> {
         let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::without_background());
-        Ok(DeletionSession(Session::new(
-            Run::new(world, recorder).starting_with(actions)?,
-        )))
+        Ok(Self::from_run(Run::new(world, recorder).starting_with(actions)?))
     }
 
     /// Plays a scenario in a world whose controllers took `startup` steps to fill their caches.
@@ -45,26 +50,48 @@ impl DeletionSession {
         let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::default());
         let mut run = Run::new(world, recorder).playing(scenario);
         run.max_steps = run.max_steps.saturating_sub(startup);
-        DeletionSession(Session::new(run))
+        Self::from_run(run)
+    }
+
+    fn from_run(run: Run<DeletionRecorder>) -> Self {
+        DeletionSession {
+            session: Session::new(run),
+            performed: Vec::new(),
+        }
     }
 
     /// Advances the session with `schedule`.
     pub fn run_ahead(&mut self, schedule: Schedule, steps: u32) -> Result<bool, PlayerError> {
         self.schedule = schedule;
-        self.0.advance(steps)
+        self.session.advance(steps)
     }
 
     /// Discards the steps after the position.
     pub fn truncate_later_steps(&mut self) -> Result<(), PlayerError> {
         let position = self.position();
         self.truncate()?;
+        let length = self.length();
+        self.performed.retain(|(at, _)| *at < length);
         self.seek(position)
     }
 
-    /// Takes a step at the position, in place of all later ones.
-    pub fn replace_next_step(&mut self, action: &Action) -> Result<(), PlayerError> {
-        self.truncate()?;
-        self.act(action)
+    /// Takes a step at the position, in place of all later ones. `written` is the scenario action that it comes from.
+    pub fn replace_next_step(&mut self, action: &Action, written: Option<Value>) -> Result<(), PlayerError> {
+        self.truncate_later_steps()?;
+        let position = self.position();
+        // The requests that start a run survive truncation.
+        let is_known = self.action(position) == Some(action);
+        self.act(action)?;
+        if !is_known {
+            self.performed.retain(|(at, _)| *at < position);
+            self.performed.extend(written.map(|written| (position, written)));
+        }
+        Ok(())
+    }
+
+    /// Whether the user has made requests beyond those that started the run.
+    pub fn has_user_actions(&self) -> bool {
+        self.interventions(false).next().is_some()
     }
 
     /// The time at the position.

@@ -1,3 +1,5 @@
+//! The data of the shown step.
+
 use super::Queues;
 use super::caption::Captions;
 use super::deletion_session::DeletionSession;
@@ -13,14 +15,13 @@ use std::sync::Arc;
 /// More than the timeline can show.
 const MAX_MARKS: usize = 200;
 
-/// One step, ready to be shown. Made once for each step that is shown; components share it.
+/// It is computed once for each shown step, and components share it.
 #[derive(Clone, Debug)]
 pub struct Frame {
-    /// Grows with each frame, so that comparing frames is comparing numbers.
+    /// Increases with each frame, and identifies it.
     pub revision: u64,
-    /// How many steps were taken.
     pub position: usize,
-    /// How many are known.
+    /// The number of simulated steps.
     pub length: usize,
     /// The previous position, if this one was reached by stepping forward. `None` after a jump.
     pub stepped_from: Option<usize>,
@@ -28,52 +29,46 @@ pub struct Frame {
     pub marks: Vec<usize>,
     /// Whether the run plays a scenario.
     pub scripted: bool,
-    /// How many key steps were taken, and how many are known.
+    /// The number of key steps up to the position, and in total.
     pub key_steps: (usize, usize),
-    /// The captions that need the world or the run.
     pub(super) captions: Captions,
     /// The classifications of owner references.
     pub edges: Arc<EdgeStates>,
-    /// The known steps lead to the end.
+    /// Whether the run has been simulated to its end.
     pub complete: bool,
-    /// Virtual time, counted from the question.
+    /// Virtual time since the start of the run.
     pub time: Time,
-    /// What happened in it.
     pub effects: Rc<Vec<Effect>>,
     /// The reconciler that took this step, and the key that it synced.
     pub reconciler: Option<(&'static str, ObjectKey)>,
-    /// The requests made in it.
+    /// The requests of this step.
     pub calls: Rc<Vec<CallRow>>,
-    /// The queues after it.
     pub queues: Rc<Queues>,
-    /// What may be chosen next.
+    /// The steps that the user can choose next.
     pub choices: Rc<Vec<Action>>,
-    /// When the next thing becomes due, and what it is.
+    /// The next timer and its cause.
     pub due: Option<(Time, DueReason)>,
-    /// The next step is an attempt, which can be stepped into.
+    /// Whether the next step is a whole sync, which can be stepped into.
     pub attempt_next: bool,
-    /// Strings and kinds that effects and actions refer to.
+    /// The names and kinds that effects and actions refer to.
     pub cluster: Cluster,
 }
 
-/// One API call, in the API's own words.
+/// One API request and its response.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CallRow {
-    /// Who called.
     pub by: Actor,
-    /// GET, DELETE, PATCH …
     pub verb: &'static str,
     /// `pods/web-1`.
     pub path: String,
-    /// What the body says, shortly.
+    /// A summary of the body.
     pub detail: String,
-    /// The answer's code with its reason.
+    /// The status code and reason.
     pub answer: String,
-    /// The answer is a refusal.
     pub refused: bool,
-    /// The answer is a fault put in place of the real one.
+    /// Whether the response is an injected fault.
     pub injected: bool,
-    /// The object asked for, where the source has it.
+    /// The target, if it is in the catalog.
     pub thing: Option<ObjectId>,
 }
 
@@ -158,7 +153,7 @@ fn row(cluster: &Cluster, call: &Call) -> CallRow {
     }
 }
 
-/// What the body of a request says, shortly.
+/// A summary of a request's body.
 pub fn call_detail(names: &Names, verb: &Verb) -> String {
     match verb {
         Verb::Delete(options) | Verb::DeleteCollection(options) => {

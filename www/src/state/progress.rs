@@ -1,3 +1,5 @@
+//! Progress reports.
+
 use kubeloupe_formats::live::Progress;
 use kubeloupe_formats::text::Lang;
 

@@ -1,3 +1,5 @@
+//! What the Deletion lens records about each step.
+
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;

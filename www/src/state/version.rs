@@ -1,10 +1,12 @@
+//! Converts a cluster's kinds to another version of Kubernetes.
+
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindSource, Name, ServedVersion, builtin_kinds};
 use std::sync::Arc;
 
-/// The same cluster as another minor would have it: its strings and kinds keep their numbers; the built-in kinds are
-/// served in that minor's versions, and in those that somebody has switched on.
+/// Names and kinds keep their ids. Built-in kinds are served in the API versions of `minor`, and in those that were
+/// enabled explicitly.
 pub fn as_minor(cluster: &Cluster, minor: u32) -> Cluster {
     let mut names = (*cluster.names).clone();
     let mut kinds = (*cluster.kinds).clone();
@@ -85,7 +87,7 @@ mod tests {
         }
     }
 
-    /// `group kind version served` of every version of every kind that is there, sorted.
+    /// A sorted row for each API version of each served kind.
     fn table(cluster: &Cluster) -> Vec<String> {
         let text = |name| cluster.names.text(name);
         let mut table: Vec<String> = cluster
@@ -109,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_what_it_would_have_been_read_as() {
+    fn converted_cluster_serves_the_kinds_of_its_version() {
         for (from, to) in [(37, 29), (29, 37), (33, 34), (37, 37)] {
             let served = |cluster: &Cluster| {
                 table(cluster)
@@ -126,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_version_that_somebody_switched_on_stays_on() {
+    fn explicitly_enabled_api_version_stays_enabled() {
         let mut before = cluster(37);
         let (id, version) = before
             .kinds
@@ -140,7 +142,7 @@ mod tests {
                     .find(|version| !version.served)?;
                 Some((id, off.api_version))
             })
-            .expect("some alpha version is off");
+            .unwrap();
         let kinds = Arc::make_mut(&mut before.kinds);
         kinds
             .get_mut(id)

@@ -79,7 +79,7 @@ impl Stores {
         let Some(revised) = &forecast.revised else {
             return original;
         };
-        let actions = self.cluster.read(Workspace::applied).unwrap_or_default();
+        let actions = self.cluster.read(Workspace::user_actions).unwrap_or_default();
         let actions: Vec<String> = actions.iter().map(ToString::to_string).collect();
         format!(
             "{original}\n---\n\n# {}\n\n```json\n{}\n```\n\n{}",

@@ -97,7 +97,7 @@ impl ForecastStore {
     pub(super) fn reset(&self) {
         self.stop_forecasting();
         self.revising.cancel();
-        let findings = self.cluster.read(|workspace| workspace.diagnosed().cloned());
+        let findings = self.cluster.read(|workspace| workspace.findings().cloned());
         self.state.update(|state| {
             *state = ForecastState::new(state.cascade);
             state.original_findings = findings.flatten();
@@ -231,7 +231,7 @@ impl ForecastStore {
 
     /// Recomputes the outcomes and findings for the current run, if the user has acted in it.
     pub(super) fn revise(self: &Rc<Self>) {
-        let Some(mut run) = self.cluster.read(Workspace::aftermath).flatten() else {
+        let Some(mut run) = self.cluster.read(Workspace::start_revision).flatten() else {
             return self.clear_revision();
         };
         let store = self.clone();

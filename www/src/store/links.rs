@@ -79,7 +79,7 @@ impl Stores {
             .partition(|(_, state)| state.source == LensSource::Cluster);
         match saved.cluster {
             Some(cluster) => {
-                let drawing = is_drawing.then(super::drawing_storage::open_drawing).flatten();
+                let drawing = is_drawing.then(super::drawing::open_drawing).flatten();
                 let on_open = move |stores: &Stores| {
                     drawing.inspect(|&drawing| stores.drawing.adopt(drawing));
                     stores.restore_lenses(need_cluster);

@@ -9,7 +9,7 @@ use super::playback::PlaybackStore;
 use super::shell::{Activity, ShellStore};
 use crate::cluster::ObjectId;
 use crate::hooks::{BlobChunks, load_yaml, needs_yaml};
-use crate::state::{Busy, Inputs, Read, Reading, Rehearsal, ScenarioSource, Workspace};
+use crate::state::{Busy, Inputs, Read, Reading, ScenarioPreview, ScenarioSource, Workspace};
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
@@ -164,24 +164,28 @@ impl Loader {
         self.prepare(job, workspace).await
     }
 
-    pub(super) async fn parse_scenario(&self, job: &mut Job, file: ScenarioSource) -> Option<Rehearsal> {
+    pub(super) async fn parse_scenario(
+        &self,
+        job: &mut Job,
+        file: ScenarioSource,
+    ) -> Option<ScenarioPreview> {
         paint().await;
         job.ensure_active()?;
         if needs_yaml(&file) {
             self.require_yaml(job).await?;
         }
-        self.or_report(file.rehearse(self.shell.language()))
+        self.or_report(file.preview(self.shell.language()))
     }
 
     /// Runs a scenario once, and prepares its workspace.
-    pub(super) async fn run_scenario(&self, job: &mut Job, mut run: Rehearsal) -> Option<Workspace> {
+    pub(super) async fn run_scenario(&self, job: &mut Job, mut run: ScenarioPreview) -> Option<Workspace> {
         while !run.advance(BATCH_STEPS.into()) {
             if job.checkpoint().await? {
                 self.show_progress(Busy::RunningAhead(run.steps()));
             }
         }
         job.checkpoint().await?;
-        self.prepare(job, run.finish().into_session()).await
+        self.prepare(job, Workspace::from_scenario(run.finish())).await
     }
 
     /// Starts the controllers, forecasts what happens without a deletion, and diagnoses the result.
@@ -199,7 +203,7 @@ impl Loader {
         job.run(workspace.set_baseline(&run, &mut Pace::default()))
             .await?;
         let mut diagnosis = workspace.diagnose(run);
-        while workspace.diagnosed().is_none() {
+        while workspace.findings().is_none() {
             if let Some(findings) = diagnosis.advance(BATCH_STEPS.into()) {
                 workspace.set_findings(findings);
             }
@@ -245,7 +249,7 @@ impl Loader {
             .read(|workspace| workspace.script().cloned())
             .flatten()
         else {
-            return self.reconfigure(|workspace| workspace.under(minor));
+            return self.reconfigure(|workspace| workspace.with_minor(minor));
         };
         self.start(Busy::WarmingUp, async move |loader, job| {
             let minor = Some(minor);
@@ -274,7 +278,7 @@ impl Loader {
             if workspace.source().cluster.minor == minor {
                 workspace
             } else {
-                workspace.under(minor)
+                workspace.with_minor(minor)
             }
         });
     }

@@ -9,7 +9,6 @@
 mod actions;
 mod cluster;
 mod drawing;
-mod drawing_storage;
 mod element;
 mod export;
 mod forecast;
@@ -23,12 +22,11 @@ mod observable;
 mod open;
 mod playback;
 mod reload;
-mod saved_drawing;
 mod shell;
 
 pub use cluster::ClusterState;
+pub use drawing::DrawingStorage;
 pub use drawing::{DrawingFormat, DrawingState, SavedDrawing};
-pub use drawing_storage::DrawingStorage;
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
     use_busy, use_cluster, use_drawing, use_forecast, use_lens_requests, use_new_stores, use_playback,

@@ -5,8 +5,8 @@ use super::cluster::{Origin, Replacement};
 use crate::cluster::Sample;
 use crate::hooks::{Gathered, wants_yaml};
 use crate::state::{
-    Busy, ExampleScenario, Inputs, Lens, LensState, ScenarioSource, SharedCluster, SharedPosition, Workspace,
-    Written, is_scenario,
+    Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensState, ScenarioSource, SharedCluster,
+    SharedPosition, Workspace, is_scenario,
 };
 use kubeloupe_core::controllers::ControllerSet;
 
@@ -93,8 +93,8 @@ impl Stores {
             return self.after_yaml(Box::new(|stores| stores.open_inputs(inputs, origin)));
         }
         match inputs.scenario() {
-            Some(Written::Question(shared)) => self.open_shared(*shared),
-            Some(Written::Script(file)) => {
+            Some(DetectedScenario::Deletion(shared)) => self.open_shared(*shared),
+            Some(DetectedScenario::Played(file)) => {
                 if !self.open_lesson_file(&file) {
                     self.shell.enter_workbench();
                     self.open_scenario(file, ScenarioStart::InLens(None));
@@ -120,7 +120,7 @@ impl Stores {
         );
         let minor = shared.minor().unwrap_or_else(|| self.loader.default_minor());
         let restore = move |stores: &Stores| {
-            let targets = stores.cluster.read(|workspace| workspace.asked_in(&shared));
+            let targets = stores.cluster.read(|workspace| workspace.targets_of(&shared));
             stores.forecast.set_cascade(shared.place.cascade);
             stores.plan_deletion(targets.unwrap_or_default());
             stores.playback.restore(shared.place);

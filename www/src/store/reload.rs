@@ -1,7 +1,7 @@
 //! Restores every lens after a reload, through the tab's `sessionStorage`.
 
 use super::Stores;
-use super::drawing_storage::open_drawing;
+use super::drawing::open_drawing;
 use crate::cluster::Sample;
 use crate::hooks::{address, session_storage};
 use crate::state::{Lens, LensSource, LinkError, SavedState, SharedCluster, checksum};

@@ -1,6 +1,6 @@
 //! What surrounds the lenses: language, theme, navigation, the open sheet, problems and progress.
 
-use super::drawing_storage::open_drawing;
+use super::drawing::open_drawing;
 use super::observable::Observable;
 use crate::hooks::{address, addressed_lens, behind_proxy, keep, kept};
 use crate::host::Host;

@@ -1,3 +1,5 @@
+//! Describes the steps of a simulation.
+
 use super::node_action::{node_action, node_fault};
 use super::{call_path, call_verb, format_clock};
 use kubeloupe_core::nodes::{NodeAction, NodeFault};
@@ -82,11 +84,11 @@ pub fn describe_action(
         Action::Fault(Fault::Quota { .. }) => tr!(lang, action_quota).to_owned(),
         Action::Fault(Fault::Expectations(_)) => tr!(lang, action_expectations).to_owned(),
         Action::Nodes(action) => {
-            let thing = match *action {
+            let subject = match *action {
                 NodeAction::One(choice) => choice_subject(world.cluster(), choice),
                 _ => String::new(),
             };
-            node_action(lang, *action, &thing)
+            node_action(lang, *action, &subject)
         }
         Action::Fault(Fault::Nodes(fault)) => node_fault(lang, *fault, &about(world, *fault)),
         Action::Fault(Fault::RestartControllers) => tr!(lang, action_restart).to_owned(),
@@ -115,7 +117,7 @@ pub fn describe_action(
     }
 }
 
-/// What Kubernetes calls a queue, which is the same in every language.
+/// The upstream name of a queue. It is not translated.
 pub fn queue_name(queue: QueueName) -> &'static str {
     match queue {
         QueueName::GraphChanges => "graphChanges",
@@ -129,7 +131,7 @@ pub fn queue_name(queue: QueueName) -> &'static str {
     }
 }
 
-/// What a fault of nodes is about: a node, a zone or a kind.
+/// The node, zone or kind that a fault affects.
 fn about(world: &World, fault: NodeFault) -> String {
     let cluster = world.cluster();
     let name = match fault {

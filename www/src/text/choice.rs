@@ -1,3 +1,5 @@
+//! Explains the choices of a manual schedule.
+
 use super::{format_clock, timer_event};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, ActionKind, Agent, InformerId, QueueName, World};

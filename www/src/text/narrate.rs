@@ -1,14 +1,13 @@
-/// What is said about a step, with the rules behind it.
+//! The caption of a step.
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Narration {
-    /// One or a few sentences.
     pub text: String,
-    /// The ids of the rules, each once.
+    /// The ids of the rules that apply, without duplicates.
     pub rules: Vec<&'static str>,
 }
 
 impl Narration {
-    /// A sentence without rules.
     pub fn plain(text: &str) -> Self {
         Narration {
             text: text.to_owned(),
@@ -16,7 +15,7 @@ impl Narration {
         }
     }
 
-    /// One more sentence.
+    /// Appends a sentence.
     pub fn add(&mut self, text: &str) {
         if !self.text.is_empty() {
             self.text.push(' ');

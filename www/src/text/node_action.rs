@@ -1,3 +1,5 @@
+//! Describes the steps and faults of the node controllers.
+
 use kubeloupe_core::nodes::{NodeAction, NodeChoice, NodeFault};
 use kubeloupe_formats::text::Lang;
 

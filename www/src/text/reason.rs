@@ -1,3 +1,5 @@
+//! Explains verdicts.
+
 use super::call_in;
 use kubeloupe_core::analyse::{ExplanationStep, Reason};
 use kubeloupe_core::object::{Name, Names};

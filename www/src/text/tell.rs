@@ -1,14 +1,14 @@
+//! The sentences and rules of effects.
+
 use kubeloupe_core::object::{Kinds, Names};
 use kubeloupe_core::sim::Effect;
 use kubeloupe_formats::text;
 use kubeloupe_formats::text::Lang;
 
-/// What an effect says in a sentence.
 pub fn tell(effect: &Effect, names: &Names, kinds: &Kinds, language: Lang) -> String {
     text::sentence(effect, names, kinds, language)
 }
 
-/// The rule of this id, as the texts know it; small letters do too.
 pub fn rule_id(id: &str) -> Option<&'static str> {
     let rules = text::RULES.iter().map(|(known, _)| *known);
     rules
@@ -16,7 +16,6 @@ pub fn rule_id(id: &str) -> Option<&'static str> {
         .find(|known| known.eq_ignore_ascii_case(id.trim()))
 }
 
-/// Returns a rule's title, explanation and upstream source.
 pub fn rule_entry(rule: &str, language: Lang) -> Option<text::RuleEntry> {
     text::rule_entry(rule, language)
 }

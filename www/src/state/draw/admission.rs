@@ -1,4 +1,6 @@
-use super::rejection::place;
+//! Validates edits with a simulated API server.
+
+use super::rejection::object_field;
 use super::{Document, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::{Create, Patch, Reason, Request, Response, Target, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey};
@@ -6,15 +8,15 @@ use kubeloupe_core::sim::{Action, Config, Effect, World};
 use kubeloupe_formats::text::status_message;
 use std::sync::Arc;
 
-/// An API server that holds as much of a document as one request can concern: the object, its namespace, and the
-/// definitions of kinds. Whatever it makes of the request is what a cluster would.
+/// An API server that holds only what one request can involve: the object, its Namespace and the
+/// CustomResourceDefinitions.
 pub(super) struct Admission {
     world: World,
 }
 
 impl Admission {
-    /// An API server with the document's objects but for `without`, which are taken as not there. A document that has
-    /// no namespaces at all came without them, so that all are taken to exist.
+    /// Loads what a request for `key` needs, except the object `without`. If the document has no Namespaces, all are
+    /// assumed to exist.
     pub(super) fn new(document: &Document, key: &ObjectKey, without: Option<&ObjectKey>) -> Self {
         let config = Config {
             minor: document.cluster.minor,
@@ -38,18 +40,16 @@ impl Admission {
         Admission { world }
     }
 
-    /// Creates an object, at the path that its kind and its namespace make.
     pub(super) fn create(&mut self, object: Object) -> Result<(), Rejection> {
         let target = Target {
             name: Name::EMPTY,
             ..self.target(&object.key())
         };
-        self.ask(target, Verb::Create(Box::new(Create::new(object))))
+        self.send(target, Verb::Create(Box::new(Create::new(object))))
     }
 
-    /// Patches the object with this key.
     pub(super) fn patch(&mut self, key: &ObjectKey, patch: Patch) -> Result<(), Rejection> {
-        self.ask(self.target(key), Verb::Patch(Box::new(patch)))
+        self.send(self.target(key), Verb::Patch(Box::new(patch)))
     }
 
     fn target(&self, key: &ObjectKey) -> Target {
@@ -57,7 +57,7 @@ impl Admission {
         Target::object(*key, kind.preferred())
     }
 
-    fn ask(&mut self, target: Target, verb: Verb) -> Result<(), Rejection> {
+    fn send(&mut self, target: Target, verb: Verb) -> Result<(), Rejection> {
         let request = Request { target, verb };
         let step = self.world.apply(&Action::Client(Box::new(request)));
         let effects = step.map(|step| step.effects).unwrap_or_default();
@@ -70,18 +70,18 @@ impl Admission {
         };
         match rejection_of(&self.world, &call.request, &call.response) {
             None => Ok(()),
-            Some(refusal) => Err(refusal),
+            Some(rejection) => Err(rejection),
         }
     }
 
-    /// The object with this key as it is stored now, and the strings that it was stored with.
+    /// Returns the stored object, and gives the document the names that the request added.
     pub(super) fn take(self, document: &mut Document, key: &ObjectKey) -> Option<Object> {
         document.cluster.names = self.world.cluster().names.clone();
         self.world.api().get(key).map(|object| Object::clone(object))
     }
 }
 
-/// The refusal that an answer is, if it is one.
+/// The rejection for an unsuccessful response.
 pub fn rejection_of(world: &World, request: &Request, response: &Response) -> Option<Rejection> {
     let status = response.as_status().filter(|_| !response.is_success())?;
     let names = &world.cluster().names;
@@ -92,7 +92,7 @@ pub fn rejection_of(world: &World, request: &Request, response: &Response) -> Op
             RejectionReason::NoNamespace(namespace),
         ));
     }
-    let field = status.causes.first().and_then(|cause| place(cause.field));
+    let field = status.causes.first().and_then(|cause| object_field(cause.field));
     let taken = (status.reason == Some(Reason::AlreadyExists)).then_some(super::ObjectField::Name);
     Some(Rejection {
         reason: RejectionReason::Api {

@@ -1,3 +1,5 @@
+//! The editable form of a cluster.
+
 use crate::cluster::Source;
 use crate::state::version::as_minor;
 use kubeloupe_core::Set;
@@ -8,22 +10,17 @@ use kubeloupe_formats::dump::{Epoch, Note};
 use kubeloupe_formats::versions::InferredVersion;
 use std::sync::Arc;
 
-/// A cluster at its start, as it is drawn or was found: everything that a session is made of.
+/// The initial state of a cluster: everything that a workspace is built from.
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// What it is called.
     pub title: String,
-    /// Strings, kinds, version.
     pub cluster: Cluster,
-    /// The objects. Those that nobody changed stay as they were found.
     pub objects: Vec<Arc<Object>>,
-    /// Kinds of which these are all objects there are.
+    /// The kinds of which `objects` contains every object.
     pub listed: Set<KindId>,
-    /// How the cluster is.
     pub config: Config,
-    /// What was assumed or left out when it was read.
+    /// What was skipped or assumed while reading the input.
     pub notes: Vec<Note>,
-    /// Which moment is time 0.
     pub epoch: Epoch,
     /// Nodes whose kubelets had stopped renewing their leases.
     pub silent_nodes: Vec<Name>,
@@ -32,7 +29,7 @@ pub struct Document {
 }
 
 impl Document {
-    /// A cluster of 1.`minor` in which there is nothing but the namespace `default`, which every cluster has.
+    /// A cluster of version 1.`minor` with only the Namespace `default`.
     pub fn blank(title: String, minor: u32) -> Self {
         let mut cluster = Cluster {
             minor,
@@ -58,7 +55,7 @@ impl Document {
         blank
     }
 
-    /// The same in another minor, as far as it is in another one.
+    /// Converts it to another version, unless it was read from a live cluster.
     #[must_use]
     pub fn in_minor(self, minor: u32) -> Self {
         if self.cluster.minor == minor || !self.listed.is_empty() {
@@ -72,7 +69,6 @@ impl Document {
         }
     }
 
-    /// Its objects arranged for looking at.
     pub fn source(&self) -> Source {
         Source {
             epoch: self.epoch,
@@ -96,17 +92,14 @@ impl Document {
             .collect()
     }
 
-    /// The place of an object.
     pub fn position(&self, key: &ObjectKey) -> Option<usize> {
         self.objects.iter().position(|object| object.key() == *key)
     }
 
-    /// The object with this key.
     pub fn get(&self, key: &ObjectKey) -> Option<&Arc<Object>> {
         self.objects.iter().find(|object| object.key() == *key)
     }
 
-    /// The name of a text, made if it is new.
     pub(super) fn intern(&mut self, text: &str) -> Name {
         match self.cluster.names.find(text) {
             Some(name) => name,
@@ -114,19 +107,17 @@ impl Document {
         }
     }
 
-    /// The kind of namespaces.
     pub(super) fn namespace_kind(&self) -> Option<KindId> {
         self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)
     }
 
-    /// The namespaces among the objects.
     pub fn namespaces(&self) -> Vec<&Arc<Object>> {
         let kind = self.namespace_kind();
         let objects = self.objects.iter();
         objects.filter(|object| Some(object.kind) == kind).collect()
     }
 
-    /// Gives an object what the API server gives: a uid and a version that nothing else has.
+    /// Assigns an unused UID and resourceVersion.
     pub(super) fn identify(&mut self, object: &mut Object) {
         let newest = self
             .objects

@@ -1,60 +1,52 @@
+//! The edits of a document.
+
 use super::{Rejection, RejectionReason};
 use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, Name, Names, ObjectKey, ObjectMeta, OwnerReference};
 
-/// One change of a drawing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Edit {
-    /// Another object.
     Add(Box<Draft>),
-    /// A copy of this object under a name of its own.
+    /// Adds a copy with another name.
     Duplicate(ObjectKey),
-    /// The object is taken out of the drawing. Nothing is deleted by anybody: it was never there.
+    /// Takes the object out of the document. Unlike a deletion, this has no effect on other objects.
     Remove(ObjectKey),
-    /// Something of this object.
     Change(ObjectKey, Change),
 }
 
-/// What is changed of an object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// It is called otherwise; references that meant it go on meaning it.
+    /// Owner references to the object are updated.
     Name(String),
-    /// It is in another namespace.
     Namespace(String),
-    /// It has another uid; references that meant it go on meaning it.
+    /// Owner references to the object are updated.
     Uid(String),
-    /// Its finalizers are these.
+    /// Replaces all finalizers.
     Finalizers(Vec<String>),
     AddFinalizer(String),
     RemoveFinalizer(String),
-    /// Its labels are these.
+    /// Replaces all labels.
     Labels(Vec<(String, String)>),
-    /// It gets an owner.
     AddOwner(Owner),
-    /// A reference says this, or another one does (`None`), as it was typed.
+    /// Replaces the owner reference at an index, or appends one.
     WriteOwner(Option<usize>, OwnerDraft),
-    /// `controller` of a reference.
+    /// Sets `controller` of the owner reference at an index.
     Controller(usize, bool),
-    /// `blockOwnerDeletion` of a reference.
+    /// Sets `blockOwnerDeletion` of the owner reference at an index.
     Blocks(usize, bool),
-    /// A reference is taken away.
     RemoveOwner(usize),
 }
 
-/// Who becomes an owner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Owner {
-    /// An object of the drawing.
     Object(ObjectKey),
-    /// One that only references know of, as they call it.
+    /// An owner that exists only in references.
     Absent(OwnerReference),
 }
 
-/// A thing of what is open as an owner.
-pub fn owner_of(source: &Source, thing: ObjectId) -> Owner {
-    let entry = source.catalog.get(thing);
+pub fn owner_of(source: &Source, id: ObjectId) -> Owner {
+    let entry = source.catalog.get(id);
     match &entry.object {
         Some(object) => Owner::Object(object.key()),
         None => Owner::Absent(OwnerReference {
@@ -67,59 +59,46 @@ pub fn owner_of(source: &Source, thing: ObjectId) -> Owner {
     }
 }
 
-/// A reference as it is typed.
+/// An owner reference as text.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct OwnerDraft {
-    /// `apiVersion`.
     pub api_version: String,
-    /// `kind`.
     pub kind: String,
-    /// `name`.
     pub name: String,
-    /// `uid`.
     pub uid: String,
-    /// `controller`.
     pub controller: bool,
     /// `blockOwnerDeletion`.
     pub blocks: bool,
 }
 
-/// An object that is to be added.
+/// A new object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Draft {
-    /// Its kind.
     pub kind: KindDraft,
-    /// `namespace`, which cluster-scoped kinds have none of.
+    /// Empty for a cluster-scoped kind.
     pub namespace: String,
-    /// `name`.
     pub name: String,
-    /// The node that it runs on, if it is a pod.
+    /// The node of a Pod. Empty if it is not scheduled.
     pub node: String,
-    /// Its owner.
     pub owner: Option<Owner>,
-    /// The namespace is made as well, if it is not there.
+    /// Whether a missing Namespace is created as well.
     pub makes_namespace: bool,
 }
 
-/// The kind of an object that is to be added.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum KindDraft {
-    /// One that the cluster knows.
     Known(KindId),
-    /// One that it does not know yet.
     Custom(CustomDraft),
 }
 
-/// A kind as it is typed: what its CustomResourceDefinition would say.
+/// A new custom kind.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CustomDraft {
     /// `group/version`.
     pub api_version: String,
-    /// The kind.
     pub kind: String,
     /// The resource, in the plural.
     pub resource: String,
-    /// Objects of it are in namespaces.
     pub namespaced: bool,
 }
 

@@ -1,38 +1,27 @@
+//! Undo and redo.
+
 use super::Document;
-use super::limits::{MOST_DEPTH, MOST_PLACES};
+use super::limits::{MAX_UNDO_OBJECTS, MAX_UNDO_STEPS};
 use kubeloupe_core::object::Names;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// What a step was; each names the object that it was about.
+/// The type of an edit, with the name of its object.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EditName {
-    /// An object was added.
     Add(String),
-    /// An object was copied.
     Duplicate(String),
-    /// An object was taken out.
     Remove(String),
-    /// Its name was changed.
     Name(String),
-    /// Its namespace was changed.
     Namespace(String),
-    /// Its uid was changed.
     Uid(String),
-    /// Its finalizers were changed.
     Finalizers(String),
-    /// Its labels were changed.
     Labels(String),
-    /// It got an owner.
     AddOwner(String),
-    /// A reference of it was changed.
     WriteOwner(String),
-    /// `controller` of a reference of it was changed.
     Controller(String),
-    /// `blockOwnerDeletion` of a reference of it was changed.
     Blocks(String),
-    /// A reference of it was taken away.
     RemoveOwner(String),
 }
 
@@ -87,7 +76,9 @@ impl EditHistory {
                 .map(|step| step.document.objects.len())
                 .sum::<usize>()
         };
-        while self.done.len() > MOST_DEPTH || self.done.len() > 1 && objects(&self.done) > MOST_PLACES {
+        while self.done.len() > MAX_UNDO_STEPS
+            || self.done.len() > 1 && objects(&self.done) > MAX_UNDO_OBJECTS
+        {
             self.done.remove(0);
         }
     }

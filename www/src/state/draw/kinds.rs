@@ -1,25 +1,22 @@
+//! The kinds that a drawing can use, and custom kinds.
+
 use super::{CustomDraft, Document, ObjectField, Rejection, RejectionReason};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DefaultPolicy, Kind, KindId, KindSource, Scope, ServedVersion};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// A kind that can be drawn.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KindChoice {
-    /// Its number.
     pub id: KindId,
-    /// Its kind.
     pub kind: String,
-    /// The apiVersion that is preferred.
+    /// The preferred version.
     pub api_version: String,
-    /// Its resource.
     pub resource: String,
-    /// Objects of it are in namespaces.
     pub namespaced: bool,
 }
 
-/// Kinds that drawings are mostly made of; they are offered first.
+/// These are offered first.
 const COMMON: [&str; 14] = [
     "Deployment",
     "ReplicaSet",
@@ -37,7 +34,7 @@ const COMMON: [&str; 14] = [
     "Node",
 ];
 
-/// The kinds that fit what is typed: the common ones first, then by their names. Objects of all of them can be stored.
+/// The kinds that match a search text, best match first.
 pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
     let typed = typed.trim().to_lowercase();
     let text = |name| cluster.names.text(name);
@@ -59,7 +56,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
             if !(fits && kind.is_served() && kind.is_deletable()) {
                 return None;
             }
-            // The common ones, then those that the cluster itself defines, then the rest.
+            // Common kinds come first, then the cluster's custom kinds, then the other built-in ones.
             let is_builtin = kind.known_from == KindSource::BuiltIn;
             let common = COMMON.iter().position(|one| is_builtin && *one == choice.kind);
             let rank = common.unwrap_or(if is_builtin { 100 } else { 50 });
@@ -75,7 +72,7 @@ pub fn kind_choices(cluster: &Cluster, typed: &str) -> Vec<KindChoice> {
     choices.into_iter().map(|(_, choice)| choice).collect()
 }
 
-/// Adds a kind that somebody typed.
+/// Validates and adds a custom kind.
 pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<KindId, Rejection> {
     let CustomDraft {
         api_version,
@@ -93,7 +90,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
             RejectionReason::NotApiVersion(api_version.clone()),
         ));
     }
-    let is_kind = kind.starts_with(|letter: char| letter.is_ascii_uppercase())
+    let is_kind = kind.starts_with(|character: char| character.is_ascii_uppercase())
         && kind.len() <= 63
         && kind.bytes().all(|byte| byte.is_ascii_alphanumeric());
     if !is_kind {
@@ -102,7 +99,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
             RejectionReason::NotKind(kind.clone()),
         ));
     }
-    if !is_label(resource) || !resource.starts_with(|letter: char| letter.is_ascii_lowercase()) {
+    if !is_label(resource) || !resource.starts_with(|character: char| character.is_ascii_lowercase()) {
         return Err(Rejection::at(
             ObjectField::Resource,
             RejectionReason::NotResource(resource.clone()),
@@ -120,7 +117,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
             RejectionReason::KindKnown(kind.clone()),
         ));
     }
-    Ok(state_kind(
+    Ok(declare_kind(
         &mut document.cluster,
         api_version,
         kind,
@@ -129,7 +126,7 @@ pub(super) fn add_kind(document: &mut Document, draft: &CustomDraft) -> Result<K
     ))
 }
 
-/// A DNS label of RFC 1123.
+/// Whether a text is an RFC 1123 label.
 fn is_label(text: &str) -> bool {
     let outer = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     let bytes = text.as_bytes();
@@ -139,8 +136,8 @@ fn is_label(text: &str) -> bool {
         && bytes.iter().all(|byte| outer(byte) || *byte == b'-')
 }
 
-/// Adds a kind as discovery would state it, unless its group has one of that name.
-pub fn state_kind(
+/// Adds a custom kind, unless its group already has one with this name.
+pub fn declare_kind(
     cluster: &mut Cluster,
     api_version: &str,
     kind: &str,
@@ -177,14 +174,14 @@ pub fn state_kind(
     })
 }
 
-/// Adds the kinds of a scenario (`kinds:`), as far as they say what is needed.
-pub fn state_kinds(cluster: &mut Cluster, kinds: &Value) {
+/// Adds the kinds in a scenario's `kinds` field. Incomplete entries are skipped.
+pub fn declare_kinds(cluster: &mut Cluster, kinds: &Value) {
     for kind in kinds.as_array().into_iter().flatten() {
         let word = |key: &str| kind[key].as_str().filter(|word| !word.is_empty());
         if let (Some(api_version), Some(name), Some(resource)) =
             (word("apiVersion"), word("kind"), word("resource"))
         {
-            state_kind(
+            declare_kind(
                 cluster,
                 api_version,
                 name,

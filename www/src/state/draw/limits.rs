@@ -1,51 +1,43 @@
-/// Objects of a drawing to which more can be added.
-pub const MOST_DRAWN: usize = 100_000;
+//! The limits of editing.
 
-/// Steps that can be undone.
-pub const MOST_DEPTH: usize = 100;
+/// Objects can be added to a document up to this number.
+pub const MAX_OBJECTS: usize = 100_000;
 
-/// Places for objects in all the documents that steps can go back to: 8 bytes each.
-pub(super) const MOST_PLACES: usize = 5_000_000;
+/// The number of edits that can be undone.
+pub const MAX_UNDO_STEPS: usize = 100;
 
-/// Bytes of a name, uid, finalizer, label, or anything else that is typed.
-pub const LONGEST_TEXT: usize = 1_024;
+/// The total number of objects in the documents of the undo history. Each takes one pointer.
+pub(super) const MAX_UNDO_OBJECTS: usize = 5_000_000;
 
-/// Labels of one object.
-pub const MOST_LABELS: usize = 100;
+/// The length of a typed name, UID, finalizer or label.
+pub const MAX_TEXT_BYTES: usize = 1_024;
 
-/// Finalizers of one object.
-pub const MOST_FINALIZERS: usize = 100;
+pub const MAX_LABELS: usize = 100;
 
-/// Owner references of one object.
-pub const MOST_OWNERS: usize = 100;
+pub const MAX_FINALIZERS: usize = 100;
 
-/// Bytes of a drawing that the browser's tab keeps over a reload.
-pub const MOST_KEPT_BYTES: usize = 1 << 20;
+pub const MAX_OWNERS: usize = 100;
 
-/// What is limited.
+/// The size of a drawing in the browser's storage.
+pub const MAX_STORED_BYTES: usize = 1 << 20;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Limit {
-    /// [`MOST_DRAWN`].
     Objects,
-    /// [`LONGEST_TEXT`].
     Text,
-    /// [`MOST_LABELS`].
     Labels,
-    /// [`MOST_FINALIZERS`].
     Finalizers,
-    /// [`MOST_OWNERS`].
     Owners,
 }
 
 impl Limit {
-    /// How much it is.
-    pub fn most(self) -> usize {
+    pub fn max(self) -> usize {
         match self {
-            Limit::Objects => MOST_DRAWN,
-            Limit::Text => LONGEST_TEXT,
-            Limit::Labels => MOST_LABELS,
-            Limit::Finalizers => MOST_FINALIZERS,
-            Limit::Owners => MOST_OWNERS,
+            Limit::Objects => MAX_OBJECTS,
+            Limit::Text => MAX_TEXT_BYTES,
+            Limit::Labels => MAX_LABELS,
+            Limit::Finalizers => MAX_FINALIZERS,
+            Limit::Owners => MAX_OWNERS,
         }
     }
 }

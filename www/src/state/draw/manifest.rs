@@ -1,5 +1,8 @@
+//! Exports a document as manifests.
+
 use super::Document;
-use super::minimal::minimal;
+use super::required_fields::required_fields;
+use super::yaml::emit;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, Object, Scope};
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::reference::ObjectRef;
@@ -8,9 +11,8 @@ use serde_json::{Value, json};
 use std::fmt::Write;
 use std::sync::Arc;
 
-/// The drawing as manifests for `kubectl apply`, owners before their dependents. What the API server sets is left out:
-/// uids, versions, times. So owner references have none either, and nobody can apply them before they do; `about` says
-/// so at the top, in lines of the reader's language.
+/// The document as YAML for `kubectl apply`, owners first. Fields that the API server sets are omitted, including the
+/// UIDs in owner references, which the user must fill in. `about` becomes the comment at the top.
 pub fn manifest(document: &Document, about: &str) -> String {
     let mut text = String::new();
     for line in about.lines() {
@@ -61,12 +63,12 @@ fn comment(text: &mut String, line: &str) {
     }
 }
 
-/// Owners before their dependents, each object once, namespaces first; what owns itself in a circle comes as it is.
+/// Namespaces, then definitions, then owners before their dependents. A cycle starts at any of its objects.
 fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
     let namespace = document.namespace_kind();
     let by_uid: Map<Name, usize> = (0..)
         .zip(&document.objects)
-        .map(|(place, object)| (object.meta.uid, place))
+        .map(|(index, object)| (object.meta.uid, index))
         .collect();
     let mut order = Vec::with_capacity(document.objects.len());
     let mut seen: Set<usize> = Set::default();
@@ -76,19 +78,19 @@ fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
         _ => 2,
     };
     let mut roots: Vec<usize> = (0..document.objects.len()).collect();
-    roots.sort_by_key(|&place| rank(&document.objects[place]));
+    roots.sort_by_key(|&index| rank(&document.objects[index]));
     for root in roots {
-        // What waits for its owners stands below them; a place is left when all of its owners were.
+        // A depth-first search. An object is emitted after all of its owners.
         let mut waiting = vec![(root, 0)];
-        while let Some((place, next)) = waiting.pop() {
-            if next == 0 && !seen.insert(place) {
+        while let Some((index, next)) = waiting.pop() {
+            if next == 0 && !seen.insert(index) {
                 continue;
             }
-            let object = &document.objects[place];
+            let object = &document.objects[index];
             match object.meta.owner_references.get(next) {
                 None => order.push(object),
                 Some(reference) => {
-                    waiting.push((place, next + 1));
+                    waiting.push((index, next + 1));
                     if let Some(&owner) = by_uid.get(&reference.uid).filter(|owner| !seen.contains(*owner)) {
                         waiting.push((owner, 0));
                     }
@@ -99,7 +101,7 @@ fn owners_first(document: &Document) -> Vec<&Arc<Object>> {
     order
 }
 
-/// The kinds of the objects that somebody has to define.
+/// The kinds in use that need a CustomResourceDefinition.
 fn drawn_kinds(document: &Document) -> Vec<&Kind> {
     let used: Set<_> = document.objects.iter().map(|object| object.kind).collect();
     let kinds = &document.cluster.kinds;
@@ -136,7 +138,7 @@ fn definition(document: &Document, kind: &Kind) -> Value {
     })
 }
 
-/// How the uid of an owner is asked for.
+/// The command that prints an owner's UID.
 fn command(document: &Document, object: &Object, kind: Name, api_version: Name, name: Name) -> String {
     let cluster = &document.cluster;
     let text = |name: Name| cluster.names.text(name);
@@ -167,7 +169,7 @@ fn shown(document: &Document, object: &Object) -> Value {
     let cluster = &document.cluster;
     let kind = cluster.kinds.get(object.kind);
     let mut meta = metadata(&cluster.names, &object.meta, |_| Value::Null);
-    if let Some(members) = meta.as_object_mut() {
+    if let Some(fields) = meta.as_object_mut() {
         for set in [
             "uid",
             "resourceVersion",
@@ -176,9 +178,9 @@ fn shown(document: &Document, object: &Object) -> Value {
             "deletionTimestamp",
             "deletionGracePeriodSeconds",
         ] {
-            members.remove(set);
+            fields.remove(set);
         }
-        for reference in members
+        for reference in fields
             .get_mut("ownerReferences")
             .and_then(Value::as_array_mut)
             .into_iter()
@@ -194,7 +196,7 @@ fn shown(document: &Document, object: &Object) -> Value {
         "kind": cluster.names.text(kind.kind),
         "metadata": meta,
     });
-    if let Some(Value::Object(more)) = minimal(
+    if let Some(Value::Object(more)) = required_fields(
         cluster.names.text(kind.group),
         cluster.names.text(kind.kind),
         name,
@@ -226,64 +228,4 @@ fn shown(document: &Document, object: &Object) -> Value {
         _ => {}
     }
     shown
-}
-
-/// Writes a value as YAML in blocks. Texts are written as JSON writes them wherever YAML could read something else.
-fn emit(value: &Value, indent: usize, text: &mut String) {
-    let pad = " ".repeat(indent);
-    match value {
-        Value::Object(members) if !members.is_empty() => {
-            for (key, value) in in_order(members) {
-                let _ = write!(text, "{pad}{}:", scalar(key));
-                after(value, indent, text);
-            }
-        }
-        Value::Array(elements) if !elements.is_empty() => {
-            for element in elements {
-                let mut block = String::new();
-                emit(element, indent + 2, &mut block);
-                let _ = write!(text, "{pad}- {}", block.trim_start());
-            }
-        }
-        Value::String(word) => {
-            let _ = writeln!(text, "{pad}{}", scalar(word));
-        }
-        other => {
-            let _ = writeln!(text, "{pad}{other}");
-        }
-    }
-}
-
-fn after(value: &Value, indent: usize, text: &mut String) {
-    let is_block = matches!(value, Value::Object(members) if !members.is_empty())
-        || matches!(value, Value::Array(elements) if !elements.is_empty());
-    if is_block {
-        text.push('\n');
-        let deeper = if value.is_array() { indent } else { indent + 2 };
-        emit(value, deeper, text);
-    } else {
-        text.push(' ');
-        emit(value, 0, text);
-    }
-}
-
-/// As people write manifests: what a thing is, then its name, then the rest.
-fn in_order(members: &serde_json::Map<String, Value>) -> Vec<(&String, &Value)> {
-    const FIRST: [&str; 5] = ["apiVersion", "kind", "metadata", "name", "namespace"];
-    let mut ordered: Vec<(&String, &Value)> = members.iter().collect();
-    ordered.sort_by_key(|(key, _)| FIRST.iter().position(|first| first == key).unwrap_or(FIRST.len()));
-    ordered
-}
-
-fn scalar(word: &str) -> String {
-    let letter = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/');
-    let plain = word.starts_with(|first: char| first.is_ascii_alphabetic())
-        && word.bytes().all(letter)
-        && !["true", "false", "null", "yes", "no", "on", "off", "y", "n"]
-            .contains(&word.to_ascii_lowercase().as_str());
-    if plain {
-        word.to_owned()
-    } else {
-        json!(word).to_string()
-    }
 }

@@ -1,28 +1,29 @@
-//! The drawing: what is open as something that can be changed, the changes as a closed enumeration, and the way back.
-//! Every change goes through an API server first, and what that refuses changes nothing. Nothing here knows Yew.
+//! Editing of a cluster's initial state, with undo, export and storage.
 
 mod admission;
 mod apply;
+mod change;
 mod document;
 mod edit;
 mod history;
 mod kinds;
 mod limits;
 mod manifest;
-mod minimal;
 mod rejection;
+mod required_fields;
 mod stored;
 #[cfg(test)]
 mod tests;
+mod yaml;
 
 pub use admission::rejection_of;
 pub use apply::{Applied, apply, owned_by};
 pub use document::Document;
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft, owner_of};
 pub use history::{EditHistory, EditName};
-pub use kinds::{KindChoice, kind_choices, state_kinds};
+pub use kinds::{KindChoice, declare_kinds, kind_choices};
 pub use limits::{
-    LONGEST_TEXT, Limit, MOST_DRAWN, MOST_FINALIZERS, MOST_KEPT_BYTES, MOST_LABELS, MOST_OWNERS,
+    Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_STORED_BYTES, MAX_TEXT_BYTES,
 };
 pub use manifest::manifest;
 pub use rejection::{ObjectField, Rejection, RejectionReason};

@@ -1,49 +1,44 @@
+//! Why an edit or request fails.
+
 use super::Limit;
 use crate::text::history_error;
 use kubeloupe_core::apiserver::Field;
 use kubeloupe_core::sim::HistoryError;
 use kubeloupe_formats::text::Lang;
 
-/// Why a change is not made. Nothing of it is made then.
+/// A failed edit or request. It has changed nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Rejection {
-    /// Why.
     pub reason: RejectionReason,
-    /// What of the object it is about, where it is about one thing.
+    /// The invalid field, if there is one.
     pub field: Option<ObjectField>,
 }
 
-/// The reason of a [`Refusal`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RejectionReason {
-    /// The API server refuses it.
+    /// The status code and message of the API server's response.
     Api {
-        /// The code of its answer.
         code: u16,
-        /// Its message.
         message: String,
     },
-    /// The API server refuses it because this namespace is not there. It could be made as well.
+    /// This Namespace does not exist.
     NoNamespace(String),
-    /// There would be more of something than there may be.
     Limit(Limit),
-    /// There is no such object any more.
+    /// The object does not exist.
     Gone,
-    /// The object has such a reference already.
+    /// The object already references this owner.
     OwnedAlready,
     /// A line of labels has no `=`.
     NotLabel(String),
-    /// Objects have a uid, and one without spaces.
+    /// The UID is empty or contains white space.
     NoUid,
-    /// Another object has the uid: the API server never gives one twice.
+    /// The named object has this UID.
     UidTaken(String),
-    /// An apiVersion of a custom kind is `group/version`.
+    /// The apiVersion of a custom kind is not `group/version`.
     NotApiVersion(String),
-    /// A kind is a word in capitals like `Database`.
     NotKind(String),
-    /// A resource is a word in small letters like `databases`.
     NotResource(String),
-    /// The group has a kind of this name already, or the kind is built in.
+    /// The group already has this kind or resource.
     KindKnown(String),
     /// Only the initial state can be changed in this way, and playback has started.
     NotARequest,
@@ -58,17 +53,17 @@ impl RejectionReason {
             RejectionReason::Api { message, .. } => message.clone(),
             RejectionReason::NoNamespace(namespace) => format!("namespaces \"{namespace}\" not found"),
             RejectionReason::Limit(limit @ Limit::Objects) => {
-                tr!(lang, invalid_object_count, limit = limit.most())
+                tr!(lang, invalid_object_count, limit = limit.max())
             }
-            RejectionReason::Limit(limit @ Limit::Text) => tr!(lang, invalid_length, limit = limit.most()),
+            RejectionReason::Limit(limit @ Limit::Text) => tr!(lang, invalid_length, limit = limit.max()),
             RejectionReason::Limit(limit @ Limit::Labels) => {
-                tr!(lang, invalid_label_count, limit = limit.most())
+                tr!(lang, invalid_label_count, limit = limit.max())
             }
             RejectionReason::Limit(limit @ Limit::Finalizers) => {
-                tr!(lang, invalid_finalizer_count, limit = limit.most())
+                tr!(lang, invalid_finalizer_count, limit = limit.max())
             }
             RejectionReason::Limit(limit @ Limit::Owners) => {
-                tr!(lang, invalid_owner_count, limit = limit.most())
+                tr!(lang, invalid_owner_count, limit = limit.max())
             }
             RejectionReason::Gone => tr!(lang, invalid_object).to_owned(),
             RejectionReason::OwnedAlready => tr!(lang, invalid_duplicate_owner).to_owned(),
@@ -85,35 +80,25 @@ impl RejectionReason {
     }
 }
 
-/// What of an object a refusal is about.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ObjectField {
-    /// Its kind.
     Kind,
-    /// The resource of its kind.
     Resource,
-    /// The apiVersion of its kind.
     ApiVersion,
-    /// Its name.
     Name,
-    /// Its namespace.
     Namespace,
-    /// Its uid.
     Uid,
-    /// Its labels.
     Labels,
-    /// Its finalizers.
     Finalizers,
-    /// Its owner references, or this one of them.
+    /// The owner references, or the one at an index.
     Owners(Option<usize>),
 }
 
 impl Rejection {
-    /// A refusal about this of the object.
-    pub fn at(place: ObjectField, reason: RejectionReason) -> Self {
+    pub fn at(field: ObjectField, reason: RejectionReason) -> Self {
         Rejection {
             reason,
-            field: Some(place),
+            field: Some(field),
         }
     }
 }
@@ -130,8 +115,7 @@ impl From<RejectionReason> for Rejection {
     }
 }
 
-/// What of an object a cause of the API server is about.
-pub(super) fn place(field: Field) -> Option<ObjectField> {
+pub(super) fn object_field(field: Field) -> Option<ObjectField> {
     let owner = |number: u32| Some(ObjectField::Owners(usize::try_from(number).ok()));
     match field {
         Field::Name | Field::NameLength => Some(ObjectField::Name),

@@ -1,6 +1,6 @@
 //! The format of a drawing in the browser's storage: a scenario file, with its epoch and the time of the last edit.
 
-use super::{Document, MOST_KEPT_BYTES};
+use super::{Document, MAX_STORED_BYTES};
 use crate::cluster::Source;
 use crate::state::share::{SharedCluster, scenario};
 use kubeloupe_core::analyse::Cascade;
@@ -19,7 +19,7 @@ pub struct StoredDrawing {
 impl StoredDrawing {
     /// Serializes a drawing. Returns `None` if it is too large to store.
     pub fn text(document: &Document, updated: u64) -> Option<String> {
-        if document.objects.len() > MOST_KEPT_BYTES / MIN_OBJECT_BYTES {
+        if document.objects.len() > MAX_STORED_BYTES / MIN_OBJECT_BYTES {
             return None;
         }
         let source = Source {
@@ -32,7 +32,7 @@ impl StoredDrawing {
         let scenario = scenario(&source, &[], Cascade::Background);
         let text =
             json!({ "epoch": source.epoch.unix_s, "updated": updated, "scenario": scenario }).to_string();
-        (text.len() <= MOST_KEPT_BYTES).then_some(text)
+        (text.len() <= MAX_STORED_BYTES).then_some(text)
     }
 
     pub fn parse(text: &str) -> Option<Self> {

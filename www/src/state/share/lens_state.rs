@@ -1,3 +1,5 @@
+//! The state that a lens saves and restores.
+
 use crate::state::ScenarioSource;
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::Value;

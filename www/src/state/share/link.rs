@@ -1,3 +1,5 @@
+//! The encoding of links.
+
 use super::{SavedState, SharedPosition, snapshot_controllers};
 use crate::state::ScenarioSource;
 use base64::Engine;
@@ -13,30 +15,29 @@ use kubeloupe_formats::versions::parse_minor;
 use serde_json::{Value, json};
 use std::io::{Read, Write};
 
-/// The longest link that is made, in characters: what browsers, mail and chats carry without cutting it.
-pub const MOST_LINK: usize = 32_000;
+/// The maximum number of characters that browsers, mail and chat programs pass on unchanged.
+pub const MAX_LINK_CHARS: usize = 32_000;
 
-/// The longest content that a link may unpack to, in bytes.
-const MOST_CONTENT: u64 = 16 << 20;
+/// The maximum size of a link's content after decompression.
+const MAX_CONTENT_BYTES: u64 = 16 << 20;
 
 /// The prefix of new links.
 const PREFIX: &str = "#v3/";
 
-/// What a link carries.
+/// The cluster in a link, with the state of the Deletion lens.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SharedCluster {
-    /// What is open, and what is asked, as a scenario file; null where a file is played.
+    /// The objects and the planned deletion as a scenario. Null if `script` is set.
     pub scenario: Value,
-    /// The file that is played.
+    /// The scenario file that is played.
     pub script: Option<ScenarioSource>,
-    /// Which moment is time 0, where that is not the newest of what is open.
+    /// The time that becomes virtual time 0. By default, the newest among the objects.
     pub epoch: Option<Epoch>,
-    /// Where its sender stood.
     pub place: SharedPosition,
 }
 
 impl SharedCluster {
-    /// A scenario file by itself: its first deletion says which policy is chosen, and nothing is watched.
+    /// A planned deletion before playback, with the policy of the scenario's first action.
     pub fn of_scenario(scenario: Value) -> Self {
         let policy = &scenario["actions"][0]["delete"]["propagationPolicy"];
         let cascade = match policy.as_str() {
@@ -59,7 +60,6 @@ impl SharedCluster {
         }
     }
 
-    /// A scenario file that is played, from its start.
     pub fn of_script(script: ScenarioSource, place: SharedPosition) -> Self {
         SharedCluster {
             scenario: Value::Null,
@@ -69,7 +69,7 @@ impl SharedCluster {
         }
     }
 
-    /// As it is carried.
+    /// Serializes it.
     pub fn content(&self) -> Value {
         if let Some(script) = &self.script {
             return json!({ "script": script.to_json(), "place": self.place.to_json() });
@@ -81,7 +81,6 @@ impl SharedCluster {
         })
     }
 
-    /// What was carried.
     pub fn of_content(text: &str) -> Option<Self> {
         SavedState::from_json(&serde_json::from_str(text).ok()?)?.cluster
     }
@@ -104,26 +103,24 @@ impl SharedCluster {
         })
     }
 
-    /// The minor that it simulates.
     pub fn minor(&self) -> Option<u32> {
         parse_minor(self.scenario["kubernetes"].as_str()?).filter(|minor| SUPPORTED_MINORS.contains(minor))
     }
 }
 
-/// Why there is no link, or why one cannot be followed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkError {
-    /// It would be longer than links may be.
+    /// The link would exceed the size limit.
     TooLong,
     /// The lens has nothing to show yet.
     Loading,
-    /// It holds a step that a link cannot tell.
+    /// The state has a step or a binary file that links cannot represent.
     Untold,
-    /// What a running cluster said about itself fits into no link.
+    /// Links cannot carry the discovery data of a live cluster.
     OfCluster,
-    /// It is cut off, or no link of this page.
+    /// The link is truncated or invalid.
     Broken,
-    /// It was made by a newer version, with this number.
+    /// The link has a newer format, with this number.
     Newer(u32),
 }
 
@@ -154,7 +151,7 @@ pub fn pack_link(prefix: &str, text: &str) -> Result<String, LinkError> {
     let _ = packed.write_all(text.as_bytes());
     let packed = packed.finish().unwrap_or_default();
     let link = format!("{prefix}{}", BASE64_URL_SAFE_NO_PAD.encode(packed));
-    if link.len() > MOST_LINK {
+    if link.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
     Ok(link)
@@ -168,9 +165,9 @@ fn unpack(packed: &str) -> Option<SavedState> {
 pub fn unpack_text(packed: &str) -> Option<String> {
     let packed = BASE64_URL_SAFE_NO_PAD.decode(packed).ok()?;
     let mut text = String::new();
-    let mut unpacked = DeflateDecoder::new(packed.as_slice()).take(MOST_CONTENT + 1);
+    let mut unpacked = DeflateDecoder::new(packed.as_slice()).take(MAX_CONTENT_BYTES + 1);
     unpacked.read_to_string(&mut text).ok()?;
-    (text.len() as u64 <= MOST_CONTENT).then_some(text)
+    (text.len() as u64 <= MAX_CONTENT_BYTES).then_some(text)
 }
 
 #[cfg(test)]
@@ -189,7 +186,7 @@ pub fn read_link(fragment: &str) -> Option<Result<SharedCluster, LinkError>> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Chosen;
+    use super::super::SavedStep;
     use super::*;
 
     fn shared(title: &str) -> SharedCluster {
@@ -205,17 +202,17 @@ mod tests {
                 schedule: Schedule::Random,
                 step: Some(12),
                 chosen: vec![
-                    (3, Chosen::Action("restart controllers".to_owned())),
-                    (9, Chosen::Request(json!({ "delete": { "kind": "Pod" } }))),
+                    (3, SavedStep::Action("restart controllers".to_owned())),
+                    (9, SavedStep::Request(json!({ "delete": { "kind": "Pod" } }))),
                 ],
             },
         }
     }
 
     #[test]
-    fn a_link_is_read_as_it_was_written() {
+    fn link_round_trips() {
         let shared = shared("a <title> with “quotes” 与中文");
-        let link = link(&shared).expect("it is short");
+        let link = link(&shared).unwrap();
         assert!(
             link.starts_with("#v3/") && link.bytes().all(|byte| byte.is_ascii_graphic()),
             "{link}"
@@ -224,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn a_version_has_any_spelling_and_must_be_supported() {
+    fn version_has_any_spelling_and_must_be_supported() {
         let minor = |version| SharedCluster::of_scenario(json!({ "kubernetes": version })).minor();
         for version in ["1.31", "v1.31", "1.31.4", "1.31+", "v1.31.4-eks-2d5f260"] {
             assert_eq!(minor(version), Some(31), "{version}");
@@ -233,8 +230,8 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_link_is_said_to_be_broken_and_others_are_left_alone() {
-        let whole = link(&shared("x")).expect("it is short");
+    fn invalid_links_are_errors_and_other_fragments_are_ignored() {
+        let whole = link(&shared("x")).unwrap();
         for cut in [4, whole.len() / 2, whole.len() - 1] {
             assert_eq!(read_link(&whole[..cut]), Some(Err(LinkError::Broken)), "{cut}");
         }
@@ -247,8 +244,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_large_for_a_link_gets_none() {
-        // Letters that do not repeat cannot be compressed much.
+    fn oversized_state_has_no_link() {
+        // Pseudo-random letters hardly compress.
         let mut state = 1_u32;
         let noise: String = (0..80_000)
             .map(|_| {
@@ -260,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn content_is_unpacked_up_to_its_limit_and_never_cut_off() {
+    fn content_over_the_limit_is_rejected() {
         let unpacked = |size: u64| {
             let mut packed = DeflateEncoder::new(Vec::new(), Compression::fast());
             packed.write_all(&vec![b' '; size as usize]).unwrap();
@@ -268,8 +265,8 @@ mod tests {
                 .map(|text| text.len() as u64)
         };
         assert_eq!(
-            [unpacked(MOST_CONTENT), unpacked(MOST_CONTENT + 1)],
-            [Some(MOST_CONTENT), None]
+            [unpacked(MAX_CONTENT_BYTES), unpacked(MAX_CONTENT_BYTES + 1)],
+            [Some(MAX_CONTENT_BYTES), None]
         );
     }
 }

@@ -1,3 +1,5 @@
+//! Exports a cluster as a scenario file.
+
 use crate::cluster::{ObjectId, Source};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::apiserver::Cluster;
@@ -6,12 +8,12 @@ use kubeloupe_core::object::{Name, ObjectKey};
 use kubeloupe_formats::wire::{kind_declaration, object_json};
 use serde_json::{Value, json};
 
-/// What is open and what is asked, as a scenario file.
-pub fn scenario(source: &Source, question: &[ObjectId], cascade: Cascade) -> Value {
+/// The objects, and the deletion of `targets` at time 0.
+pub fn scenario(source: &Source, targets: &[ObjectId], cascade: Cascade) -> Value {
     let cluster = &source.cluster;
     let objects = source.catalog.opened();
     let objects = objects.filter_map(|id| source.catalog.get(id).object.as_deref());
-    let deletions = question
+    let deletions = targets
         .iter()
         .filter_map(|&id| source.catalog.get(id).object.as_deref());
     let kinds = cluster.kinds.ids();

@@ -1,0 +1,83 @@
+//! The findings of a cluster, indexed by object.
+
+use crate::cluster::{Catalog, Mark, ObjectId};
+use kubeloupe_core::Map;
+use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
+use kubeloupe_core::analyse::{Assumption, Fate, Impact};
+use kubeloupe_formats::diagnosis::Findings;
+
+#[derive(Clone, Debug)]
+pub struct IndexedFindings {
+    pub findings: Findings,
+    by_id: Map<ObjectId, Vec<usize>>,
+}
+
+impl IndexedFindings {
+    pub fn new(catalog: &Catalog, findings: Findings) -> Self {
+        let mut by_id: Map<ObjectId, Vec<usize>> = Map::default();
+        for (number, finding) in findings.diagnosis().findings.iter().enumerate() {
+            if let Some(id) = catalog.by_key(&finding.object.key()) {
+                by_id.entry(id).or_default().push(number);
+            }
+        }
+        IndexedFindings { findings, by_id }
+    }
+
+    /// All findings, the most severe first.
+    pub fn list(&self) -> &[Finding] {
+        &self.findings.diagnosis().findings
+    }
+
+    /// The indexes of the findings about an object.
+    pub fn of(&self, id: ObjectId) -> &[usize] {
+        self.by_id.get(&id).map_or(&[], Vec::as_slice)
+    }
+
+    /// A forecast calls every object stuck that waits for an operator. This marks those whose deletion is only recent.
+    pub fn mark_progress(&self, catalog: &Catalog, impact: &mut Impact) {
+        for verdict in impact
+            .forecast
+            .verdicts
+            .iter_mut()
+            .filter(|one| one.anyway && one.fate == Fate::Stuck)
+        {
+            let findings = catalog
+                .by_key(&verdict.object.key())
+                .map_or(&[][..], |id| self.of(id));
+            if findings
+                .first()
+                .is_some_and(|&index| self.list()[index].outcome == Outcome::Slow)
+            {
+                verdict.fate = Fate::Deleting;
+                verdict
+                    .assumes
+                    .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));
+            }
+        }
+    }
+
+    /// Whether a deletion is blocked permanently.
+    pub fn is_anything_stuck(&self) -> bool {
+        self.list()
+            .first()
+            .is_some_and(|finding| finding.outcome == Outcome::Stuck)
+    }
+}
+
+impl PartialEq for IndexedFindings {
+    /// Findings are immutable, so comparing addresses suffices.
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+pub fn mark_of(outcome: Outcome) -> Mark {
+    match outcome {
+        Outcome::Stuck | Outcome::Uncollectable => Mark::Stuck,
+        Outcome::WillBeDeleted => Mark::Deleted,
+        Outcome::Slow => Mark::Waiting,
+        Outcome::LosesReference => Mark::Orphaned,
+        Outcome::Stays => Mark::Kept,
+        Outcome::CannotVerify => Mark::Untouched,
+    }
+}

@@ -1,0 +1,101 @@
+//! The files that the user opens, and what they turn out to be.
+
+mod detect;
+mod dump;
+mod visible_names;
+
+pub use detect::{DetectedScenario, is_scenario};
+pub use dump::{Read, Reading};
+
+use super::SharedCluster;
+use super::share::snapshot_controllers;
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_formats::dump::{Epoch, FileSkipReason};
+use serde_json::{Value, json};
+use std::borrow::Cow;
+
+/// The `accept` attribute of file pickers for dumps.
+pub const FILE_TYPES: &str = ".json,.jsonl,.ndjson,.yaml,.yml,.txt,.dot,.gz,.tgz,.tar,.zip,application/json";
+
+pub struct Inputs {
+    pub files: Vec<Input>,
+    /// The files of a folder that are not read, with the reason.
+    pub passed_over: Vec<(String, FileSkipReason)>,
+    /// The time that becomes virtual time 0. By default, the newest in the dump.
+    pub epoch: Option<Epoch>,
+    /// The `kinds` field of a scenario.
+    pub kinds: Value,
+    /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
+    pub controllers: Option<ControllerSet>,
+}
+
+impl Default for Inputs {
+    fn default() -> Self {
+        Inputs {
+            files: Vec::new(),
+            passed_over: Vec::new(),
+            epoch: None,
+            kinds: Value::Null,
+            controllers: Some(ControllerSet::all()),
+        }
+    }
+}
+
+pub struct Input {
+    pub name: String,
+    pub bytes: Cow<'static, [u8]>,
+    /// It is one of several files. If it is invalid or has no objects, it is skipped with a note instead of an error.
+    pub found: bool,
+    /// The contents of a file that is streamed. `bytes` is then empty.
+    pub blob: Option<web_sys::Blob>,
+}
+
+impl Input {
+    pub fn new(name: impl Into<String>, bytes: impl Into<Cow<'static, [u8]>>) -> Self {
+        Input {
+            name: name.into(),
+            bytes: bytes.into(),
+            found: false,
+            blob: None,
+        }
+    }
+}
+
+impl Inputs {
+    pub fn one(name: impl Into<String>, bytes: impl Into<Cow<'static, [u8]>>) -> Self {
+        Inputs {
+            files: vec![Input::new(name, bytes)],
+            ..Inputs::default()
+        }
+    }
+
+    /// The objects of a link.
+    pub fn of_shared(shared: &SharedCluster) -> Self {
+        if let Some(sample) = shared.sample() {
+            return Inputs {
+                controllers: snapshot_controllers(&shared.scenario),
+                ..Inputs::one(sample.name, sample.json.as_bytes())
+            };
+        }
+        let title = shared.scenario["title"].as_str().unwrap_or_default();
+        let list = json!({ "apiVersion": "v1", "kind": "List", "items": shared.scenario["objects"] });
+        Inputs {
+            epoch: shared.epoch,
+            controllers: snapshot_controllers(&shared.scenario),
+            kinds: shared.scenario["kinds"].clone(),
+            ..Inputs::one(title, list.to_string().into_bytes())
+        }
+    }
+
+    fn title(&self) -> String {
+        let first = self.files.first().map_or("", |file| file.name.as_str());
+        // Files from one folder are named after it.
+        let folder = first.split_once('/').map(|(folder, _)| folder);
+        let in_folder = |file: &Input| file.name.split_once('/').map(|(one, _)| one) == folder;
+        match (folder, self.files.len()) {
+            (Some(folder), _) if self.files.iter().all(in_folder) => folder.to_owned(),
+            (_, 0 | 1) => first.to_owned(),
+            (_, count) => format!("{first} +{}", count - 1),
+        }
+    }
+}

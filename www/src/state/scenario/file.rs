@@ -1,0 +1,124 @@
+//! The text of a scenario file, with the files that it references.
+
+use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_formats::input::Source as Text;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{Scenario, read_scenario_as, read_scenario_without_reconcilers};
+use kubeloupe_formats::text::{Lang, describe_error};
+use kubeloupe_formats::versions::VersionChoice;
+use serde_json::{Map, Value, json};
+use std::rc::Rc;
+
+/// A scenario file as the user opened it. It is parsed again for another version, and links carry it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ScenarioSource {
+    pub name: Rc<str>,
+    pub text: Rc<str>,
+    /// The names and contents of the files that it references.
+    pub files: Rc<[(String, Vec<u8>)]>,
+    /// Overrides the file's version.
+    pub minor: Option<u32>,
+    /// Whether the reconcilers that the file selects run. Links and stored data of release 0.1.0 count steps without them.
+    pub reconcilers: bool,
+}
+
+impl ScenarioSource {
+    pub fn is_json(&self) -> bool {
+        serde_json::from_str::<Value>(&self.text).is_ok()
+    }
+
+    /// The file's text with the simulated version.
+    pub fn written(&self) -> String {
+        let Some(minor) = self.minor else {
+            return self.text.to_string();
+        };
+        let version = format!("1.{minor}");
+        if let Ok(mut scenario) = serde_json::from_str::<Value>(&self.text) {
+            scenario["kubernetes"] = version.into();
+            return serde_json::to_string_pretty(&scenario).unwrap_or_default();
+        }
+        let others = self.text.lines().filter(|line| !line.starts_with("kubernetes:"));
+        let mut written = Vec::new();
+        for line in others {
+            written.push(line.to_owned());
+            if line.starts_with("kubeloupe:") {
+                written.push(format!("kubernetes: \"{version}\""));
+            }
+        }
+        written.join("\n") + "\n"
+    }
+
+    /// Like [`ScenarioSource::written`], with further actions. If there are any, the result is JSON, which is also
+    /// YAML.
+    pub fn with_actions(&self, actions: Vec<Value>) -> String {
+        let written = self.written();
+        let text = Text {
+            name: &self.name,
+            bytes: written.as_bytes(),
+        };
+        let amended = (!actions.is_empty()).then(|| kubeloupe_formats::scenario::with_actions(text, actions));
+        amended
+            .flatten()
+            .and_then(|scenario| serde_json::to_string_pretty(&scenario).ok())
+            .unwrap_or(written)
+    }
+
+    /// The form in links. `None` if a referenced file is not text.
+    pub fn to_json(&self) -> Option<Value> {
+        let mut files = Map::new();
+        for (name, bytes) in self.files.iter() {
+            files.insert(name.clone(), std::str::from_utf8(bytes).ok()?.into());
+        }
+        Some(
+            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers }),
+        )
+    }
+
+    pub fn of_json(value: &Value) -> Option<Self> {
+        let file = |(name, text): (&String, &Value)| Some((name.clone(), text.as_str()?.into()));
+        let files = value["files"].as_object()?.iter().map(file);
+        Some(ScenarioSource {
+            name: value["name"].as_str()?.into(),
+            text: value["text"].as_str()?.into(),
+            files: files.collect::<Option<Vec<_>>>()?.into(),
+            reconcilers: value["reconcilers"] == true,
+            minor: value["minor"]
+                .as_u64()
+                .and_then(|minor| minor.try_into().ok())
+                .filter(|minor| COMPARED_MINORS.contains(minor)),
+        })
+    }
+
+    /// Parses the file. A YAML file needs the parser to be loaded.
+    pub fn read(&self, language: Lang) -> Result<Scenario, String> {
+        let choice = VersionChoice {
+            minor: self.minor,
+            ..VersionChoice::default()
+        };
+        let mut loader = |name: &str| {
+            let file = self.files.iter().find(|(given, _)| is_file(given, name));
+            let missing = || tr!(language, scenario_needs_file).to_owned();
+            file.map(|(_, bytes)| bytes.clone()).ok_or_else(missing)
+        };
+        let text = Text {
+            name: &self.name,
+            bytes: self.text.as_bytes(),
+        };
+        let reader = if self.reconcilers {
+            read_scenario_as
+        } else {
+            read_scenario_without_reconcilers
+        };
+        let read = reader(text, &mut loader, Limits::default(), &choice);
+        read.map_err(|error| {
+            let why = describe_error(&error, language);
+            format!("{} {why}", tr!(language, open_failed, name = self.name))
+        })
+    }
+}
+
+/// Whether an opened file is the one that a scenario references. Its name can start with further folders.
+pub fn is_file(given: &str, named: &str) -> bool {
+    let named = named.trim_start_matches("./");
+    given == named || given.ends_with(&format!("/{named}"))
+}

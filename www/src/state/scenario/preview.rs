@@ -1,0 +1,164 @@
+//! Runs a scenario once before it is shown, so that its outcome is known and the objects that it creates have ids.
+
+use super::ScenarioSource;
+use crate::cluster::{Catalog, Outcomes, Source};
+use kubeloupe_core::Set;
+use kubeloupe_core::analyse::{Forecast, Impact};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{KindId, Name, Names, Object};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::result::ExpectationResult;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, TimedAction};
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+use std::sync::Arc;
+
+impl ScenarioSource {
+    /// Parses the file and prepares its first run.
+    pub fn preview(self, language: Lang) -> Result<ScenarioPreview, String> {
+        let scenario = self.read(language)?;
+        Ok(ScenarioPreview {
+            run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
+            scenario: Arc::new(scenario),
+            script: self,
+        })
+    }
+}
+
+pub struct ScenarioPreview {
+    pub script: ScenarioSource,
+    pub scenario: Arc<Scenario>,
+    run: ScenarioRun<'static>,
+}
+
+impl ScenarioPreview {
+    /// Runs up to `steps` steps. Returns whether the scenario has ended.
+    pub fn advance(&mut self, steps: u64) -> bool {
+        self.run.advance(steps)
+    }
+
+    pub fn steps(&self) -> u64 {
+        self.run.steps()
+    }
+
+    pub fn finish(self) -> PreviewedScenario {
+        let ScenarioPreview {
+            script,
+            scenario,
+            run,
+        } = self;
+        let forecast = run.forecast();
+        let known: Set<Name> = scenario.objects.iter().map(|object| object.meta.uid).collect();
+        let kinds: Set<KindId> = scenario.cluster.kinds.ids().collect();
+        let created = forecast
+            .verdicts
+            .iter()
+            .map(|verdict| &verdict.object)
+            .filter(|object| !known.contains(&object.meta.uid) && kinds.contains(&object.kind))
+            .cloned();
+        PreviewedScenario {
+            created: created.collect(),
+            names: run.world().cluster().names.clone(),
+            expectations: run.finish().expectations,
+            forecast,
+            scenario,
+            script,
+        }
+    }
+}
+
+/// A scenario with the result of its first run.
+#[derive(Clone, Debug)]
+pub struct PreviewedScenario {
+    pub script: ScenarioSource,
+    pub scenario: Arc<Scenario>,
+    /// The objects that the run creates.
+    created: Vec<Arc<Object>>,
+    /// The scenario's names and those of the created objects.
+    names: Arc<Names>,
+    forecast: Forecast,
+    expectations: Vec<ExpectationResult>,
+}
+
+impl PreviewedScenario {
+    /// The initial names and kinds. They include the names of the created objects, so that those are the same in every
+    /// run.
+    pub fn cluster(&self) -> Cluster {
+        Cluster {
+            names: self.names.clone(),
+            ..self.scenario.cluster.clone()
+        }
+    }
+
+    pub fn source(&self) -> Source {
+        let scenario = &self.scenario;
+        let title = match scenario.title.as_str() {
+            "" => self.script.name.to_string(),
+            title => title.to_owned(),
+        };
+        Source {
+            epoch: scenario.epoch,
+            ..Source::new(title, &scenario.objects, &self.cluster(), scenario.notes.clone())
+        }
+    }
+
+    /// Extends a catalog with the created objects.
+    pub fn with_created(&self, catalog: &Catalog) -> Catalog {
+        catalog.with_created(&self.created, catalog.names().clone())
+    }
+
+    /// Indexes the outcome with `catalog`.
+    pub fn open_scenario(&self, catalog: &Catalog, world: &World, acted: Vec<usize>) -> OpenScenario {
+        OpenScenario {
+            world: Rc::new(world.clone()),
+            script: self.script.clone(),
+            scenario: self.scenario.clone(),
+            outcomes: Rc::new(Outcomes::new(
+                catalog,
+                Impact::new(world.cluster().clone(), self.forecast.clone()),
+            )),
+            expectations: self.expectations.clone().into(),
+            acted: acted.into(),
+        }
+    }
+}
+
+/// A scenario that is played, with its outcome.
+#[derive(Clone, Debug)]
+pub struct OpenScenario {
+    pub script: ScenarioSource,
+    scenario: Arc<Scenario>,
+    /// The initial world.
+    pub world: Rc<World>,
+    pub outcomes: Rc<Outcomes>,
+    /// The results of the file's `expect` section.
+    pub expectations: Rc<[ExpectationResult]>,
+    /// The position after each action that has been simulated.
+    pub acted: Rc<[usize]>,
+}
+
+impl OpenScenario {
+    /// The file's actions, in order of time.
+    pub fn actions(&self) -> &[TimedAction] {
+        &self.scenario.actions
+    }
+
+    /// A copy with other positions of the actions.
+    pub fn acting(&self, acted: Vec<usize>) -> Self {
+        OpenScenario {
+            acted: acted.into(),
+            ..self.clone()
+        }
+    }
+
+    /// The number of expectations that are met.
+    pub fn as_expected(&self) -> usize {
+        self.expectations.iter().filter(|one| one.ok).count()
+    }
+}
+
+impl PartialEq for OpenScenario {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.outcomes, &other.outcomes) && self.acted == other.acted
+    }
+}

@@ -1,0 +1,142 @@
+//! Dumps on which all controllers run.
+
+use super::*;
+use crate::text::explain;
+use kubeloupe_core::analyse::{Fate, Impact};
+use kubeloupe_core::controllers::ControllerSet;
+use kubeloupe_formats::forecast::{Summary, impact_json};
+use std::collections::BTreeSet;
+
+fn fixture(path: &str) -> Vec<u8> {
+    std::fs::read(format!("{}/../tests/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn full_cluster(file: &str) -> Workspace {
+    let packed = fixture(&format!("dumps/full-cluster/{file}.json.gz"));
+    let json = std::io::read_to_string(flate2::read::GzDecoder::new(&packed[..])).unwrap();
+    open(Inputs::one(file, json.into_bytes()))
+}
+
+/// The first object whose name starts with `prefix`.
+fn find(workspace: &Workspace, kind: &str, prefix: &str) -> ObjectId {
+    let catalog = &workspace.source().catalog;
+    catalog
+        .objects()
+        .find(|&id| catalog.kind_of(id) == kind && catalog.name_of(id).starts_with(prefix))
+        .expect(prefix)
+}
+
+fn uids(impact: &Impact, fate: Fate) -> BTreeSet<&str> {
+    let verdicts = impact.forecast.verdicts.iter().filter(|one| one.fate == fate);
+    verdicts
+        .map(|one| impact.cluster.names.text(one.object.meta.uid))
+        .collect()
+}
+
+#[test]
+fn selected_controllers_decide_whether_volumes_are_destroyed() {
+    let workspace = full_cluster("everything");
+    let redis = find(&workspace, "StatefulSet", "redis");
+    let impact = forecast(&workspace, redis, Cascade::Background).impact;
+    let reasons: Vec<_> = impact
+        .caused()
+        .filter(|one| one.destroys_data())
+        .map(|one| explain(Lang::En, &impact.cluster.names, main_reason(one).unwrap()))
+        .collect();
+    assert_eq!(reasons.len(), 2);
+    assert!(reasons[0].starts_with("Reclaim policy Delete"), "{reasons:?}");
+
+    let basic = ControllerSet::from_names(["garbagecollector", "namespace", "kubelet"]).unwrap();
+    let workspace = prepare(workspace.with_controllers(basic));
+    let totals = Summary::of(&forecast(&workspace, redis, Cascade::Background).impact).built_in;
+    assert_eq!((totals.volumes_destroyed.len(), totals.stuck), (0, 2));
+    let shared = workspace
+        .shared(&[redis], Cascade::Background, Schedule::Fair)
+        .unwrap();
+    assert_eq!(Inputs::of_shared(&shared).controllers, Some(basic));
+}
+
+#[test]
+fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
+    let mut workspace = full_cluster("everything");
+    let node = find(&workspace, "Node", "worker-2");
+    let outcomes = forecast(&workspace, node, Cascade::Background);
+    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    play_to_end(&mut workspace);
+    let catalog = &workspace.source().catalog;
+    let created: BTreeSet<_> = catalog
+        .objects()
+        .filter(|&id| catalog.is_created(id) && workspace.live(id) == Live::Here)
+        .map(|id| catalog.text(catalog.get(id).identity.uid))
+        .collect();
+    assert!(!created.is_empty());
+    assert_eq!(created, uids(&outcomes.impact, Fate::Created));
+    assert!((0..workspace.run().unwrap().length()).any(|step| {
+        narrate(&seek(&mut workspace, step), Lang::En, true)
+            .text
+            .starts_with("The podgc controller syncs")
+    }));
+
+    restart_controllers_at(&mut workspace, 3);
+    let shared = workspace
+        .shared(&[node], Cascade::Background, Schedule::Fair)
+        .unwrap();
+    assert_eq!(
+        shared.place.chosen,
+        [(3, SavedStep::Action("restart controllers".to_owned()))]
+    );
+    assert_eq!(digest(&open_link(&shared)), digest(&workspace));
+}
+
+#[test]
+fn export_gives_the_same_outcome_when_reopened_or_run() {
+    for (file, kind, name) in [
+        ("everything", "StatefulSet", "redis"),
+        ("readme-command", "Namespace", "store"),
+    ] {
+        let workspace = full_cluster(file);
+        let target = find(&workspace, kind, name);
+        assert_eq!(workspace.source().catalog.is_implied(target), kind == "Namespace");
+        let expected = forecast(&workspace, target, Cascade::Background).impact;
+        assert!(uids(&expected, Fate::Deleted).len() > 3);
+        let text = scenario(workspace.source(), &[target], Cascade::Background).to_string();
+
+        let Some(DetectedScenario::Deletion(shared)) =
+            Inputs::one(file, text.clone().into_bytes()).scenario()
+        else {
+            panic!("the export of {file} does not open as a forecast");
+        };
+        let reopened = open(Inputs::of_shared(&shared));
+        let impact = forecast(&reopened, reopened.targets_of(&shared)[0], Cascade::Background).impact;
+        assert_eq!(impact_json(&impact), impact_json(&expected));
+
+        let script = ScenarioSource {
+            name: file.into(),
+            text: text.into(),
+            files: [].into(),
+            minor: None,
+            reconcilers: true,
+        };
+        let mut played = open_scenario(script);
+        let run = &played.open_scenario().unwrap().outcomes.impact;
+        assert_eq!(uids(run, Fate::Deleted), uids(&expected, Fate::Deleted));
+        play_to_end(&mut played);
+        assert_eq!(digest(&played), run.forecast.digest);
+    }
+}
+
+#[test]
+fn link_replays_an_object_that_the_user_created_again() {
+    let mut workspace = open_sample(Sample::SHOP);
+    for kind in ["Deployment", "Pod", "ConfigMap"] {
+        let target = find(&workspace, kind, "web");
+        workspace.start_deletion(&[target], Cascade::Background).unwrap();
+        play_to_end(&mut workspace);
+        perform(&mut workspace, &UserAction::Recreate(target)).unwrap();
+        play_to_end(&mut workspace);
+        let shared = workspace
+            .shared(&[target], Cascade::Background, Schedule::Fair)
+            .expect(kind);
+        assert_eq!(digest(&open_link(&shared)), digest(&workspace), "{kind}");
+    }
+}

@@ -1,0 +1,160 @@
+use super::*;
+use kubeloupe_core::object::ObjectMeta;
+use serde_json::json;
+
+const FINALIZER: &str = "example.com/hold";
+
+/// The ConfigMaps `a`, `b` and `c`. `a` has a finalizer.
+fn config_maps() -> (Workspace, [ObjectId; 3]) {
+    let config_map = |name: &str, finalizers: &[&str]| {
+        let metadata = json!({ "name": name, "namespace": "n", "uid": name, "finalizers": finalizers, "labels": { "old": "1" } });
+        json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata })
+    };
+    let items = [
+        config_map("a", &[FINALIZER]),
+        config_map("b", &[]),
+        config_map("c", &[]),
+    ];
+    let list = json!({ "apiVersion": "v1", "kind": "List", "items": items });
+    let workspace = open(Inputs::one("dump", list.to_string().into_bytes()));
+    let ids = ["a", "b", "c"].map(|name| workspace.source().catalog.find("ConfigMap", "n", name).unwrap());
+    (workspace, ids)
+}
+
+fn stored(workspace: &Workspace, id: ObjectId) -> ObjectMeta {
+    let key = UserAction::key(workspace.source(), id).unwrap();
+    workspace.world().api().get(&key).unwrap().meta.clone()
+}
+
+#[test]
+fn request_has_the_same_result_as_the_edit() {
+    let (initial, [a, b, _]) = config_maps();
+    for change in [
+        Change::AddFinalizer("example.com/more".to_owned()),
+        Change::RemoveFinalizer(FINALIZER.to_owned()),
+        Change::Labels(vec![("new".to_owned(), "2".to_owned())]),
+        Change::AddOwner(owner_of(initial.source(), b)),
+    ] {
+        let (mut workspace, _) = config_maps();
+        let (action, before) = (UserAction::Change(a, change), stored(&workspace, a));
+        let edited = apply(
+            &workspace.document(),
+            &action.to_edit(workspace.source()).unwrap(),
+        )
+        .unwrap();
+        let edited = prepare(Workspace::from_document(edited.document));
+        assert!(
+            workspace
+                .kubectl_for(&action)
+                .unwrap()
+                .starts_with("kubectl patch configmap a -n n")
+        );
+        perform(&mut workspace, &action).unwrap();
+        let metadata = |workspace: &Workspace, meta: ObjectMeta| {
+            let meta = ObjectMeta {
+                resource_version: 0,
+                ..meta
+            };
+            kubeloupe_formats::wire::metadata(&workspace.world().cluster().names, &meta, |_| json!(null))
+        };
+        let requested = metadata(&workspace, stored(&workspace, a));
+        assert_eq!(requested, metadata(&edited, stored(&edited, a)), "{action:?}");
+        assert_ne!(requested, metadata(&workspace, before));
+    }
+}
+
+#[test]
+fn created_dependent_is_collected_with_its_owner() {
+    let (mut workspace, [_, b, _]) = config_maps();
+    let draft = Draft {
+        kind: KindDraft::Known(kind_choices(&workspace.source().cluster, "Secret")[0].id),
+        namespace: "n".to_owned(),
+        name: "new".to_owned(),
+        node: String::new(),
+        owner: Some(owner_of(workspace.source(), b)),
+        makes_namespace: false,
+    };
+    perform(&mut workspace, &UserAction::Create(Box::new(draft))).unwrap();
+    let created = workspace.last_written().unwrap();
+    assert_eq!(
+        stored(&workspace, created).owner_references[0].controller,
+        Some(true)
+    );
+    perform(&mut workspace, &UserAction::Delete(b, Cascade::Background)).unwrap();
+    play_to_end(&mut workspace);
+    assert_eq!(workspace.live(created), Live::Gone);
+    let shared = workspace
+        .shared(&[], Cascade::Background, Schedule::Fair)
+        .unwrap();
+    assert_eq!(digest(&open_link(&shared)), digest(&workspace));
+}
+
+#[test]
+fn rejected_action_starts_no_run() {
+    let (mut workspace, [a, ..]) = config_maps();
+    let mut message = |action| {
+        perform(&mut workspace, &action)
+            .unwrap_err()
+            .reason
+            .message(Lang::En)
+    };
+    assert_eq!(
+        message(UserAction::Recreate(a)),
+        "configmaps \"a\" already exists"
+    );
+    assert!(message(UserAction::Change(a, Change::Name("z".to_owned()))).contains("not an API request"));
+    assert!(message(UserAction::Change(a, Change::RemoveOwner(0))).contains("no longer exists"));
+    assert!(message(UserAction::Delete(ObjectId(99), Cascade::Orphan)).contains("no longer exists"));
+    assert!(workspace.run().is_none());
+}
+
+#[test]
+fn recreated_object_gets_its_own_entry_until_the_run_ends() {
+    let (mut workspace, [a, b, _]) = config_maps();
+    let count = workspace.source().catalog.object_count();
+    perform(&mut workspace, &UserAction::Delete(a, Cascade::Background)).unwrap();
+    play_to_end(&mut workspace);
+    assert_eq!(workspace.live(a), Live::Held);
+    perform(
+        &mut workspace,
+        &UserAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
+    )
+    .unwrap();
+    let before = workspace.run().unwrap().position();
+    perform(&mut workspace, &UserAction::Recreate(a)).unwrap();
+    let new = workspace.last_written().unwrap();
+    assert_eq!((workspace.live(a), workspace.live(new)), (Live::Gone, Live::Here));
+    assert_eq!(workspace.source().catalog.object_count(), count + 1);
+    assert_eq!(workspace.document().objects.len(), count);
+    seek(&mut workspace, before);
+    assert_eq!(workspace.live(new), Live::NotYet);
+    let add_deleted_owner = UserAction::Change(b, Change::AddOwner(owner_of(workspace.source(), a)));
+    assert_eq!(
+        perform(&mut workspace, &add_deleted_owner).unwrap_err().reason,
+        RejectionReason::Gone
+    );
+    workspace.end_run();
+    assert_eq!(workspace.source().catalog.object_count(), count);
+}
+
+#[test]
+fn action_at_an_earlier_step_replaces_later_ones_in_the_export() {
+    let (mut workspace, [a, b, c]) = config_maps();
+    let deleted = |workspace: &Workspace| -> Vec<_> {
+        workspace
+            .user_actions()
+            .iter()
+            .map(|action| action["delete"]["name"].clone())
+            .collect()
+    };
+    workspace.start_deletion(&[a], Cascade::Background).unwrap();
+    for (position, id, expected) in [
+        (usize::MAX, b, &["a", "b"][..]),
+        (1, c, &["a", "c"]),
+        (0, b, &["b"]),
+    ] {
+        simulate(&mut workspace, Schedule::Fair, position);
+        perform(&mut workspace, &UserAction::Delete(id, Cascade::Background)).unwrap();
+        assert_eq!(deleted(&workspace), expected);
+    }
+}
