@@ -1,61 +1,63 @@
+// The Findings drawer.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
-import { copied, openApp } from "./helpers/app.mjs";
+import { copied } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import { isOpen, openDeletion, openDetails, openDrawer, seekEnd, shows } from "./helpers/drawers.mjs";
+import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseSource } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const WIDE = { viewport: { width: 1440, height: 900 } };
 
-const atRest = (page) =>
-  page.waitForFunction(
-    () => document.querySelector(".deck:not(.empty)") !== null && document.querySelector(".busy").dataset.busy === "false",
-  );
-
-/** Opens the sample in which deletions do not end. */
-async function openStuck(page) {
-  await atRest(page);
-  await page.locator(".source").click();
-  await page.getByRole("button", { name: /stuck-cluster/ }).click();
-  await page.locator(".source b", { hasText: "stuck-cluster" }).waitFor();
-  await atRest(page);
+async function openStuckSample(t, options) {
+  const page = await openDeletion(browser, t, options);
+  await chooseSource(page, "stuck");
+  await isOpen(page, "stuck-cluster");
+  return page;
 }
 
-const expand = (page, cause) => page.locator(".finding", { hasText: cause }).click();
+const expand = (page, cause) => page.locator(".cause", { hasText: cause }).click();
 
-test("root causes are the first thing to see, with their evidence and steps", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await openStuck(page);
-  assert.equal(await page.locator(".finding").count(), 11);
+test("root causes have evidence and remedies, which can be copied", async (t) => {
+  const page = await openStuckSample(t);
+  const findings = await openDrawer(page, "Findings");
+  await eventuallyEqual(() => findings.locator(".cause").count(), 11);
+  await findings.getByRole("button", { name: "Copy report (Markdown)" }).click();
+  await copied(page, /^# /);
   await expand(page, "node-2");
-  const details = await page.locator(".finding-details").innerText();
-  assert.match(details, /Lease was last renewed 17m ago.*Pod data\/pg-0, which uses it.*Confirm.*Fix.*Last resort.*Risk:.*--force/s);
-  assert.match(await page.locator(".inspector .title").innerText(), /pg-0/);
+  const evidence =
+    /Lease was last renewed 17m ago.*Pod data\/pg-0, which uses it.*Confirm.*Last resort.*Risk:.*--force/s;
+  await shows(findings, ".cause-details", evidence);
   await assertAccessible(page);
+  await findings.getByRole("button", { name: "Copy command" }).first().click();
+  await copied(page, /^kubectl /);
+
+  await findings.getByRole("button", { name: "Pod data/pg-0", exact: true }).click();
+  await page.getByRole("dialog", { name: "Pod data/pg-0" }).waitFor();
+  await (await openDetails(page, "kind:namespace legacy")).getByRole("button", { name: /related finding/ }).click();
+  await shows(page, '.cause[aria-expanded="true"]', "broken.example.com");
 });
 
-test("after a fix, outcomes and findings are recomputed, and exports include it", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await openStuck(page);
-  for (const [cause, count, summary] of [
-    ["example.com/backup", 22, "1 resolved, 21 remain"],
-    ["broken.example.com", 21, "3 resolved, 19 remain"],
+test("a simulated fix updates the findings, and is part of the exports", async (t) => {
+  const page = await openStuckSample(t);
+  for (const [cause, remaining, summary] of [
+    ["example.com/backup", 21, "1 resolved, 21 remain"],
+    ["broken.example.com", 19, "3 resolved, 19 remain"],
   ]) {
-    await page.getByRole("radio", { name: new RegExp(`^Findings.*${count}`) }).click();
+    await openDrawer(page, "Findings");
     await expand(page, cause);
     await page.getByRole("button", { name: "Simulate this fix" }).first().click();
-    await page.locator(".aftermath", { hasText: summary }).waitFor();
+    await page.getByRole("button", { name: `Findings ${remaining}` }).waitFor();
+    await shows(await openDrawer(page, "Findings"), ".callout", summary);
   }
-  await page.getByRole("button", { name: "To the end" }).click();
-  await page.locator('.node[data-live="gone"]', { hasText: "legacy" }).waitFor();
-  assert.match(await page.locator(".say").innerText(), /3 resolved, 19 remain/);
-  assert.match(await page.locator(".objects footer").innerText(), /19 findings/);
-  assert.doesNotMatch(await page.locator(".inspector").innerText(), /Stuck/);
+  await seekEnd(page);
+  await shows(await openDetails(page, "kind:namespace legacy"), ".object-status", "Now: deleted.");
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const saved = async (name) => {
     const download = page.waitForEvent("download");
-    await page.getByRole("button", { name, exact: true }).first().click();
+    await page.getByRole("button", { name }).first().click();
     return readFile(await (await download).path(), "utf8");
   };
   const { actions } = JSON.parse(await saved("JSON"));
@@ -63,41 +65,15 @@ test("after a fix, outcomes and findings are recomputed, and exports include it"
   assert.match(await saved("Markdown"), /Risk:.*3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
 });
 
-test("command and report can be copied, and other things are reached by their names", async (t) => {
-  const page = await openApp(browser, t, { ...WIDE, permissions: ["clipboard-read", "clipboard-write"] });
-  await openStuck(page);
-  await page.getByRole("button", { name: "Copy report (Markdown)" }).click();
-  await copied(page, /^# /);
-  await expand(page, "example.com/backup");
-  await page.locator(".finding-details").getByRole("button", { name: "Copy command" }).first().click();
-  await copied(page, /^kubectl /);
-  // From an object back to what is found about it.
-  await page.keyboard.press("g");
-  await page.getByRole("button", { name: /related finding/ }).click();
-  await page.locator(".finding-details").waitFor();
-});
-
-test("a healthy cluster shows its question first", async (t) => {
-  const page = await openApp(browser, t, WIDE);
-  await atRest(page);
-  assert.equal(await page.getByRole("radio", { name: "Owner graph" }).getAttribute("aria-checked"), "true");
-  await page.keyboard.press("d");
-  await page.locator(".findings-head").waitFor();
-  await assertAccessible(page);
-});
-
-for (const [what, options] of [
-  ["dark", { ...WIDE, colorScheme: "dark" }],
-  ["narrow", { viewport: { width: 360, height: 740 } }],
-  ["Chinese", { ...WIDE, locale: "zh-CN" }],
-]) {
-  test(`the rules of accessibility hold for findings: ${what}`, async (t) => {
-    const page = await openApp(browser, t, options);
-    await openStuck(page);
-    await expand(page, "node-2");
-    await page.locator(".finding-details").waitFor();
-    await assertAccessible(page);
-    // Nothing is wider than the page.
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
+test("findings fit a phone, in Chinese and in the dark theme", async (t) => {
+  const page = await openStuckSample(t, {
+    viewport: { width: 360, height: 740 },
+    locale: "zh-CN",
+    colorScheme: "dark",
   });
-}
+  const findings = await openDrawer(page, "诊断结果");
+  await expand(page, "node-2");
+  await shows(findings, ".cause-details h3", "处理方法");
+  await assertAccessible(page);
+  assert.ok(await findings.locator(".drawer-body").evaluate((body) => body.scrollWidth <= body.clientWidth));
+});

@@ -1,109 +1,92 @@
-// Forecasts of dumps with all controllers: the summary, created objects, the controller selection and the version.
-import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { basename } from "node:path";
+// Forecasts of dumps with all controllers: the summary, data loss, created objects, controllers and the version.
 import { after, test } from "node:test";
-import { gunzipSync } from "node:zlib";
-import { appState, idle, openFile } from "../compat/helpers/app-state.mjs";
-import { copied, openApp } from "./helpers/app.mjs";
+import { copied } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
+import {
+  isOpen,
+  openDeletion,
+  openDetails,
+  openDrawer,
+  openFixture,
+  previewDeletion,
+  shows,
+} from "./helpers/drawers.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseSource, setVersion, version } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const OPTIONS = { viewport: { width: 1280, height: 720 }, permissions: ["clipboard-read", "clipboard-write"] };
 
-const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
-const choose = (page, name) => page.getByRole("radio", { name }).click();
-
-async function open(page, path) {
-  const bytes = readFileSync(new URL(`../${path}`, import.meta.url));
-  const name = basename(path, ".gz");
-  await openFile(page, { name, mimeType: "text/plain", buffer: path.endsWith(".gz") ? gunzipSync(bytes) : bytes });
-  await shows(page, ".source b", name);
-  await choose(page, /^Background/);
-}
-
-async function ask(page, query) {
-  const field = page.getByRole("combobox", { name: /^Find an object/ });
-  await field.fill(query);
-  await page.locator("#find-list [role=option]").first().waitFor();
-  await field.press("Enter");
-  await page.getByRole("button", { name: "Preview deletion" }).click();
-  await page.locator(".impact-totals").waitFor();
-}
-
-test("data loss comes first, and a link keeps the controller selection", async (t) => {
-  const page = await openApp(browser, t, OPTIONS);
-  await open(page, "dumps/full-cluster/everything.json.gz");
-  await ask(page, "kind:statefulset redis");
-  await shows(page, ".data-loss .impact-totals p:first-child", /Volumes destroyed 2.*db\/.*redis-0/);
-  await choose(page, "List");
-  await shows(page, ".verdicts tbody tr:first-child", "Reclaim policy Delete destroys the data");
-  await page.locator(".version-button").click();
-  await page.locator(".controller-picker summary").click();
+test("an upload suggests deletions, data loss stays visible, and a link keeps the controllers", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openFixture(page, "dumps/full-cluster/everything.json.gz");
+  const summary = page.getByRole("region", { name: "Cluster summary" });
+  await shows(summary, "h3", /377 objects in \d+ namespaces/);
+  await shows(summary, ".suggestions button", /Namespace\s*db.*volume claims/);
   await assertAccessible(page);
+  await summary.getByRole("button", { name: /StatefulSet.*queue/ }).click();
+  await shows(page, ".data-loss", /Volumes destroyed 2.*db\/.*queue-0/);
+  await summary.waitFor({ state: "detached" });
+  await shows(await openDrawer(page, "Objects"), ".object-row:first-child", "Reclaim policy Delete destroys the data");
+  await assertAccessible(page);
+
+  await chooseSource(page, "Kubernetes version");
+  await page.locator(".controller-picker summary").click();
   await page.getByLabel("pvc-protection").uncheck();
-  await shows(page, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
-  await page.locator(".share-button").click();
+  await shows(page, ".outcome-button", "2 stuck");
+  await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByRole("button", { name: /Copy.*link/i }).click();
   const { hash } = new URL(await copied(page, /#v3\//));
-  const other = await openApp(browser, t, { ...OPTIONS, hash });
-  await shows(other, ".impact", /Volumes destroyed 0.*Objects stuck 2/);
+  await shows(await openDeletion(browser, t, { hash }), ".outcome-button", "2 stuck");
 });
 
-test("created objects appear in the answer and in playback, and leave with it", async (t) => {
-  const page = await openApp(browser, t, OPTIONS);
-  await idle(page);
-  await ask(page, "kind:replicaset web-58c44d967");
-  await choose(page, /^Orphan/);
-  await choose(page, "List");
-  await shows(page, ".verdicts tr", /created.*ReplicaSet.*web-58c44d967/);
-  await shows(page, ".verdicts tr", /changed.*Pod/);
-  await choose(page, /^Background/);
-  await eventuallyEqual(() => page.locator(".verdicts .mark.created").count(), 4);
-  await page.getByRole("button", { name: "Advanced" }).click();
-  for (const leave of ["Replay", "Exit playback"]) {
-    await page.locator("button.watch").click();
-    await page.getByRole("button", { name: "Pause" }).click();
-    await page.keyboard.press("Home");
-    await page.locator('.objects [data-live="later"]').first().click();
-    await shows(page, ".inspector", "This object is created during playback.");
-    await shows(page, ".happened", /creates/);
-    await page.locator(".inspector .title button").click();
-    await page.locator(".happened button").last().click();
-    await page.getByRole("button", { name: leave }).click();
-    await page.locator(".inspector .nothing").waitFor();
-  }
-  assert.equal(await page.locator('.objects [data-live="later"]').count(), 0);
+test("objects that controllers create are counted, and are listed during the run", async (t) => {
+  const page = await openDeletion(browser, t);
+  await chooseSource(page, "shop-cluster");
+  await isOpen(page, "shop-cluster");
+  const forecast = await previewDeletion(page, "kind:replicaset web-58c44d967");
+  await shows(forecast, "[role=radio]", /Orphan.*1 created.*changed/);
+  await forecast.getByRole("radio", { name: /^Background.*4 created/ }).click();
+  await page.locator(".dock").getByRole("button", { name: "Next" }).click();
+  await (await openDrawer(page, "Objects")).getByRole("combobox").fill("web-58c44d967");
+  await eventuallyEqual(() => page.locator('.object-row[data-live="later"]').count(), 4);
+  await page.locator('.object-row[data-live="later"]').first().click();
+  await page.getByRole("button", { name: "Details and deletion" }).click();
+  await shows(page, ".object-forecast", "This object is created during the run.");
+  await page.getByRole("radio", { name: "History" }).click();
+  await shows(page, ".object-history", "creates");
+
+  // Another deletion ends the run, and the created objects leave with it.
+  await page.keyboard.press("Home");
+  await previewDeletion(page, "kind:deployment ns:shop web");
+  await (await openDrawer(page, "Objects")).getByRole("combobox").fill("");
+  await shows(page, ".drawer-foot", "139 objects");
 });
 
-test("the summary shows the second stage, warnings and assumptions", async (t) => {
-  const page = await openApp(browser, t, OPTIONS);
-  await open(page, "forecasts/71-applicationset-takes-the-workloads.yaml");
-  await ask(page, "kind:applicationset stores");
-  await shows(page, ".impact-finalized", "north/till");
-  await page.getByRole("button", { name: "Show all 5" }).click();
+test("the forecast shows what follows finalizers, its warnings and its assumptions", async (t) => {
+  const page = await openDeletion(browser, t);
+  await openFixture(page, "forecasts/71-applicationset-takes-the-workloads.yaml");
+  await previewDeletion(page, "kind:applicationset stores");
+  await shows(page, ".if-finalized", "north/till");
   await eventuallyEqual(() => page.locator(".if-finalized .mark.deleted").count(), 5);
+  await shows(await openDetails(page, "north/till"), ".object-forecast", /Once operators.*Will be deleted/);
 
-  await open(page, "forecasts/72-forecast-stops-at-a-working-finalizer.yaml");
-  await ask(page, "kind:provider provider-queue");
-  await shows(page, ".impact-warnings", "provider-queue-3fa9");
+  await openFixture(page, "forecasts/72-forecast-stops-at-a-working-finalizer.yaml");
+  await previewDeletion(page, "kind:provider provider-queue");
+  await shows(page, ".forecast-warning", "provider-queue-3fa9");
   await assertAccessible(page);
 
-  await open(page, "forecasts/85-namespace-object-not-in-the-dump.yaml");
-  await ask(page, "kind:namespace shop");
-  await eventuallyEqual(async () => (await appState(page)).counts["background deleted"], 5);
-  await page.getByRole("button", { name: /^Assumptions/ }).click();
-  await shows(page, ".impact-assumptions", "Namespace shop");
-});
+  await openFixture(page, "forecasts/85-namespace-object-not-in-the-dump.yaml");
+  const forecast = await previewDeletion(page, "kind:namespace shop");
+  await shows(page, ".outcome-button", "5 deleted");
+  await shows(forecast, ".bullets", "Namespace shop");
 
-test("an inferred version is labelled until another is chosen", async (t) => {
-  const page = await openApp(browser, t, OPTIONS);
-  await open(page, "dumps/version-1.31.yaml");
-  await shows(page, ".version-button", /1\.31.*inferred/);
-  await page.locator(".version-button").click();
-  await shows(page, ".sheet.version", "newest kubelet version");
-  await choose(page, "1.33");
-  await shows(page, ".version-button", /1\.33$/);
+  await openFixture(page, "dumps/version-1.31.yaml");
+  await eventuallyEqual(() => version(page), "1.31");
+  await chooseSource(page, "Kubernetes version");
+  await shows(page, ".sheet", "newest kubelet version");
+  await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
+  await setVersion(page, "1.33");
+  await eventuallyEqual(() => version(page), "1.33");
 });

@@ -1,14 +1,16 @@
-// Streamed files, archives and pasted text, and the warning about incomplete input.
+// Dropped, chosen, streamed and pasted input, and what happens when it is incomplete or invalid.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, test } from "node:test";
-import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { opened } from "./helpers/clusters.mjs";
+import { dropFiles, importNotes, isOpen, openDeletion, openDrawer, shows } from "./helpers/drawers.mjs";
+import { chooseSource, objectCount, openPasted } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
-const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+const DEFAULT_SAMPLE = "web-app";
 
 const DEPLOYMENT = {
   apiVersion: "apps/v1",
@@ -17,68 +19,112 @@ const DEPLOYMENT = {
   spec: { template: { spec: { containers: [{ name: "api", image: "api:1" }] } } },
 };
 const list = (metadata) => JSON.stringify({ apiVersion: "v1", items: [DEPLOYMENT], kind: "List", metadata });
-
-/** Drops files. `PADDING` in a text becomes enough line breaks to make the file streamed. */
-const drop = (page, files) =>
-  page.evaluate((files) => {
-    const transfer = new DataTransfer();
-    for (const [name, text] of Object.entries(files)) {
-      transfer.items.add(new File([text.replace("PADDING", `${" ".repeat(1023)}\n`.repeat(3000))], name));
-    }
-    window.dispatchEvent(new DragEvent("drop", { dataTransfer: transfer, cancelable: true }));
-  }, files);
-
-async function openWorkbench(t) {
-  const page = await openApp(browser, t);
-  await opened(page, "shop-cluster");
-  return page;
-}
+const configMap = (name) => JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: "n" } });
 
 async function hashOpenCluster(page) {
-  await page.locator('.lenses a[href="#/hash"]').click();
+  await page.locator('.top a[href="#/hash"]').click();
   await page.getByRole("button", { name: "From the open cluster" }).click();
-  await page.locator(".hash-answer", { hasText: "Deployment a/api" }).waitFor();
+  await shows(page, ".hash-answer", "Deployment a/api");
 }
 
 test("a streamed file is read by both lenses, and a first page is marked as incomplete in both", async (t) => {
-  const page = await openWorkbench(t);
+  const page = await openDeletion(browser, t);
   assert.equal(await page.locator(".input-notes").count(), 0);
-  await drop(page, { "page.json": list({ continue: "next", remainingItemCount: 900 }).replace("[", "[PADDING") });
-  await opened(page, "page.json");
-  const assertWarns = async (lens) => {
-    await page.locator(`${lens} .input-notes.incomplete summary`, { hasText: "Incomplete input" }).click();
-    assert.match(await page.locator(`${lens} .input-notes ul`).innerText(), /900/);
+  await dropFiles(page, { "page.json": list({ continue: "next", remainingItemCount: 900 }).replace("[", "[PADDING") });
+  await isOpen(page, "page.json");
+  const assertWarns = async () => {
+    await page.locator(".input-notes.incomplete summary:visible", { hasText: "Incomplete input" }).click();
+    await shows(page, ".input-notes ul:visible", "900");
   };
-  await assertWarns(".deletion-lens");
+  await assertWarns();
   await assertAccessible(page);
   await hashOpenCluster(page);
-  await assertWarns(".hash-lens");
+  await assertWarns();
 });
 
 test("pasted text is read like a file", async (t) => {
-  const page = await openWorkbench(t);
-  await page.locator(".source").click();
-  assert.match(await page.getByLabel("Choose files").getAttribute("accept"), /\.zip/);
-  await page.locator("#paste").fill(`$ kubectl get deploy -o json\n${list()}`);
-  await page.getByRole("button", { name: "Open pasted text" }).click();
-  await opened(page, "pasted");
+  const page = await openDeletion(browser, t);
+  await openPasted(page, `$ kubectl get deploy -o json\n${list()}`);
+  await isOpen(page, "pasted");
   assert.equal(await page.locator(".input-notes").count(), 0);
   await hashOpenCluster(page);
 });
 
-test("a large scenario, and a scenario with a large dump, are played", async (t) => {
-  const page = await openWorkbench(t);
-  const lesson = read("../../www/samples/lessons/foreground.yaml").replace(/^title:.*/m, "title: Large");
-  await drop(page, { "large.yaml": `PADDING${lesson}` });
-  await opened(page, "Large");
+test("several files, folders and large scenarios are opened, and skipped files are reported", async (t) => {
+  const page = await openDeletion(browser, t);
+  await dropFiles(page, { "one.json": configMap("a\u202Efdp.exe"), "two.json": "{", "three.txt": "just words\n" });
+  await isOpen(page, "one.json +2");
+  assert.match(await importNotes(page), /^(?=.*two\.json)(?=.*three\.txt)/s);
+  // A character that changes the writing direction is escaped.
+  await shows(await openDrawer(page, "Objects"), ".object-row", "a⟨U+202E⟩fdp.exe");
+  assert.doesNotMatch(await page.locator("body").innerText(), /\u202E/);
+
+  const folder = mkdtempSync(join(tmpdir(), "kubeloupe-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, "dump/inner"), { recursive: true });
+  writeFileSync(join(folder, "dump/inner/a.json"), configMap("a"));
+  writeFileSync(join(folder, "dump/pod.log"), "log\n");
+  await chooseSource(page, "Open files");
+  assert.match(await page.getByLabel("Choose files").getAttribute("accept"), /\.zip/);
+  await page.getByLabel("Choose a folder").setInputFiles(join(folder, "dump"));
+  await isOpen(page, "dump");
+  assert.match(await importNotes(page), /dump\/pod\.log/);
+
+  // A driver cannot drop a folder, so these objects stand in for the browser's entries.
+  await page.evaluate(
+    ([a, b]) => {
+      const file = (name, text) => ({ name, isFile: true, file: (done) => done(new File([text], name)) });
+      const directory = (name, ...children) => ({
+        name,
+        isDirectory: true,
+        createReader: () => ({ readEntries: (done) => done(children.splice(0, 1)) }),
+      });
+      const entry = directory("nested", directory("deep", file("a.json", a)), file("b.yaml", b));
+      const event = new DragEvent("drop", { cancelable: true });
+      const items = { length: 1, 0: { kind: "file", webkitGetAsEntry: () => entry } };
+      window.dispatchEvent(Object.defineProperty(event, "dataTransfer", { value: { items } }));
+    },
+    [configMap("a"), configMap("b")],
+  );
+  await isOpen(page, "nested");
+  assert.equal(await objectCount(page), 2);
+
+  const example = readFileSync(new URL("../../www/samples/lessons/foreground.yaml", import.meta.url), "utf8");
+  await dropFiles(page, { "large.yaml": `PADDING${example.replace(/^title:.*/m, "title: Large")}` });
+  await isOpen(page, "Large");
   const scenario = "kubeloupe: v1\ntitle: With a dump\nfiles: [dump.json]\n";
-  await drop(page, { "dump.json": `${list()}PADDING`, "s.yaml": scenario });
-  await opened(page, "With a dump");
-  assert.match(await page.locator(".source").innerText(), /1 object/);
+  await dropFiles(page, { "dump.json": `${list()}PADDING`, "s.yaml": scenario });
+  await isOpen(page, "With a dump");
+  assert.equal(await objectCount(page), 1);
 });
 
-test("a file that becomes unreadable is reported, and the open cluster stays", async (t) => {
-  const page = await openWorkbench(t);
+test("the open cluster stays if reading is cancelled, or a file is invalid or unreadable", async (t) => {
+  const page = await openDeletion(browser, t);
+  // The page cancels, because a fast machine finishes before the driver could click.
+  await page.evaluate(() => {
+    new MutationObserver((_, observer) => {
+      if (document.querySelector(".busy progress") !== null) {
+        observer.disconnect();
+        document.querySelector(".busy button").click();
+        window.cancelled = true;
+      }
+    }).observe(document.body, { childList: true, subtree: true, attributes: true });
+  });
+  const annotations = { filler: "x".repeat(1500) };
+  const items = Array.from({ length: 12_000 }, (_, index) => ({
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: `p-${index}`, namespace: "n", uid: `u${index}`, annotations },
+  }));
+  await dropFiles(page, { "large.json": JSON.stringify({ apiVersion: "v1", kind: "List", items }) });
+  await page.waitForFunction(() => window.cancelled);
+  await isOpen(page, DEFAULT_SAMPLE);
+
+  await dropFiles(page, { "broken.json": '{"apiVersion": "v1", "kind": "ConfigMap",\n "metadata": {"name": 7}}' });
+  await shows(page, ".problem", /broken\.json.*line 2.*metadata\.name/s);
+  await page.getByRole("button", { name: "Dismiss" }).click();
+  await page.locator(".problem").waitFor({ state: "detached" });
+
   await page.evaluate(() => {
     const { slice } = Blob.prototype;
     Blob.prototype.slice = function (start, end) {
@@ -86,7 +132,7 @@ test("a file that becomes unreadable is reported, and the open cluster stays", a
       return start >= 2 ** 21 ? fails : slice.call(this, start, end);
     };
   });
-  await drop(page, { "changed.json": list().replace("[", "[PADDING") });
-  await page.locator(".problem", { hasText: "changed.json could not be read" }).waitFor();
-  await opened(page, "shop-cluster");
+  await dropFiles(page, { "changed.json": list().replace("[", "[PADDING") });
+  await shows(page, ".problem", "changed.json could not be read");
+  await isOpen(page, DEFAULT_SAMPLE);
 });

@@ -1,12 +1,3 @@
-deletion_targets = Objects to delete
-deletion_lead = If I delete
-deletion_another = another
-deletion_select = Select an object to delete
-deletion_deselect = Deselect { $object }
-deletion_play = Play deletion
-deletion_replay = Replay
-deletion_exit_playback = Exit playback
-
 policy_title = Propagation policy
 policy_background = Background
 policy_foreground = Foreground
@@ -16,13 +7,11 @@ policy_background_about = The owner is deleted first, then its dependents. This 
 policy_foreground_about = The owner stays in Terminating until its blocking dependents are deleted.
 policy_orphan_about = Dependents are kept, and their references to the owner are removed.
 policy_api_default_about = The request sets no propagationPolicy, so the API server uses the default for the kind.
-policy_same_as = same as { $policy }
 policy_target_gone = { $count ->
     [one] target gone at { $time }
    *[other] targets gone at { $time }
 }
 policy_never_ends = never completes
-policy_stuck = { $count } stuck
 policy_rejected = rejected
 policy_volumes_destroyed = { $count ->
     [one] destroys { $count } volume
@@ -31,25 +20,9 @@ policy_volumes_destroyed = { $count ->
 policy_deleted_later = { $count } deleted if finalized
 
 objects_title = Objects
-objects_filter = Filter: kind:pod ns:shop fate:stuck
-objects_filter_label = Filter objects
-objects_filter_clear = Clear filter
-objects_grouping = Group by
-objects_by_owners = Owners
-objects_by_namespace = Namespace
-objects_by_kind = Kind
 objects_cluster_scoped = cluster-scoped
-objects_no_findings = No stuck or pending deletions
-objects_show_findings = Show
-objects_matches = { $count } of { $total } objects
 objects_no_match = No objects match this filter.
-objects_with_created = { $count ->
-    [one] { $count } object, { $created } more created during playback
-   *[other] { $count } objects, { $created } more created during playback
-}
 
-outcome_now = now
-outcome_never = never
 outcome_deleted = deleted
 outcome_orphaned = loses an owner
 outcome_kept = kept
@@ -61,22 +34,9 @@ outcome_changed = changed
 outcome_untouched = unaffected
 outcome_stuck_or_uncollectable = stuck or never collected
 
-forecast_summary = Forecast summary
-forecast_assumptions = Assumptions ({ $count })
 forecast_if_finalized = Once operators remove their finalizers
-forecast_created = Created by controllers
-forecast_show_all = Show all { $count }
-forecast_no_changes = No changes.
-forecast_column_object = Object
-forecast_column_outcome = Outcome
-forecast_column_time = Time
-forecast_column_reason = Reason
 
 findings_title = Findings
-findings_tab = { $count ->
-    [0] Findings
-   *[other] Findings { $count }
-}
 findings_count = { $count ->
     [one] { $count } finding
    *[other] { $count } findings
@@ -92,5 +52,4 @@ findings_related = { $count ->
 }
 findings_copy_report = Copy report (Markdown)
 findings_copy_command = Copy command
-findings_commands = Commands
 findings_simulate_fix = Simulate this fix

@@ -17,13 +17,13 @@ forecast_remove_target = Do not delete { $object }
 forecast_empty = Delete an object to see a forecast.
 forecast_revised = With your actions during the run
 forecast_of_scenario = At the end of the scenario
-forecast_scope = The counts cover the deleted objects and their effects on other objects.
+forecast_scope = The counts cover only what you delete and the objects that this affects.
 forecast_unrelated = { $count ->
     [one] They omit { $count } object that is deleted, changed or stuck even if you delete nothing.
    *[other] They omit { $count } objects that are deleted, changed or stuck even if you delete nothing.
 }
 forecast_list_objects = List the affected objects
-forecast_released = Volumes that lose their claim and keep their data
+forecast_released = These volumes lose their claim and keep their data.
 forecast_warning_count = { $count ->
     [one] Warning:
    *[other] { $count } warnings:
@@ -31,6 +31,11 @@ forecast_warning_count = { $count ->
 
 objects_search = Search, or filter: kind:pod ns:shop fate:stuck
 objects_search_label = Search objects by name, kind, namespace or UID
+objects_found = { $count ->
+    [one] { $count } match
+   *[other] { $count } matches
+}
+objects_truncated = The first { $count } of { $total } objects. Search to find the others.
 objects_details = Details and deletion
 objects_outcome_later = { $outcome } if finalized
 objects_reason_unrelated = Not caused by this deletion. { $reason }

@@ -1,23 +1,3 @@
-inspector_title = Inspector
-inspector_empty = Select an object in the list or graph to see its outcome and the reason.
-inspector_not_in_source = This object appears in owner references but is not among the loaded objects.
-inspector_untouched = This object is not affected.
-inspector_unrelated = This happens even if you delete nothing.
-inspector_preview = Preview deletion
-inspector_add_target = Add to deletion
-inspector_show_related = Show related objects
-inspector_reasons = Reasons
-inspector_now = { $terminating ->
-    [yes] Now: Terminating, { $state }.
-   *[no] Now: { $state }.
-}
-inspector_outcome = Outcome: { $outcome }.
-inspector_created_in_playback = This object is created during playback.
-inspector_implied_namespace = This Namespace is not in the dump. It is assumed to exist because it contains objects.
-inspector_history = History
-inspector_history_empty = No step has affected this object yet.
-inspector_history_hint = Start playback to see the steps that affect this object.
-
 verdict_deleted = Will be deleted.
 verdict_orphaned = Will lose an owner and remain.
 verdict_kept = Will be kept.
@@ -33,7 +13,7 @@ reason_owners_absent = None of the object's owners exist
 reason_owner_waits = The object's only remaining owners are being deleted in the foreground
 reason_solid_owner = The object still has an owner
 reason_orphaned_by_owner = The owner reference was removed because the owner was deleted with the Orphan policy
-reason_references_stripped = The object has another owner, so only its references to missing or foreground-deleted owners were removed
+reason_references_stripped = Only its references to missing or foreground-deleted owners were removed, because it has another owner
 reason_last_finalizer_removed = The last finalizer was removed
 reason_waits_for_dependents = Deletion is waiting for blocking dependents
 reason_held_by_finalizer = A finalizer blocks the deletion
@@ -68,14 +48,6 @@ waits_content = the remaining objects in the namespace
 waits_kind = the API server to serve { $kind }
 
 assumes_title = Assumptions
-assumes_kind_seen = The API server serves { $kind }, with the same scope as the loaded objects
-assumes_kind_not_served = { $kind } is not served by the API server, because no loaded object defines it
-assumes_owner_absent = { $owner } does not exist, because it is not among the loaded objects
-assumes_owner_guessed = The owner reference without a UID refers to { $owner }
-assumes_owner_exists = { $owner } exists, although no objects of its kind were loaded
-assumes_finalizer_stays = No controller removes { $finalizer }
-assumes_grace = The Pod uses its full grace period of { $duration }
-assumes_no_kubelet = No kubelet confirms that the Pod stopped
 
 owner_references = Owner references
 owner_no_references = This object has no owner, so it is not garbage collected.
@@ -109,7 +81,6 @@ meta_title = Metadata
 meta_created = created
 meta_deleting = deletionTimestamp
 meta_grace = grace period
-meta_labels = labels
 meta_kind_from = kind source
 meta_kind_declared = API discovery or scenario
 meta_kind_inferred = inferred from objects

@@ -4,8 +4,6 @@ playback_all_steps = All steps
 playback_all_steps_about = Stop at every step instead of only at key steps
 playback_key_step = key step { $position } of { $length }
 playback_not_started = not started
-playback_next_timer = Next timer
-playback_next_timer_about = Skip to the next timer
 
 schedule_title = Step order
 schedule_fair = Fair
@@ -30,34 +28,16 @@ queue_delayed = delayed
 queue_processing = processing
 queue_empty = empty
 queue_retry = in { $duration }, attempt { $attempt }
-queue_calls = API calls in this step
-queue_calls_none = none
 queue_absent = Absent owners
 queue_absent_of = { $count } of { $limit }
 
-jump_button = Jump…
-jump_title = Jump to
-jump_next = Next step
-jump_previous = Previous step
 jump_into = Step into
 jump_into_about = Process the next queue item one API call at a time
 jump_over = Step over
 jump_over_about = Continue until the worker finishes its current queue item
-jump_next_decision = Next controller decision about { $object }
-jump_previous_decision = Previous controller decision about { $object }
-jump_decision_about = The step where the garbage collector or namespace controller decides how to handle the object
-jump_decision_unselected = Select an object to jump to a decision about it
 jump_timer = Next timer
 jump_timer_about = At { $time }: { $event }
 jump_no_timer = No timers are pending
-jump_continue = Continue
-jump_continue_about = { $count ->
-    [0] Run to the end (no breakpoints enabled)
-   *[other] Run to the next breakpoint ({ $count } enabled)
-}
-jump_reverse = Run backward
-jump_reverse_about = Run to the previous breakpoint, or to the start
-jump_no_decision = There is no further controller decision about { $object } on this branch.
 
 timer_watch_event = a watch event arrives
 timer_collector = the garbage collector retries a requeued item
@@ -70,41 +50,6 @@ timer_discovery = the garbage collector refreshes API discovery
 timer_client = the client rate limiter allows the next API call
 timer_nodes = a Lease renewal, node health check or eviction is due
 
-breakpoint_title = Breakpoints
-breakpoint_about = Playback pauses at any step that matches a breakpoint, in either direction.
-breakpoint_none = No breakpoints. Add one below, or use the round button next to an object, rule or queue.
-breakpoint_limit = The limit of { $limit } breakpoints has been reached. Remove one first.
-breakpoint_object = Object
-breakpoint_rule = Rule
-breakpoint_queue = Queue
-breakpoint_step_type = Step type
-breakpoint_set = Set a breakpoint on { $target }
-breakpoint_enable = Enable the breakpoint on { $target }
-breakpoint_rule_id = Rule ID, such as GC-41
-breakpoint_rule_hint = A rule is one simulated behavior. Its ID appears next to the description of each step that applies it.
-breakpoint_add = Add
-breakpoint_unknown_rule = Unknown rule { $rule }.
-breakpoint_remove = Remove the breakpoint on { $target }
-breakpoint_enable_all = Enable all
-breakpoint_disable_all = Disable all
-breakpoint_remove_all = Remove all
-breakpoint_hit = breakpoint: { $targets }
-breakpoint_decision = decision about { $object }
-breakpoint_deleted = object deleted
-breakpoint_written = object changed
-breakpoint_refused = API call rejected
-breakpoint_decided = controller decision
-breakpoint_event = Event recorded
-breakpoint_virtual = unobserved owner added to graph
-breakpoint_cache_hit = absent owner cache hit
-breakpoint_failed = sync failed
-breakpoint_delivered = watch event delivered
-breakpoint_dropped = watch event lost
-breakpoint_throttled = API call throttled
-breakpoint_clock = clock advanced
-
-metrics_button = Metrics
-metrics_title = Garbage collector metrics
 metrics_queue = Queue
 metrics_depth = depth
 metrics_delayed = delayed

@@ -1,22 +1,14 @@
 scenario_title = Scenario
 scenario_examples = Example scenarios
-scenario_start = The controllers are running. No scenario action has run yet.
 scenario_actions = Scheduled actions
 scenario_no_actions = This scenario has no actions. Only the controllers run.
 scenario_try_deletion = Try a deletion
-scenario_try_deletion_about = Preview deleting an object from the scenario's initial state
-scenario_play = Play from the start
 scenario_back = Back to the scenario
 scenario_needs_file = Open the scenario together with the files it references
 scenario_checks_passed = { $count ->
     [one] { $passed } of { $count } check passed
    *[other] { $passed } of { $count } checks passed
 }
-scenario_checks = Expected and actual outcomes
-scenario_object = Object
-scenario_expected = Expected
-scenario_actual = Actual
-scenario_result = Result
 scenario_passed = ✓ passed
 scenario_failed = ✗ failed
 

@@ -7,9 +7,6 @@ app_objects = { $count ->
     [one] { $count } object
    *[other] { $count } objects
 }
-app_find = Find an object
-app_find_label = Find an object by kind, name, namespace or UID
-app_found_nothing = No matching objects
 app_other_language = 中文
 app_theme = Theme
 app_theme_system = System

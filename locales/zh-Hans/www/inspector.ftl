@@ -1,23 +1,3 @@
-inspector_title = 对象详情
-inspector_empty = 在列表或图中选择对象，查看其结果和原因。
-inspector_not_in_source = 此对象出现在属主引用中，但不在已加载的对象中。
-inspector_untouched = 此对象不受影响。
-inspector_unrelated = 即使不删除任何对象，也会出现此结果。
-inspector_preview = 预览删除
-inspector_add_target = 加入删除目标
-inspector_show_related = 显示相关对象
-inspector_reasons = 原因
-inspector_now = { $terminating ->
-    [yes] 当前状态：Terminating，{ $state }。
-   *[no] 当前状态：{ $state }。
-}
-inspector_outcome = 最终结果：{ $outcome }。
-inspector_created_in_playback = 此对象在播放过程中创建。
-inspector_implied_namespace = 转储中没有此命名空间。由于其中包含对象，假定它存在。
-inspector_history = 历史记录
-inspector_history_empty = 尚无步骤影响此对象。
-inspector_history_hint = 开始播放后可查看影响此对象的步骤。
-
 verdict_deleted = 将被删除。
 verdict_orphaned = 将失去一个属主并保留。
 verdict_kept = 将被保留。
@@ -33,7 +13,7 @@ reason_owners_absent = 此对象的属主均不存在
 reason_owner_waits = 此对象剩余的属主都在进行前台删除
 reason_solid_owner = 此对象仍有属主
 reason_orphaned_by_owner = 属主以 Orphan 策略被删除，因此属主引用被移除
-reason_references_stripped = 此对象还有其他属主，因此只移除了对不存在或正在前台删除的属主的引用
+reason_references_stripped = 只移除了对不存在或正在前台删除的属主的引用，因为此对象还有其他属主
 reason_last_finalizer_removed = 最后一个 finalizer 已被移除
 reason_waits_for_dependents = 删除操作正在等待阻塞它的依赖对象
 reason_held_by_finalizer = finalizer 阻塞了删除
@@ -65,14 +45,6 @@ waits_content = 命名空间中剩余的对象
 waits_kind = API 服务器提供 { $kind }
 
 assumes_title = 假设
-assumes_kind_seen = API 服务器提供 { $kind }，其作用域与已加载的对象一致
-assumes_kind_not_served = 已加载的对象均未定义 { $kind }，因此 API 服务器不提供该类型
-assumes_owner_absent = { $owner } 不在已加载的对象中，因此视为不存在
-assumes_owner_guessed = 没有 UID 的属主引用指向 { $owner }
-assumes_owner_exists = { $owner } 存在（未加载该类型的任何对象）
-assumes_finalizer_stays = 没有控制器移除 { $finalizer }
-assumes_grace = Pod 会用完整个宽限期（{ $duration }）
-assumes_no_kubelet = 没有 kubelet 确认 Pod 已停止
 
 owner_references = 属主引用
 owner_no_references = 此对象没有属主，因此不会被垃圾收集。
@@ -103,7 +75,6 @@ meta_title = 元数据
 meta_created = 创建时间
 meta_deleting = 删除时间
 meta_grace = 宽限期
-meta_labels = 标签
 meta_kind_from = 类型来源
 meta_kind_declared = API 发现或场景
 meta_kind_inferred = 根据对象推断

@@ -4,8 +4,6 @@ playback_all_steps = 所有步骤
 playback_all_steps_about = 在每一步停下，而不只是关键步骤
 playback_key_step = 关键步骤 { $position } / { $length }
 playback_not_started = 尚未开始
-playback_next_timer = 下个计时器
-playback_next_timer_about = 跳到下一个计时器
 
 schedule_title = 步骤顺序
 schedule_fair = 公平
@@ -30,34 +28,16 @@ queue_delayed = 延迟中
 queue_processing = 处理中
 queue_empty = 空
 queue_retry = { $duration }后第 { $attempt } 次尝试
-queue_calls = 此步骤的 API 调用
-queue_calls_none = 无
 queue_absent = 不存在的属主
 queue_absent_of = { $count }/{ $limit }
 
-jump_button = 跳转…
-jump_title = 跳转到
-jump_next = 下一步
-jump_previous = 上一步
 jump_into = 单步进入
 jump_into_about = 处理下一个队列项，每步执行一次 API 调用
 jump_over = 单步跳过
 jump_over_about = 继续运行，直到工作线程处理完当前队列项
-jump_next_decision = 关于 { $object } 的下一个决策
-jump_previous_decision = 关于 { $object } 的上一个决策
-jump_decision_about = 垃圾收集器或命名空间控制器决定如何处理该对象的步骤
-jump_decision_unselected = 选择对象后可跳转到相关决策
 jump_timer = 下个计时器
 jump_timer_about = { $time }：{ $event }
 jump_no_timer = 没有待触发的计时器
-jump_continue = 继续运行
-jump_continue_about = { $count ->
-    [0] 运行到结尾（未启用断点）
-   *[other] 运行到下一个断点（已启用 { $count } 个）
-}
-jump_reverse = 反向运行
-jump_reverse_about = 运行到上一个断点或开头
-jump_no_decision = 此分支上没有更多关于 { $object } 的控制器决策。
 
 timer_watch_event = watch 事件到达
 timer_collector = 垃圾收集器重试重新入队的队列项
@@ -70,41 +50,6 @@ timer_discovery = 垃圾收集器刷新 API 发现信息
 timer_client = 客户端限流器放行下一次 API 调用
 timer_nodes = 执行续租、节点健康检查或驱逐
 
-breakpoint_title = 断点
-breakpoint_about = 无论正向还是反向播放，命中断点时都会暂停。
-breakpoint_none = 没有断点。可在下方添加，或点击对象、规则、队列旁的圆形按钮。
-breakpoint_limit = 断点已达到 { $limit } 个的上限。请先移除一个。
-breakpoint_object = 对象
-breakpoint_rule = 规则
-breakpoint_queue = 队列
-breakpoint_step_type = 步骤类型
-breakpoint_set = 在 { $target } 上设置断点
-breakpoint_enable = 启用 { $target } 上的断点
-breakpoint_rule_id = 规则 ID，例如 GC-41
-breakpoint_rule_hint = 每条规则对应一种模拟的行为，其 ID 显示在应用该规则的步骤的说明旁。
-breakpoint_add = 添加
-breakpoint_unknown_rule = 未知规则 { $rule }。
-breakpoint_remove = 移除 { $target } 上的断点
-breakpoint_enable_all = 全部启用
-breakpoint_disable_all = 全部停用
-breakpoint_remove_all = 全部移除
-breakpoint_hit = 断点：{ $targets }
-breakpoint_decision = 关于 { $object } 的决策
-breakpoint_deleted = 对象被删除
-breakpoint_written = 对象被修改
-breakpoint_refused = API 调用被拒绝
-breakpoint_decided = 控制器决策
-breakpoint_event = 记录 Event
-breakpoint_virtual = 未观察到的属主加入图中
-breakpoint_cache_hit = 命中缺失属主缓存
-breakpoint_failed = 同步失败
-breakpoint_delivered = watch 事件送达
-breakpoint_dropped = watch 事件丢失
-breakpoint_throttled = API 调用被限流
-breakpoint_clock = 时钟推进
-
-metrics_button = 指标
-metrics_title = 垃圾收集器指标
 metrics_queue = 队列
 metrics_depth = 深度
 metrics_delayed = 延迟

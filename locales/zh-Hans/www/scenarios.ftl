@@ -1,19 +1,11 @@
 scenario_title = 场景
 scenario_examples = 示例场景
-scenario_start = 控制器正在运行，尚未执行场景中的任何操作。
 scenario_actions = 预定的操作
 scenario_no_actions = 此场景不含操作，只有控制器在运行。
 scenario_try_deletion = 尝试删除
-scenario_try_deletion_about = 预览在场景的初始状态下删除对象的结果
-scenario_play = 从头播放
 scenario_back = 返回场景
 scenario_needs_file = 请同时打开场景及其引用的文件
 scenario_checks_passed = { $count } 项检查中 { $passed } 项通过
-scenario_checks = 预期结果与实际结果
-scenario_object = 对象
-scenario_expected = 预期
-scenario_actual = 实际
-scenario_result = 结果
 scenario_passed = ✓ 通过
 scenario_failed = ✗ 未通过
 

@@ -8,21 +8,17 @@ export const VIEWPORT = { width: 1440, height: 900 };
 export const appState = (page) =>
   page.evaluate(() => {
     const { step, steps, time, digest } = document.querySelector("[data-steps]")?.dataset ?? {};
+    const { policy = null, counts: listed = "" } = document.querySelector("[data-counts]")?.dataset ?? {};
     const counts = {};
-    for (const policy of document.querySelectorAll("[data-policy]")) {
-      for (const fate of ["deleted", "orphaned", "stuck", "uncollectable"]) {
-        const count = policy.querySelector(`.count.${fate}`);
-        if (count !== null) {
-          counts[`${policy.dataset.policy} ${fate}`] = Number.parseInt(count.textContent, 10);
-        }
-      }
+    for (const [, name, count] of listed.matchAll(/([^,]+)=(\d+)/g)) {
+      counts[name] = Number(count);
     }
     return {
       busy: document.querySelector(".busy")?.dataset.busy !== "false",
       error: document.querySelector(".problem")?.textContent ?? null,
       kubernetes: document.querySelector(".top")?.dataset.kubernetes,
       objects: Number(document.querySelector(".top")?.dataset.objects),
-      policy: document.querySelector('[aria-checked="true"] [data-policy]')?.dataset.policy ?? null,
+      policy,
       position: digest === undefined ? null : { step, steps, time, digest },
       counts,
     };

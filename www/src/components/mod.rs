@@ -6,7 +6,6 @@ mod input_notes;
 mod rule_link;
 mod sheet_frame;
 mod source_name;
-mod thing_picker;
 
 pub use copy_button::CopyButton;
 pub use fate_mark::FateMark;
@@ -14,4 +13,3 @@ pub use input_notes::{InputNotes, MissingInput};
 pub use rule_link::RuleLink;
 pub use sheet_frame::SheetFrame;
 pub use source_name::{SourceNameListener, use_source_name};
-pub use thing_picker::ObjectPicker;

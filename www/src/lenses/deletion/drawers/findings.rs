@@ -149,7 +149,7 @@ fn cause_details(
         <div class="cause-details">
             for evidence in &cause.evidence { <p>{evidence}</p> }
             <h3>{tr!(lang, findings_affected)}</h3>
-            {limited_list(lang, "affected", cause.findings.len(), MAX_ROWS, &affected)}
+            {limited_list(lang, "cause-objects", cause.findings.len(), MAX_ROWS, &affected)}
             if !cause.steps.is_empty() { <h3>{tr!(lang, findings_remedies)}</h3> }
             {limited_list(lang, "remedies", cause.steps.len(), usize::MAX, &remedy)}
         </div>

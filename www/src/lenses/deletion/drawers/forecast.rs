@@ -1,6 +1,5 @@
 use super::DrawerKind;
-use super::notices::data_loss;
-use super::outcome::policy_id;
+use super::outcome::requested_outcomes;
 use super::parts::{button, full_name, limited_list, object_link, run, sentence_list, styled_name};
 use super::totals::Totals;
 use crate::cluster::{Mark, ObjectId, Outcomes, Source};
@@ -9,7 +8,7 @@ use crate::store::{use_forecast, use_stores};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::analyse::{Cascade, Fate};
-use kubeloupe_formats::forecast::{Summary, assumptions, warnings};
+use kubeloupe_formats::forecast::{Summary, assumptions, headline, warnings};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -58,7 +57,7 @@ pub fn Forecast(props: &Props) -> Html {
                 <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards.to_vec()} chosen={forecast.cascade as usize} {on_choose} />
                 <p>{policy_description(lang, forecast.cascade)}</p>
             }
-            if let Some(outcomes) = forecast.outcomes() {
+            if let Some(outcomes) = requested_outcomes(&forecast) {
                 if forecast.targets.is_empty() || forecast.revised.is_some() {
                     <h3>{if forecast.revised.is_some() { tr!(lang, forecast_revised) } else { tr!(lang, forecast_of_scenario) }}</h3>
                     <p class="totals">{counts(lang, &Totals::of(outcomes))}</p>
@@ -88,7 +87,7 @@ fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancel
             }
         }
     };
-    html! { <><b data-card={policy_id(cascade)}>{policy_name(lang, cascade)}</b>{body}</> }
+    html! { <><b>{policy_name(lang, cascade)}</b>{body}</> }
 }
 
 fn counts(lang: Lang, totals: &Totals) -> Html {
@@ -126,11 +125,12 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
     let (impact, catalog) = (&outcomes.impact, &props.source.catalog);
     let (warnings, unrelated) = (warnings(impact, lang), Totals::of(outcomes).unrelated);
     let summary = Summary::of(impact);
-    let released = [
-        summary.built_in.volumes_released,
-        summary.if_finalized.volumes_released,
-    ]
-    .concat();
+    let has_released = [&summary.built_in, &summary.if_finalized]
+        .iter()
+        .any(|totals| !totals.volumes_released.is_empty());
+    // In the headline, released volumes follow the lines about data loss.
+    let released = has_released
+        .then(|| headline(impact, lang).swap_remove(1 + usize::from(!summary.claims_at_risk.is_empty())));
     let later = |index: usize| {
         let verdict = &impact.if_finalized[index];
         let (object, text) = (&verdict.object, |name| impact.cluster.names.text(name));
@@ -147,8 +147,8 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
     };
     html! {
         <>
-            for (label, value) in data_loss(outcomes, lang) {
-                <p class="callout deleted"><b>{label}</b>{" "}{value}</p>
+            if let Some((label, value)) = released {
+                <p class="callout"><b>{label}</b>{" "}{value}<small>{tr!(lang, forecast_released)}</small></p>
             }
             {limited_list(lang, "warnings", warnings.len(), NAMED, &|index| html! { <p class="callout stuck">{&warnings[index]}</p> })}
             <p class="hint">
@@ -160,7 +160,6 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
                 <h3>{tr!(lang, forecast_if_finalized)}</h3>
                 {limited_list(lang, "rows if-finalized", impact.if_finalized.len(), NAMED, &later)}
             }
-            {sentence_list(lang, tr!(lang, forecast_released), &released)}
             {sentence_list(lang, tr!(lang, assumes_title), &assumptions(impact, lang))}
         </>
     }

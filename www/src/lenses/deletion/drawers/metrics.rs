@@ -121,7 +121,7 @@ fn tables(lang: Lang, metrics: &Metrics) -> Html {
                 <tbody>
                     for queue in &metrics.queues {
                         <tr>
-                            <th scope="row">{queue.queue.metric_name()}</th>
+                            <th scope="row">for part in queue.queue.metric_name().split_inclusive('_') { {part}<wbr /> }</th>
                             <td>{queue.depth}</td><td>{queue.delayed}</td><td>{queue.counts.adds}</td><td>{queue.counts.retries}</td><td>{queue.counts.taken}</td>
                         </tr>
                     }

@@ -37,7 +37,7 @@ pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
 }
 
 /// The lines of the headline that name destroyed volumes and volumes at risk.
-pub fn data_loss(outcomes: &Outcomes, lang: Lang) -> Vec<(&'static str, String)> {
+fn data_loss(outcomes: &Outcomes, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(&outcomes.impact);
     if !summary.loses_data() {
         return Vec::new();

@@ -136,7 +136,7 @@ pub fn Objects(props: &Props) -> Html {
                 key={id.0}
                 id={format!("object-row-{index}")}
                 class={classes!("object-row", (index == active_row).then_some("active"))}
-                style={format!("top:{}px;height:{ROW_HEIGHT}px;--depth:{}", index * ROW_HEIGHT, depth.min(MAX_INDENT))}
+                ~style={format!("top:{}px;height:{ROW_HEIGHT}px;--depth:{}", index * ROW_HEIGHT, depth.min(MAX_INDENT))}
                 role="option"
                 aria-selected={(selected == Some(id)).to_string()}
                 aria-posinset={(index + 1).to_string()}
@@ -165,11 +165,12 @@ pub fn Objects(props: &Props) -> Html {
     let active_id = rendered
         .contains(&active_row)
         .then(|| format!("object-row-{active_row}"));
-    let total = catalog.objects().count();
-    let count = if length == total {
-        tr!(lang, app_objects, count = total)
+    let count = if length < rows.len() {
+        tr!(lang, objects_truncated, count = length, total = rows.len())
+    } else if props.query.trim().is_empty() {
+        tr!(lang, app_objects, count = catalog.object_count())
     } else {
-        tr!(lang, objects_matches, count = length, total = total)
+        tr!(lang, objects_found, count = length)
     };
     let on_details = props.on_details.clone();
     html! {
@@ -190,7 +191,7 @@ pub fn Objects(props: &Props) -> Html {
                 {oninput}
                 {onkeydown}
             />
-            <div ref={list} id="object-list" class="object-list" role="listbox" tabindex="-1" aria-label={tr!(lang, objects_title)} hidden={length == 0} style={format!("--height:{}px", length * ROW_HEIGHT)} {onscroll}>
+            <div ref={list} id="object-list" class="object-list" role="listbox" tabindex="-1" aria-label={tr!(lang, objects_title)} hidden={length == 0} ~style={format!("--height:{}px", length * ROW_HEIGHT)} {onscroll}>
                 for index in rendered { {row(index)} }
             </div>
             <p class="hint object-list" hidden={length > 0}>{tr!(lang, objects_no_match)}</p>

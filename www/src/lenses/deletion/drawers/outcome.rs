@@ -1,17 +1,18 @@
 use super::parts::{run, use_spoiler};
 use super::totals::Totals;
 use super::{DrawerKind, DrawerProps};
-use crate::cluster::Mark;
+use crate::cluster::{Mark, Outcomes};
 use crate::store::{ForecastState, use_forecast, use_stores};
 use crate::ui::{Icon, Shape, use_lang};
 use kubeloupe_core::analyse::Cascade;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The toolbar's summary of the forecast, which opens the Forecast drawer.
 #[component]
 pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
     let (lang, stores, forecast, spoiler) = (use_lang(), use_stores(), use_forecast(), use_spoiler());
-    let totals = use_memo(forecast.outcomes().cloned(), |outcomes| {
+    let totals = use_memo(requested_outcomes(&forecast).cloned(), |outcomes| {
         outcomes.as_deref().map(Totals::of)
     });
     let is_open = *open == Some(DrawerKind::Forecast);
@@ -32,8 +33,14 @@ pub fn Outcome(DrawerProps { open, on_open }: &DrawerProps) -> Html {
     html! { <p class="outcome" data-policy={policy} data-counts={counts(&forecast)}>{content}</p> }
 }
 
-/// The language-independent name of a policy.
-pub fn policy_id(cascade: Cascade) -> &'static str {
+/// The outcomes of a deletion, a scenario or the user's actions. Without any of them, the store's forecast is what
+/// happens anyway, which the findings report.
+pub fn requested_outcomes(forecast: &ForecastState) -> Option<&Rc<Outcomes>> {
+    let is_requested = !forecast.targets.is_empty() || forecast.plays_scenario || forecast.revised.is_some();
+    forecast.outcomes().filter(|_| is_requested)
+}
+
+fn policy_id(cascade: Cascade) -> &'static str {
     match cascade {
         Cascade::Background => "background",
         Cascade::Foreground => "foreground",

@@ -12,8 +12,8 @@ use kubeloupe_formats::text::Lang;
 use std::cmp::Reverse;
 use yew::prelude::*;
 
-const NAMED_KINDS: usize = 6;
-const NAMED_CAUSES: usize = 3;
+const NAMED_KINDS: usize = 5;
+const NAMED_CAUSES: usize = 2;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -40,7 +40,7 @@ pub fn ClusterSummary(props: &Props) -> Html {
         html! {
             <>
                 <span>{catalog.text(kind)}</span>
-                <i style={format!("width:{}%", count * 100 / census.kinds[0].0)}></i>
+                <i ~style={format!("width:{}%", count * 100 / census.kinds[0].0)}></i>
                 <b>{tr!(lang, total_number, count = count)}</b>
             </>
         }
@@ -89,13 +89,13 @@ pub fn ClusterSummary(props: &Props) -> Html {
                 </p>
             </div>
             <div class="summary-facts">
+                <h3>{tr!(lang, findings_title)}</h3>
+                {findings}
                 <h3>{tr!(lang, summary_read, objects = tr!(lang, app_objects, count = catalog.object_count()), count = census.namespaces)}</h3>
                 {limited_list(lang, "kind-counts", census.kinds.len().min(NAMED_KINDS), NAMED_KINDS, &kind)}
                 if census.kinds.len() > NAMED_KINDS {
                     <p class="hint">{tr!(lang, summary_more_kinds, count = census.kinds.len() - NAMED_KINDS)}</p>
                 }
-                <h3>{tr!(lang, findings_title)}</h3>
-                {findings}
             </div>
         </section>
     }

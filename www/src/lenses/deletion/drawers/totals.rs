@@ -88,12 +88,19 @@ impl Totals {
     }
 }
 
-/// The forecast of one policy in a few words, data loss first: "4 deleted, 1 stuck".
+/// The forecast of one policy in at most two counts, or its data loss: "4 deleted, 1 stuck".
 pub fn outcome_note(lang: Lang, outcomes: &Outcomes) -> String {
-    let totals = Totals::of(outcomes);
+    let mut totals = Totals::of(outcomes);
     if totals.volumes > 0 {
-        tr!(lang, policy_volumes_destroyed, count = totals.volumes)
-    } else {
-        totals.line(lang, &[Mark::Deleted])
+        return tr!(lang, policy_volumes_destroyed, count = totals.volumes);
     }
+    let second = [Mark::Stuck, Mark::Orphaned]
+        .into_iter()
+        .find(|&mark| totals.count(mark) > 0);
+    for mark in Mark::COUNTED {
+        if mark != Mark::Deleted && Some(mark) != second {
+            totals.marks[mark as usize] = 0;
+        }
+    }
+    totals.line(lang, &[Mark::Deleted])
 }
