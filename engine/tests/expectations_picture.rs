@@ -67,7 +67,7 @@ fn a_sync_waits_while_events_are_in_flight() {
     );
     assert_eq!(
         state("syncWaits"),
-        "3 Pods, 0 Pods, 3|creations, ▸|Wait, ADDED|ADDED|ADDED"
+        "3 Pods, 0 Pods, 3|creations, ▸|Wait, ADD|ADD|ADD"
     );
     assert!(state("fulfilled").starts_with("3 Pods, 3 Pods, 0|creations"));
 }
@@ -138,6 +138,7 @@ fn hundreds_of_pods_are_aggregated() {
 fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
     for example in Example::of(Lens::Expectations) {
         let story = example_story(example.name);
+        assert!(story.draw(0, Width::Narrow, Lang::En).height <= 480.0);
         for (width, height, interactive) in
             [(1280.0, 490.0, true), (390.0, 560.0, true), (400.0, 600.0, false)]
         {

@@ -94,7 +94,7 @@ test("the examples show the whole loop without scrolling", async (t) => {
   const page = await open(t);
   await shows(page, "1:stored-count", "6 Pods3 too many");
   await shows(page, "0:counter:0", "3creations");
-  await lens(page).getByText("Outcome: 3 Pods created with expectations, 6 without").waitFor();
+  await lens(page).getByText("Outcome: 3 Pods created with expectations, 9 without").waitFor();
   const stage = await lens(page)
     .locator(".stage-picture")
     .evaluate((stage) => [stage.scrollHeight - stage.clientHeight, stage.clientWidth * stage.clientHeight]);

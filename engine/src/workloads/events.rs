@@ -76,19 +76,31 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
     let mut own = syncs.iter().rev().filter(|sync| sync.key == effect.key);
     let Some(sync) = own.next() else { return };
     let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
-    // Retries after a rejected request stay in one phase.
-    let is_retry = own.find(|sync| sync.scales()).is_some_and(|sync| sync.failed);
-    let importance = if is_retry {
+    let uses_expectations = step.world.config().expectations;
+    // Retries after a rejected request stay in one phase, as do the repeated deletions of a controller without expectations.
+    let is_repeated = own.find(|earlier| earlier.scales()).is_some_and(|earlier| {
+        earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
+    });
+    let importance = if is_repeated {
         Importance::First
     } else {
         Importance::Phase
     };
-    let uses_expectations = step.world.config().expectations;
     match &effect.what {
         &WorkloadWhat::ExpectsCreations(count) => timeline
             .add(step, "expectsCreations", &subject, importance)
             .detail(count)
             .caption(move |lang, name, _| {
+                if !uses_expectations {
+                    return tr!(
+                        lang,
+                        ex_event_creates_unchecked,
+                        name = name,
+                        cached = cached,
+                        desired = desired,
+                        count = count
+                    );
+                }
                 tr!(
                     lang,
                     ex_event_creates,
@@ -104,6 +116,16 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
                 .add(step, "expectsDeletions", &subject, importance)
                 .detail(count)
                 .caption(move |lang, name, _| {
+                    if !uses_expectations {
+                        return tr!(
+                            lang,
+                            ex_event_deletes_unchecked,
+                            name = name,
+                            cached = cached,
+                            desired = desired,
+                            count = count
+                        );
+                    }
                     tr!(
                         lang,
                         ex_event_deletes,
@@ -143,6 +165,17 @@ fn observation(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Worklo
         _ => return,
     };
     let subject = set_subject(step, effect.key);
+    if !step.world.config().expectations {
+        let event = timeline
+            .add(step, "observed", &subject, Importance::Never)
+            .detail(change);
+        event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
+        if left == 0 {
+            let event = timeline.add(step, "fulfilled", &subject, Importance::Never);
+            event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
+        }
+        return;
+    }
     let event = timeline.add(
         step,
         "observed",

@@ -72,13 +72,23 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
             other = created(&other.recorder)
         );
     }
-    let syncs = recording.syncs.iter();
-    let results = syncs.flat_map(|sync| sync.results(RequestKind::Create, usize::MAX));
+    let requests = |kind, succeeded: bool| {
+        let results = recording
+            .syncs
+            .iter()
+            .flat_map(|sync| sync.results(kind, usize::MAX));
+        results.filter(|&ok| ok == succeeded).count()
+    };
+    let (deleted, rejected) = (
+        requests(RequestKind::Delete, true),
+        requests(RequestKind::Create, false),
+    );
     tr!(
         lang,
         ex_outcome,
         count = created(recording),
-        rejected = results.filter(|ok| !ok).count()
+        deleted = deleted,
+        rejected = rejected
     )
 }
 

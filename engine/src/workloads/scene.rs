@@ -9,6 +9,7 @@ use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
+use std::collections::BTreeSet;
 
 /// How long after the start of a sync it is highlighted, and its requests stay in the picture.
 pub(crate) const RECENT: Duration = Duration::from_millis(200);
@@ -29,6 +30,8 @@ pub struct Scene {
     pub losses: Vec<EventLoss>,
     /// Lost events that the cache still lacks, and then pending events in order of arrival.
     pub(crate) events: Vec<PodEvent>,
+    /// How many of the next events will be dropped, whatever their type.
+    pub(crate) drops: u32,
     pub(crate) counters: Counters,
     pub(crate) sync: Option<SyncSummary>,
     pub(crate) requests: Requests,
@@ -119,6 +122,7 @@ impl Scene {
             time,
             pods: pods(world, &view),
             events: events(world, recording, &view),
+            drops: pod_informer(world).map_or(0, Informer::events_to_drop),
             lags: view.lags,
             quota: view.quota,
             ..Scene::default()
@@ -143,7 +147,9 @@ impl Scene {
             };
             scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, set));
             if let Some(sync) = syncs.find(|sync| sync.scales()) {
-                scene.requests = Requests::new(sync, position, time);
+                let is_last = scene.sync.is_some_and(|last| last.start == sync.start);
+                let is_recent = time - sync.time < RECENT || !sync.has_ended(position);
+                scene.requests = Requests::new(sync, position, is_last && is_recent);
             }
         } else {
             scene.counters.verdict = world.config().expectations.then_some(Verdict::NothingExpected);
@@ -186,7 +192,7 @@ impl SyncSummary {
 }
 
 impl Requests {
-    fn new(sync: &SyncRecord, position: usize, time: Time) -> Self {
+    fn new(sync: &SyncRecord, position: usize, is_current: bool) -> Self {
         let mut requests = Requests {
             sync: sync.start,
             planned: sync.creations,
@@ -196,7 +202,7 @@ impl Requests {
         };
         let mut sizes = requests.batches.iter().map(|batch| batch.sent());
         let count = sizes.rfind(|&sent| sent > 0).unwrap_or(requests.deleted);
-        if count > 0 && (time - sync.time < RECENT || !sync.has_ended(position)) {
+        if count > 0 && is_current {
             requests.latest = Some((requests.sent(), count));
         }
         requests
@@ -234,9 +240,14 @@ fn pods(world: &World, view: &RunView) -> Vec<ScenePod> {
     pods.collect()
 }
 
+fn pod_informer(world: &World) -> Option<&Informer> {
+    let (watcher, kind) = (Watcher::Workloads, world.cluster().kind_named(POD)?);
+    world.informers().get(InformerId { watcher, kind })
+}
+
 fn events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent> {
     let names = &world.cluster().names;
-    let indexes: Map<Name, usize> = view.pods.iter().map(|pod| pod.uid).zip(0..).collect();
+    let shown: BTreeSet<Name> = view.pods.iter().map(|pod| pod.uid).collect();
     let lost = view.pods.iter().filter(|pod| pod.lanes[0] != pod.lanes[2]);
     let lost = lost.filter_map(|pod| {
         let mut losses = recording.lost.iter();
@@ -249,13 +260,10 @@ fn events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent>
             due: None,
         })
     });
-    let informer = world.cluster().kind_named(POD).and_then(|kind| {
-        let watcher = Watcher::Workloads;
-        world.informers().get(InformerId { watcher, kind })
-    });
-    let pending = informer.into_iter().flat_map(Informer::pending);
+
+    let pending = pod_informer(world).into_iter().flat_map(Informer::pending);
     let pending = pending
-        .filter(|(_, event)| indexes.contains_key(&event.object.meta.uid))
+        .filter(|(_, event)| shown.contains(&event.object.meta.uid))
         .map(|(due, event)| PodEvent {
             uid: names.text(event.object.meta.uid).to_owned(),
             version: event.object.meta.resource_version,

@@ -18,6 +18,8 @@ ex_event_creates = { $count ->
    *[other] A sync of { $name } counts { $cached } of { $desired } Pods in the cache. It expects { $count } creations, and then sends the requests in batches.
     }
 ex_event_deletes = The cached Pod count of { $name } is { $cached } instead of { $desired }. The sync picks { $count } to delete, and expects each deletion by name.
+ex_event_creates_unchecked = A sync of { $name } counts { $cached } of { $desired } Pods in the cache, and creates { $count } more.
+ex_event_deletes_unchecked = The cached Pod count of { $name } is { $cached } instead of { $desired }, so the sync deletes { $count }.
 ex_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desired. Its expectations are not satisfied, so it creates and deletes nothing.
 ex_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
 ex_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
@@ -26,6 +28,7 @@ ex_event_observed = { $change ->
     [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
    *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.
     }
+ex_event_delivered = A watch event reaches the cache.
 ex_event_fulfilled = The controller observes the last expected change, so the next sync of { $name } can scale again.
 ex_event_scaled = The replica count of ReplicaSet { $name } is set to { $count }.
 ex_event_request = { $verb ->
@@ -81,8 +84,8 @@ ex_status_expecting = { $count ->
    *[other] The controller will not scale again until it observes { $count } more Pod changes.
     }
 ex_outcome = { $count ->
-    [one] Outcome: { $count } Pod created, { $rejected } rejected
-   *[other] Outcome: { $count } Pods created, { $rejected } rejected
+    [one] Outcome: { $count } Pod created, { $deleted } deleted, { $rejected } rejected
+   *[other] Outcome: { $count } Pods created, { $deleted } deleted, { $rejected } rejected
     }
 ex_outcome_compared = { $count ->
     [one] Outcome: { $count } Pod created with expectations, { $other } without
@@ -114,6 +117,10 @@ ex_figure_rejected = { $count } rejected
 ex_figure_watch = Watch
 ex_figure_delay = delayed by { $time }
 ex_figure_arrival = { $kind } in { $time }
+ex_figure_drops = { $count ->
+    [1] drops next event
+   *[other] drops next { $count } events
+    }
 ex_figure_drops_add = drops next add
 ex_figure_drops_deletion = drops next deletion
 ex_figure_lost = lost
@@ -145,6 +152,10 @@ ex_figure_decision = { $decision ->
     }
 ex_figure_batches = Slow start
 ex_figure_created = { $created } of { $count } created
+ex_figure_deleted = { $count ->
+    [one] { $count } delete request sent
+   *[other] { $count } delete requests sent
+    }
 ex_figure_totals = { $created } created, { $rejected } rejected, { $unsent } not sent
 
 ## Labels

@@ -20,7 +20,7 @@ ex_preset_title = { $slug ->
    *[burst] Burst of 600 Pods
     }
 ex_preset_summary = { $slug ->
-    [behind] The controller creates 3 Pods, but its cache sees them 5 seconds later. Expectations count the unobserved Pods, so the next sync does not create them again.
+    [behind] The cache sees 3 new Pods 5 seconds late. Expectations count them, so the next sync does not create them again.
     [lost-add] The watch event for one new Pod is lost. After expectations expire in 5 minutes, the next sync creates an extra Pod. A relist corrects the cache.
     [expiry] Watch events take 6 minutes, but expectations expire after 5. The next sync then creates the Pods again. Expiry itself does not trigger a sync.
     [quota] The ReplicaSet needs 100 Pods, but for 20 seconds a quota allows only 10. Pods are created in batches that double in size until a request fails.

@@ -18,6 +18,8 @@ ex_event_creates = { $count ->
    *[other] 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个。控制器先记下预期 { $count } 次创建，再分批发送请求。
     }
 ex_event_deletes = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个。同步选出 { $count } 个删除，并按名称记下预期。
+ex_event_creates_unchecked = 同步 { $name } 时，缓存中有 { $cached } 个 Pod，期望 { $desired } 个，于是再创建 { $count } 个。
+ex_event_deletes_unchecked = 缓存中 { $name } 有 { $cached } 个 Pod，期望 { $desired } 个，于是同步删除 { $count } 个。
 ex_event_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired } 个。预期尚未满足，因此不创建也不删除 Pod。
 ex_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
 ex_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
@@ -26,6 +28,7 @@ ex_event_observed = { $change ->
     [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
    *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。
     }
+ex_event_delivered = 一个监视事件到达缓存。
 ex_event_fulfilled = 控制器观察到最后一个预期的变更，{ $name } 的下一次同步可以再次扩缩容。
 ex_event_scaled = ReplicaSet { $name } 的副本数被设为 { $count }。
 ex_event_request = { $verb ->
@@ -62,7 +65,7 @@ ex_status_retry = 同步已失败 { $count } 次，将在 { $delay }后重试。
 ex_status_stale = API 服务器中有 { $count } 个活跃 Pod，而缓存中有 { $cached } 个。
 ex_status_steady = API 服务器和缓存中的 Pod 数都与期望值一致。
 ex_status_expecting = 再观察到 { $count } 次 Pod 变更之前，控制器不会再次扩缩容。
-ex_outcome = 结果：创建 { $count } 个 Pod，{ $rejected } 个被拒绝
+ex_outcome = 结果：创建 { $count } 个 Pod，删除 { $deleted } 个，{ $rejected } 个被拒绝
 ex_outcome_compared = 结果：启用预期时创建 { $count } 个 Pod，停用时 { $other } 个
 
 ## Picture
@@ -87,6 +90,7 @@ ex_figure_rejected = { $count } 个被拒绝
 ex_figure_watch = 监视
 ex_figure_delay = 延迟 { $time }
 ex_figure_arrival = { $kind } 还有 { $time }
+ex_figure_drops = 将丢弃 { $count } 个事件
 ex_figure_drops_add = 将丢弃下一次添加
 ex_figure_drops_deletion = 将丢弃下一次删除
 ex_figure_lost = 丢失
@@ -118,6 +122,7 @@ ex_figure_decision = { $decision ->
     }
 ex_figure_batches = 慢启动
 ex_figure_created = 已创建 { $created } 个，共 { $count } 个
+ex_figure_deleted = 已发送 { $count } 个删除请求
 ex_figure_totals = 已创建 { $created }，被拒绝 { $rejected }，未发送 { $unsent }
 
 ## Labels

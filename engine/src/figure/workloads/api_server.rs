@@ -11,7 +11,7 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, title) = (layout.api_server, tr!(lang, ex_lane_api));
     let y = area.y + layout.header / 2.0 + 1.0;
-    canvas.card("api-server", area, Ink::Bg, Stroke::new(Ink::Line, 1.0));
+    canvas.card("api-server", area, Ink::Sunk, None);
     canvas.title("api-server", title, area.x + layout.padding, y);
     if let Some(quota) = scene.quota {
         let text = tr!(lang, ex_figure_quota, count = quota);
@@ -52,7 +52,7 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
     if requests.latest.is_none() {
         let pen = canvas.group("request-label", x, middle(layout.watch) + 3.0);
         let (text, size) = (tr!(lang, ex_figure_requests), layout.small);
-        pill(pen, 0.0, 0.0, text, size, (Ink::Kind, Ink::Bg));
+        pill(pen, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
     let Some((sent, count)) = requests.latest else {
         return;
@@ -72,6 +72,7 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
     let pen = canvas
         .group(&name, x, top + 26.0)
         .enter_from(sync)
+        .via(Point::new(x, end + 20.0))
         .describe("", &text);
     pill(pen, 0.0, 0.0, &text, layout.small, (Ink::OnAccent, Ink::Accent));
     if requests.rejected() > 0 {
@@ -110,7 +111,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         cached = counts.cached
     );
     pen.describe("", label);
-    let outline = Stroke::new(if index == 0 { Ink::Border } else { Ink::Orphaned }, 1.0);
+    let outline = Stroke::new(if index == 0 { Ink::Panel } else { Ink::Orphaned }, 1.0);
     pen.rect(
         Rect::new(0.0, 0.0, width, height),
         8.0,
@@ -151,9 +152,15 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         false => (width / 2.0, height - 4.0 - BUTTON / 2.0),
     };
     pen.text(
-        centred_on(&counts.desired.to_string(), centre, row, 18.0, Ink::Text)
-            .bold()
-            .centred(),
+        centred_on(
+            &counts.desired.to_string(),
+            centre,
+            row,
+            if counts.desired < 100 { 18.0 } else { 16.0 },
+            Ink::Text,
+        )
+        .bold()
+        .centred(),
     );
     for (change, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
         let (name, count) = (format!("{name}:{index}"), counts.desired + change);

@@ -37,16 +37,16 @@ impl Canvas<'_> {
     }
 
     /// A box, with the group's origin in its corner.
-    pub(super) fn card(&mut self, name: &str, rect: Rect, fill: Ink, outline: Stroke) -> &mut Group {
+    pub(super) fn card(&mut self, name: &str, rect: Rect, fill: Ink, outline: Option<Stroke>) -> &mut Group {
         let group = self.group(name, rect.x, rect.y);
         let inner = Rect::new(0.0, 0.0, rect.width, rect.height).expanded(-0.5);
-        group.rect(inner, 10.0, Some(fill), Some(outline));
+        group.rect(inner, 10.0, Some(fill), outline);
         group
     }
 
     /// The width that [`Self::title`] takes.
     pub(super) fn title_width(&self, text: &str) -> f64 {
-        text_width(text, self.layout.text) + if self.interactive { 38.0 } else { 4.0 }
+        (1.12 * text_width(text, self.layout.text)).round() + if self.interactive { 36.0 } else { 4.0 }
     }
 
     /// The title of a part, centred on `y`. In the workbench, it is the button that opens the part's menu.

@@ -6,14 +6,13 @@ use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, RECENT, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
 
-const OUTLINE: Stroke = Stroke::new(Ink::Line, 1.0);
 /// The title, the check, the count, the decision, the batches and their totals.
 const SYNC_ROWS: f64 = 6.0;
 
 pub(super) fn panel(canvas: &mut Canvas<'_>) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let (area, cache, size) = (layout.controller, layout.cache, layout.text);
-    canvas.card("controller", area, Ink::Bg, OUTLINE);
+    canvas.card("controller", area, Ink::Sunk, None);
     let y = area.y + layout.header / 2.0 + 1.0;
     canvas.title(
         "controller",
@@ -32,9 +31,7 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
         tr!(lang, ex_figure_cache)
     };
     let title = centred_on(title, layout.padding, y, size, Ink::Text);
-    canvas
-        .card("cache", cache, Ink::Panel, OUTLINE)
-        .text(title.bold());
+    canvas.card("cache", cache, Ink::Panel, None).text(title.bold());
     if layout.is_wide {
         let (next, x) = (layout.expectations, cache.x + cache.width / 2.0);
         canvas.arrow(
@@ -111,9 +108,9 @@ fn expectations(canvas: &mut Canvas<'_>) {
         Some(Verdict::NothingExpected) | None => (Ink::Heading, Ink::Sunk),
     };
     let outline = match counters.verdict {
-        Some(Verdict::Waiting | Verdict::Expired) => Stroke::new(colours.0, 1.5),
-        Some(_) => OUTLINE,
-        None => Stroke::new(Ink::Border, 1.0).dashed(4.0),
+        Some(Verdict::Waiting | Verdict::Expired) => Some(Stroke::new(colours.0, 1.5)),
+        Some(_) => None,
+        None => Some(Stroke::new(Ink::Border, 1.0).dashed(4.0)),
     };
     let (verdict, y) = (
         verdict_label(lang, counters.verdict).1,
@@ -128,7 +125,7 @@ fn expectations(canvas: &mut Canvas<'_>) {
     let pen = canvas.card(
         "expectations",
         area,
-        counters.verdict.map_or(Ink::Bg, |_| Ink::Panel),
+        counters.verdict.map_or(Ink::Sunk, |_| Ink::Panel),
         outline,
     );
     pen.describe("", format!("{title}: {verdict}"));
@@ -195,16 +192,7 @@ fn sync(canvas: &mut Canvas<'_>) {
     let is_current =
         scene.sync.is_some_and(|sync| scene.time - sync.time < RECENT) || scene.requests.latest.is_some();
     let title = named(canvas, tr!(lang, ex_figure_sync), 0.58 * area.width);
-    let pen = canvas.card(
-        "sync",
-        area,
-        Ink::Panel,
-        if is_current {
-            Stroke::new(Ink::Accent, 1.5)
-        } else {
-            OUTLINE
-        },
-    );
+    let pen = canvas.card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
     pen.text(centred_on(&title, indent, y - area.y, size, Ink::Text).bold());
     if let Some(due) = scene.counters.retry {
@@ -294,6 +282,11 @@ fn batches(canvas: &mut Canvas<'_>) {
         area.width - 2.0 * layout.padding,
         sync_row(area, 4),
     );
+    if requests.deleted > 0 {
+        let text = tr!(lang, ex_figure_deleted, count = requests.deleted);
+        let pen = canvas.group("totals", left, y).describe("", &text);
+        pen.text(centred_on(&text, 0.0, 0.0, size, Ink::Kind));
+    }
     if requests.planned == 0 {
         return;
     }

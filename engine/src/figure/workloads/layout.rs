@@ -49,7 +49,7 @@ impl Layout {
         };
         let padding = if is_wide { 12.0 } else { 8.0 };
         let header = if viewport.interactive {
-            32.0 + padding
+            28.0 + 1.4 * padding
         } else {
             2.0 * text + padding - 5.0
         };
@@ -60,11 +60,11 @@ impl Layout {
             (false, false) => 3.0 * text + 2.0,
         };
         let api_height = header + sets as f64 * (set_height + 4.0) - 4.0 + padding;
-        let (counters, stacked) = (4.7 * text, 17.6 * text);
+        let (counters, stacked) = (4.7 * text, 17.2 * text);
         let (gap, track) = if is_wide {
             (18.0, 72.0)
         } else {
-            (6.0, header + 50.0)
+            (5.0, header + 50.0)
         };
         let controller = if is_wide {
             13.0 * text

@@ -49,7 +49,7 @@ impl ExpectationsPicture {
             false => 0.0,
         };
         let heading = if is_compared {
-            28.0
+            26.0
         } else if interactive {
             4.0
         } else {

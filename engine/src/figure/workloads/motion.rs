@@ -82,6 +82,7 @@ impl Motion<'_> {
             self.beat(Transition::Change(450), &|scene, goal| {
                 respond(scene, goal, round)
             });
+            self.beat(Transition::Change(250), &announce);
         }
         self.beat(Transition::CHANGE, &|scene, goal| scene.clone_from(goal));
     }
@@ -183,9 +184,8 @@ fn send(scene: &mut Scene, goal: &Scene, round: usize) {
     }
 }
 
-/// The API server creates or deletes the Pods, and sends their events.
+/// The API server creates or deletes the Pods.
 fn respond(scene: &mut Scene, goal: &Scene, round: usize) {
-    let mut changed = BTreeSet::new();
     if let Some(&batch) = goal.requests.batches.get(round) {
         let created = batch
             .created
@@ -198,27 +198,29 @@ fn respond(scene: &mut Scene, goal: &Scene, round: usize) {
             .filter(|pod| !known.contains(&pod.uid))
             .take(created)
         {
-            changed.insert(&pod.uid);
             scene.pods.push(pod.clone());
         }
     } else if goal.requests.deleted > scene.requests.deleted {
         scene.requests.deleted = goal.requests.deleted;
         let later: BTreeMap<_, _> = goal.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
         for pod in &mut scene.pods {
-            if let Some(&later) = later
-                .get(pod.uid.as_str())
-                .filter(|later| later.copies[0] != pod.copies[0])
-            {
-                changed.insert(&later.uid);
-                pod.copies[0] = later.copies[0];
-            }
+            pod.copies[0] = later.get(pod.uid.as_str()).and_then(|later| later.copies[0]);
         }
     }
-    scene.events.retain(|event| !changed.contains(&event.uid));
-    scene.events.extend(
-        goal.events
-            .iter()
-            .filter(|event| changed.contains(&event.uid))
-            .cloned(),
-    );
+}
+
+/// The API server sends the events of the Pods that have reached their state in the goal.
+fn announce(scene: &mut Scene, goal: &Scene) {
+    let stored: BTreeMap<_, _> = scene.pods.iter().map(|pod| (&pod.uid, pod.copies[0])).collect();
+    let reached = goal
+        .pods
+        .iter()
+        .filter(|pod| stored.get(&pod.uid) == Some(&pod.copies[0]));
+    let reached: BTreeSet<_> = reached.map(|pod| &pod.uid).collect();
+    scene.events = goal
+        .events
+        .iter()
+        .filter(|event| reached.contains(&event.uid) || scene.events.contains(event))
+        .cloned()
+        .collect();
 }

@@ -30,7 +30,7 @@ pub(super) fn pitch(canvas: &Canvas<'_>) -> Option<f64> {
     let fitting = [6.0, 8.0, 12.0, 16.0, 24.0]
         .into_iter()
         .find(|&columns| count <= columns);
-    let pitch = (width / fitting.unwrap_or(count)).clamp(narrowest, 84.0).floor();
+    let pitch = (width / fitting.unwrap_or(count)).clamp(narrowest, 116.0).floor();
     (count * pitch <= width).then_some(pitch)
 }
 
@@ -191,7 +191,7 @@ fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     let pen = canvas.control(ROWS[row], id, area.x, area.y + area.height / 2.0 - 5.0);
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
-    pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Line), None);
+    pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
     for (look, count) in counts {
         pen.rect(bar(x, unit * count as f64), 3.0, Some(look.style().1), None);
         x += unit * count as f64;

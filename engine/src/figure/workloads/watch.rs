@@ -24,10 +24,12 @@ pub(super) fn label(canvas: &mut Canvas<'_>) {
             time = countdown(lang, due - scene.time)
         )
     });
-    let loss = scene.losses.first().map(|loss| match loss {
-        EventLoss::Add => tr!(lang, ex_figure_drops_add).to_owned(),
-        _ => tr!(lang, ex_figure_drops_deletion).to_owned(),
-    });
+    let loss = match scene.losses.first() {
+        _ if scene.drops > 0 => Some(tr!(lang, ex_figure_drops, count = scene.drops)),
+        Some(EventLoss::Add) => Some(tr!(lang, ex_figure_drops_add).to_owned()),
+        Some(_) => Some(tr!(lang, ex_figure_drops_deletion).to_owned()),
+        None => None,
+    };
     let ink = if next.is_some() { Ink::Accent } else { Ink::Border };
     let x = area.x - if layout.is_wide { 10.0 } else { 2.0 };
     canvas.arrow(
@@ -94,11 +96,12 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
             if event.due.is_some() {
                 pen.enter_from(from).exit_to(to);
             }
-            let width = pill_width(word, size) - 10.0;
-            match width + 2.0 <= pitch {
-                true => chip(pen, event, word, width, size),
-                false => chip(pen, event, symbol(event), CHIP.min(pitch - 1.0), size),
-            }
+            let short: String = word.chars().take(3).collect();
+            let words = [word, if event.due.is_some() { &short } else { word }];
+            let mut widths = words.into_iter().map(|word| (word, pill_width(word, size) - 8.0));
+            let fitting = widths.find(|(_, width)| width + 3.0 <= pitch);
+            let (text, width) = fitting.unwrap_or((symbol(event), CHIP.min(pitch - 1.0)));
+            chip(pen, event, text, width, size);
         }
     }
 }

@@ -210,7 +210,10 @@ impl Items<'_> {
     /// The second line is the kubectl command, or else `help`.
     fn item(&mut self, action: UserAction, label: String, help: &'static str, checked: Option<bool>) {
         let detail = match self.comparison.command_for(&action, self.pod) {
-            Some(command) => html! { <code>{command}</code> },
+            // A line must not break inside a flag.
+            Some(command) => {
+                html! { <code class="ex-command">{for command.split(' ').map(|word| html! { <><span>{word}</span>{" "}</> })}</code> }
+            }
             None => help.into(),
         };
         let (disabled, on_select) = (

@@ -62,7 +62,7 @@ pub struct Comparison {
     pub motion: Rc<Motion>,
     /// Whether the user has neither moved nor acted since choosing the source.
     pub is_new: bool,
-    /// The kubectl command for the user's last action, if it has one.
+    /// The kubectl command for the user's last action, if the prompt can run it.
     pub last_command: Option<String>,
     pub(super) origins: Vec<Origin>,
     /// How many of the edits the runs contain.
@@ -138,7 +138,9 @@ impl Comparison {
     pub fn act(&mut self, action: UserAction, lang: Lang) -> Result<(), String> {
         check_edits(self.options.edits.len() + 1, lang)?;
         let position = (!self.is_busy()).then(|| self.session.position());
-        self.last_command = self.command_for(&action, "");
+        // The prompt has no `annotate` or `create`.
+        let is_supported = !matches!(action, UserAction::Annotate | UserAction::Quota(_));
+        self.last_command = self.command_for(&action, "").filter(|_| is_supported);
         self.options.edits.push(Edit {
             position,
             time: self.time().0,

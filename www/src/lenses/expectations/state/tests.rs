@@ -313,7 +313,7 @@ fn run_command(lens: &mut Comparison, command: &str) {
 #[test]
 fn a_click_and_its_kubectl_command_have_the_same_result() {
     use UserAction::*;
-    for action in [Scale("web".into(), 5), DeletePod(1), RemoveLabels(2), Annotate] {
+    for action in [Scale("web".into(), 5), DeletePod(1), RemoveLabels(2)] {
         let [mut clicked, mut typed] = [(); 2].map(|()| play("behind", END));
         act(&mut clicked, action.clone());
         run_command(&mut typed, clicked.last_command.as_ref().unwrap());

@@ -103,11 +103,10 @@ impl UserAction {
                     format!("{command} {}-", word(label.0))
                 })
             }
-            Self::Annotate => {
-                let patch =
-                    json!({ "metadata": { "annotations": { "example.com/sync": serial.to_string() } } });
-                format!("patch rs {} -p '{patch}'", word(set.meta.name))
-            }
+            Self::Annotate => format!(
+                "annotate rs {} example.com/sync={serial} --overwrite",
+                word(set.meta.name)
+            ),
             Self::Quota(Some(pods)) => format!("create quota pods --hard=pods={pods}"),
             _ => return None,
         };
