@@ -1,64 +1,77 @@
-// Writes the screenshots in `docs`. Needs `cargo xtask serve`, or the app's address in KUBELOUPE_URL.
+// Writes the screenshots and the README's animation in `docs`: node tests/e2e/screenshots.mjs
+// Needs ffmpeg, and `cargo xtask serve` or the app's address in KUBELOUPE_URL.
+import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { idle, openFile, VIEWPORT } from "../compat/helpers/app-state.mjs";
 import { APP_URL } from "./helpers/app.mjs";
 import { launch } from "./helpers/browser.mjs";
+import { idle } from "./helpers/shell.mjs";
+
+const FRAMES_PER_SECOND = 15;
+/** Each view of the animation, and the seconds for which it plays. */
+const SCENES = { deletion: 15, nodes: 22 };
 
 const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
+const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-/** Brings each screen into the state that its screenshot shows. */
+async function next(page, steps) {
+  for (let step = 0; step < steps; step += 1) {
+    const position = await page.locator(".dock:visible").getAttribute("data-step");
+    await button(page, "Next").click();
+    await page.locator(`.dock:visible:not([data-step="${position}"])`).waitFor();
+  }
+}
+
+/** The route of each screenshot, and what brings it into the state that is shown. */
 const SCREENS = {
-  async lesson(page) {
-    await page.locator(".lesson svg.figure").first().waitFor();
-    const counter = page.getByText(/^9 \/ \d+$/);
-    for (let presses = 0; presses < 20 && !(await counter.count()); presses += 1) {
-      await page.keyboard.press("ArrowRight");
-    }
-    await counter.waitFor();
-  },
-  async deletion(page) {
-    await openFile(page, path("../dumps/full-cluster/everything.json.gz"));
-    await page.locator(".source b", { hasText: "everything.json" }).waitFor();
-    await page.getByRole("radio", { name: /^Background/ }).click();
-    const search = page.getByRole("combobox", { name: /^Find an object/ });
-    await search.fill("kind:statefulset redis");
-    await page.locator("#find-list [role=option]").first().waitFor();
-    await search.press("Enter");
-    await page.getByRole("button", { name: "Preview deletion" }).click();
-    await page.locator(".data-loss .impact-totals").waitFor();
-    await idle(page);
-    await page.getByRole("button", { name: "Play deletion" }).click();
-    await page.locator(".deck:not(.empty)").waitFor();
-    await idle(page);
-    // Stop while the garbage collector is deleting the dependents.
-    for (let step = 0; step <= 4; step += 1) {
-      await page.keyboard.press(step === 0 ? "Home" : "ArrowRight");
-      await page.getByText(`key step ${step} of`).waitFor();
-    }
-  },
-  nodes: (page) => page.locator('.outcome[data-side="A"][data-complete="true"]').waitFor(),
-  expectations: (page) => page.locator('.expectations-lens .dock[data-complete="true"]').waitFor(),
-  hash: (page) => page.locator('.hash-lens .outcome[aria-busy="false"]').waitFor(),
+  deletion: ["deletion", (page) => next(page, 3)],
+  nodes: ["nodes", (page) => next(page, 6)],
+  expectations: ["expectations", (page) => next(page, 6)],
+  hash: ["hash", async () => {}],
 };
 
 const browser = await launch();
+
+async function open(route, reducedMotion) {
+  const viewport = { width: 1280, height: 720 };
+  const page = await browser.newPage({ viewport, locale: "en-US", reducedMotion, serviceWorkers: "block" });
+  await page.clock.install();
+  await page.goto(`${APP_URL}/#/${route}`);
+  await page.locator(".picture:visible > g").first().waitFor({ state: "attached" });
+  await idle(page);
+  return page;
+}
+
+/** The page's clock is stepped, so the frames do not depend on the speed of the machine. */
+async function record(route, seconds) {
+  const page = await open(route, "no-preference");
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2000);
+  const frames = [];
+  for (let frame = 0; frame < seconds * FRAMES_PER_SECOND; frame += 1) {
+    if (frame === FRAMES_PER_SECOND) await button(page, "Play").dispatchEvent("click");
+    await page.clock.runFor(Math.round(1000 / FRAMES_PER_SECOND));
+    frames.push(await page.screenshot());
+  }
+  await page.close();
+  return frames;
+}
+
 try {
-  for (const [name, prepare] of Object.entries(SCREENS)) {
-    const page = await browser.newPage({
-      viewport: VIEWPORT,
-      locale: "en-US",
-      colorScheme: "light",
-      reducedMotion: "reduce",
-      serviceWorkers: "block",
-    });
-    await page.goto(`${APP_URL}/#/${name === "lesson" ? "learn/cascade" : name}`);
+  for (const [name, [route, prepare]] of Object.entries(SCREENS)) {
+    const page = await open(route, "reduce");
     await prepare(page);
-    if (name !== "lesson") await idle(page);
     await page.mouse.move(0, 0);
-    await page.screenshot({ path: path(`../../docs/${name}.png`), animations: "disabled" });
+    await page.screenshot({ path: path(`../../docs/${name}.png`) });
     await page.close();
     console.log(`docs/${name}.png`);
   }
+  const frames = [];
+  for (const [route, seconds] of Object.entries(SCENES)) frames.push(...(await record(route, seconds)));
+  const palette = "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode=rectangle";
+  const input = ["-f", "image2pipe", "-framerate", `${FRAMES_PER_SECOND}`, "-i", "-"];
+  execFileSync("ffmpeg", ["-v", "error", "-y", ...input, "-filter_complex", palette, path("../../docs/stage.gif")], {
+    input: Buffer.concat(frames),
+  });
+  console.log("docs/stage.gif");
 } finally {
   await browser.close();
 }

@@ -10,11 +10,14 @@ const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
 
-/// Needs a browser, and runs only when it is named.
+/// Measures how figures load over a slow connection. It needs a browser, and runs only when it is named.
 const FIGURES: &str = "figures";
 
 /// Opens the largest cluster in a browser tab, and runs only when it is named.
 const TAB: &str = "tab";
+
+/// Measures the frame rate of the stage in a browser, and runs only when it is named.
+const MOTION: &str = "motion";
 
 /// Takes `[--dist FOLDER] [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
@@ -22,7 +25,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         ["--dist", folder, names @ ..] => (Some(PathBuf::from(folder)), names),
         names => (None, names),
     };
-    let known = [&NODE[..], &NATIVE, &[FIGURES, TAB]].concat();
+    let known = [&NODE[..], &NATIVE, &[FIGURES, MOTION, TAB]].concat();
     if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
         return Err(format!(
             "the benchmark has no section {unknown}; choose from {}",
@@ -42,7 +45,12 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         process::run(cargo.args(["--bin", "bench", "--"]).args(native))?;
     }
     if names.contains(&FIGURES) {
-        figures(workspace)?;
+        dist::package(workspace, Profile::Optimised)?;
+        in_browser(workspace, FIGURES)?;
+    }
+    if names.contains(&MOTION) {
+        dist::app_and_tarball(workspace)?;
+        in_browser(workspace, MOTION)?;
     }
     if names.contains(&TAB) {
         dist::app_and_tarball(workspace)?;
@@ -78,13 +86,11 @@ fn in_node(workspace: &Workspace, other_build: Option<PathBuf>, sections: &[&str
     )
 }
 
-/// Measures how the example article's figures load over a slow connection.
-fn figures(workspace: &Workspace) -> Outcome {
-    dist::package(workspace, Profile::Optimised)?;
+fn in_browser(workspace: &Workspace, section: &str) -> Outcome {
     npm::install(&workspace.browser_tests())?;
     process::run(
         Command::new(npm::node()?)
-            .arg(workspace.path("tests/bench/figures.mjs"))
+            .arg(workspace.path(&format!("tests/bench/{section}.mjs")))
             .env("KUBELOUPE_CHROMIUM", Chromium::find_or_install()?.browser),
     )
 }
