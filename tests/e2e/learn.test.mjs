@@ -7,6 +7,7 @@ import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseMore } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const CONTEXT = { viewport: { width: 1280, height: 720 }, locale: "en-US", reducedMotion: "reduce" };
@@ -93,31 +94,32 @@ const send = (page, type, text) =>
 
 test("the home screen has a live graph, few controls and three ways to continue", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
-  await eventuallyEqual(() => page.locator(".home [data-subject]").count(), 5);
+  await eventuallyEqual(() => page.locator('.home [data-key^="object:"]').count(), 5);
   assert.ok((await page.locator('a[href], button, input, select, textarea, [tabindex="0"]').count()) <= 12);
   await assertAccessible(page);
   await button(page, "Delete the Deployment").click();
   await page.locator(".home-demo > p", { hasText: "ReplicaSet shop/web-1 has lost its owner" }).waitFor();
 
   const pod = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "a", uid: "p" } });
-  const openSample = async () => {
+  const openFile = async () => {
     await page.getByRole("button", { name: "Open your cluster" }).click();
-    await page.getByRole("button", { name: "stuck-cluster" }).click();
+    const file = { name: "pod.json", mimeType: "application/json", buffer: Buffer.from(pod) };
+    await page.locator('.sheet input[type="file"]').first().setInputFiles(file);
   };
   for (const [go, text, hash] of [
     [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${LESSONS.length} completed`, "#/learn"],
-    [openSample, "stuck-cluster", "#/deletion"],
+    [openFile, "pod.json", "#/deletion"],
     [() => send(page, "drop", pod), "mine.yaml", "#/deletion"],
-    [() => page.getByRole("button", { name: "Draw" }).click(), "drawn-cluster", "#/deletion"],
+    [() => page.getByRole("button", { name: "Draw" }).click(), "My drawing", "#/deletion"],
   ]) {
     await go();
-    await page.locator(".source b, .lesson-progress", { hasText: text }).waitFor();
+    await page.locator(".source > button, .lesson-progress", { hasText: text }).waitFor();
     await eventuallyEqual(() => route(page), hash);
     await page.goBack();
     await page.locator(".home").waitFor();
   }
   await page.goForward();
-  await page.locator(".source b", { hasText: "drawn-cluster" }).waitFor();
+  await page.locator(".source > button", { hasText: "My drawing" }).waitFor();
   await page.getByRole("link", { name: "kubeloupe" }).click();
   await page.locator(".home").waitFor();
 });
@@ -167,7 +169,7 @@ test("a lesson of each view opens in the workbench, and Back returns to it", asy
     await atPage(page, 0);
     await page.keyboard.press("End");
     await button(page, "Open in the workbench").click();
-    await page.locator(".source b", { hasText: title.en }).waitFor();
+    await page.locator(".source > button", { hasText: title.en }).waitFor();
     await eventuallyEqual(() => route(page), `#/${view}`);
     assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
     await page.goBack();
@@ -201,7 +203,7 @@ test("a lesson file plays, reports errors, and is shared as a link", async (t) =
   ]) {
     await button(page, "Restart the lesson").click();
     await button(page, "Next").click();
-    await page.locator(`[data-subject="ConfigMap shop/${name}"]`).click();
+    await page.locator(`[data-control="ConfigMap shop/${name}"]`).first().click();
     await button(page, "Check").click();
     assert.match(await feedback(page, result), reason);
   }
@@ -209,7 +211,7 @@ test("a lesson file plays, reports errors, and is shared as a link", async (t) =
   await page.keyboard.press("End");
   await button(page, "Hint").click();
   await page.getByText("Select it.").waitFor();
-  await button(page, "ConfigMap shop/b").press("Enter");
+  await page.locator('[data-control="ConfigMap shop/b"]').first().press("Enter");
   await page.getByRole("button", { name: /^kubectl delete/ }).click();
   assert.match(await feedback(page, "right"), /^Solved/);
   await button(page, "Copy link").click();
@@ -252,7 +254,8 @@ test("a reload keeps the step, and damaged or blocked storage is ignored", async
 test("presentation mode has large type and page keys, and hides answers until they are revealed", async (t) => {
   const [{ id, steps }] = LESSONS;
   const page = await openApp(browser, t, { ...CONTEXT, hash: `#/learn/${id}` });
-  await button(page, "Present").click();
+  await chooseMore(page, "Present");
+  await page.locator(".app[data-presenting]").waitFor();
   assert.ok(
     (await page
       .locator(".lesson-caption")
@@ -275,7 +278,7 @@ test("presentation mode has large type and page keys, and hides answers until th
   await button(page, "Reveal outcomes").click();
   await page.locator(".spoiler:visible").first().waitFor();
   await page.keyboard.press("PageDown");
-  await page.locator('.transport[data-complete="true"]').waitFor();
+  await page.locator('.dock[data-complete="true"]').waitFor();
   await assertAccessible(page);
   await page.keyboard.press("Escape");
   await page.locator(".app:not([data-presenting])").waitFor();
