@@ -1,8 +1,9 @@
 //! The state that survives a crash. The crash screens are in `www/boot.js` and `web/npm/src/crash.ts`, because the module
 //! can no longer render.
 
-use crate::cluster::{ObjectId, Source, call};
+use crate::cluster::{ObjectId, Source};
 use crate::state::{ScenarioSource, SharedCluster, SharedPosition, scenario};
+use crate::text::kind_and_name;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Schedule;
 use serde_json::{Value, json};
@@ -73,7 +74,7 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
         let targets: Vec<String> = checkpoint
             .targets
             .iter()
-            .map(|&object| call(catalog, &catalog.get(object).identity))
+            .map(|&object| kind_and_name(catalog.names(), &catalog.get(object).identity))
             .collect();
         report.push_str(&format!(
             "\n{}\ndelete {} with {:?}\n{:?}, step {}, lens {}\n",
@@ -84,7 +85,7 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
             checkpoint.position,
             checkpoint.lens,
         ));
-        let place = SharedPosition {
+        let saved_position = SharedPosition {
             deletes: true,
             cascade: checkpoint.cascade,
             schedule: checkpoint.schedule,
@@ -93,12 +94,12 @@ fn rescued(checkpoint: Option<&Checkpoint>, panic: &str) -> Value {
             chosen: Vec::new(),
         };
         let shared = match &checkpoint.scenario {
-            Some(script) => SharedCluster::of_script(script.clone(), place),
+            Some(scenario_file) => SharedCluster::of_scenario_file(scenario_file.clone(), saved_position),
             None => SharedCluster {
                 scenario: scenario(&checkpoint.source, &checkpoint.targets, checkpoint.cascade),
-                script: None,
+                scenario_file: None,
                 epoch: Some(checkpoint.source.epoch),
-                place,
+                saved_position,
             },
         };
         shared.content()
@@ -139,8 +140,8 @@ mod tests {
         }
         let shared =
             SharedCluster::of_content(&rescued["content"].to_string()).expect("the content is valid");
-        assert_eq!(shared.place.step, None);
-        assert_eq!(shared.place.cascade, Cascade::Orphan);
+        assert_eq!(shared.saved_position.step, None);
+        assert_eq!(shared.saved_position.cascade, Cascade::Orphan);
         let objects = shared.scenario["objects"].as_array().map(Vec::len);
         assert_eq!(objects, Some(source.catalog.object_count()));
     }

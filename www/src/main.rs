@@ -7,6 +7,7 @@
 extern crate kubeloupe_formats;
 
 mod app;
+mod browser;
 mod cluster;
 mod components;
 mod crash;

@@ -106,7 +106,6 @@ undo_write_owner = edit an owner reference of { $name }
 undo_controller = change the controller of { $name }
 undo_blocks = change blockOwnerDeletion of { $name }
 undo_remove_owner = remove an owner from { $name }
-undo_open = open { $name }
 
 invalid_object_count = The editor supports at most { $limit } objects.
 invalid_length = A name, label or finalizer can have at most { $limit } bytes.

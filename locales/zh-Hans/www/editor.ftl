@@ -104,7 +104,6 @@ undo_write_owner = 编辑 { $name } 的属主引用
 undo_controller = 更改 { $name } 的 controller 字段
 undo_blocks = 更改 { $name } 的 blockOwnerDeletion
 undo_remove_owner = 移除 { $name } 的属主
-undo_open = 打开 { $name }
 
 invalid_object_count = 编辑器最多支持 { $limit } 个对象。
 invalid_length = 名称、标签或 finalizer 最长为 { $limit } 字节。

@@ -78,7 +78,7 @@ fn scenario_file(stores: &Stores) -> ScenarioFile {
             .forecast
             .state()
             .played()
-            .map(|played| played.script.clone()),
+            .map(|played| played.scenario_file.clone()),
         (Lens::Nodes | Lens::Expectations, Some(LensSource::Scenario(source))) => Some(source),
         _ => None,
     };

@@ -1,9 +1,9 @@
 //! The files that the Share sheet saves.
 
+use crate::browser::download;
 use crate::components::CopyButton;
-use crate::hooks::download;
 use crate::state::Lens;
-use crate::store::{DrawingFormat, Stores, use_drawing, use_forecast, use_playback, use_stores};
+use crate::store::{Stores, use_drawing, use_forecast, use_playback, use_stores};
 use crate::ui::use_lang;
 use yew::prelude::*;
 
@@ -25,7 +25,7 @@ pub fn DeletionExports() -> Html {
         <>
             if drawing.current.is_some() {
                 <dt>{tr!(lang, share_manifests)}</dt>
-                <dd>{button("YAML", |stores| stores.drawing.download(DrawingFormat::Manifest))}</dd>
+                <dd>{button("YAML", |stores| stores.drawing.download_manifests())}</dd>
             }
             <dt>{tr!(lang, share_image)}</dt>
             <dd>

@@ -1,5 +1,5 @@
+use crate::browser::{behind_proxy, store_cluster_settings, stored_base, stored_namespace};
 use crate::components::SheetFrame;
-use crate::hooks::{behind_proxy, keep_cluster, kept_base, kept_namespace};
 use crate::store::use_stores;
 use crate::ui::use_lang;
 use kubeloupe_formats::live::{Base, Namespace};
@@ -21,7 +21,7 @@ pub fn LiveClusterSheet() -> Html {
         let (base_text, namespace_text) = (base.value(), namespace.value());
         match (Base::parse(&base_text), Namespace::parse(&namespace_text)) {
             (Ok(base), Ok(namespace)) => {
-                keep_cluster(&base_text, namespace_text.trim());
+                store_cluster_settings(&base_text, namespace_text.trim());
                 stores.shell.set_sheet(None);
                 stores.shell.enter_workbench();
                 stores.read_cluster(base, namespace, !metadata_only.checked());
@@ -44,13 +44,13 @@ pub fn LiveClusterSheet() -> Html {
             </label>
             <p class="sheet-field">
                 <label for="cluster-namespace">{tr!(lang, cluster_namespace)}</label>
-                <input id="cluster-namespace" type="text" ref={namespace} value={kept_namespace()} placeholder={tr!(lang, cluster_namespace_all)}
+                <input id="cluster-namespace" type="text" ref={namespace} value={stored_namespace()} placeholder={tr!(lang, cluster_namespace_all)}
                     aria-describedby="cluster-namespace-about" autocomplete="off" autocapitalize="none" spellcheck="false" />
                 <small id="cluster-namespace-about">{tr!(lang, cluster_namespace_about)}</small>
             </p>
             <label class="sheet-field">
                 {tr!(lang, cluster_base)}
-                <input id="cluster-base" type="text" ref={base} value={kept_base()} autocomplete="off" spellcheck="false" />
+                <input id="cluster-base" type="text" ref={base} value={stored_base()} autocomplete="off" spellcheck="false" />
             </label>
             <p><button type="button" class="primary" onclick={on_read}>{tr!(lang, cluster_read)}</button></p>
         </SheetFrame>

@@ -1,5 +1,5 @@
+use crate::browser::address;
 use crate::cluster::Sample;
-use crate::hooks::address;
 use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, Screen, SharedCluster};
 use crate::store::Stores;
 use std::rc::Rc;

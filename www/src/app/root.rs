@@ -49,7 +49,7 @@ fn CrashCheckpoints() -> Html {
     let host = use_stores().host().id();
     let checkpoint = cluster.source.clone().map(|source| Checkpoint {
         source,
-        scenario: forecast.played().map(|played| played.script.clone()),
+        scenario: forecast.played().map(|played| played.scenario_file.clone()),
         targets: forecast.targets.clone(),
         cascade: forecast.cascade,
         schedule: playback.schedule,

@@ -1,7 +1,7 @@
 use super::embed_panel::EmbedPanel;
 use super::export_rows::{DeletionExports, save_scenario};
+use crate::browser::copy;
 use crate::components::SheetFrame;
-use crate::hooks::copy;
 use crate::state::{Lens, LinkError, SavedState};
 use crate::store::{Stores, use_cluster, use_shell, use_stores};
 use crate::ui::use_lang;
@@ -19,7 +19,7 @@ pub fn ShareSheet() -> Html {
     let is_private = saved.is_some_and(SavedState::is_private);
     let is_built_in = saved.is_some_and(|saved| {
         let mut clusters = saved.cluster.iter();
-        clusters.all(|cluster| cluster.script.is_some() || cluster.sample().is_some())
+        clusters.all(|cluster| cluster.scenario_file.is_some() || cluster.sample().is_some())
     });
     let needs_consent = is_private && lens == Lens::Hash;
     let (consented, keeps_private) = (use_state_eq(|| false), use_state_eq(|| stores.stores_private()));
@@ -99,8 +99,8 @@ fn copy_link(stores: Stores, copied: UseStateSetter<bool>) {
             Ok(_) => tr!(lang, app_copy_failed),
             Err(LinkError::Loading) => tr!(lang, link_loading),
             Err(LinkError::TooLong) => tr!(lang, link_too_long),
-            Err(LinkError::Untold) => tr!(lang, link_unsupported_step),
-            Err(LinkError::OfCluster) => tr!(lang, link_live_cluster),
+            Err(LinkError::Unsupported) => tr!(lang, link_unsupported_step),
+            Err(LinkError::LiveCluster) => tr!(lang, link_live_cluster),
             Err(LinkError::Broken | LinkError::Newer(_)) => tr!(lang, link_broken),
         };
         stores.shell.report(problem);

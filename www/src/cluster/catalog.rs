@@ -177,11 +177,6 @@ impl Catalog {
         id.0 as usize >= self.later + self.implied
     }
 
-    /// The objects that exist only during playback.
-    pub fn created(&self) -> impl ExactSizeIterator<Item = ObjectId> + use<> {
-        (number(self.later + self.implied)..number(self.entries.len())).map(ObjectId)
-    }
-
     /// Returns whether the object is new.
     fn push(&mut self, object: &Arc<Object>) -> bool {
         if self.contains(object) {

@@ -9,7 +9,7 @@ use kubeloupe_core::sim::{Effect, Item};
 pub const KEPT_AT_EACH_END: usize = 24;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Happened {
+pub struct ObjectEvent {
     /// The position after the event's step.
     pub position: usize,
     pub at: Time,
@@ -18,8 +18,8 @@ pub struct Happened {
 
 #[derive(Clone, Debug, Default)]
 pub struct ObjectLog {
-    by_id: Map<ObjectId, Vec<Happened>>,
-    left_out: Map<ObjectId, usize>,
+    by_id: Map<ObjectId, Vec<ObjectEvent>>,
+    omitted: Map<ObjectId, usize>,
 }
 
 impl ObjectLog {
@@ -30,14 +30,14 @@ impl ObjectLog {
                 continue;
             };
             let list = self.by_id.entry(id).or_default();
-            list.push(Happened {
+            list.push(ObjectEvent {
                 position,
                 at,
                 effect: effect.clone(),
             });
             if list.len() > 2 * KEPT_AT_EACH_END {
                 list.remove(KEPT_AT_EACH_END);
-                *self.left_out.entry(id).or_default() += 1;
+                *self.omitted.entry(id).or_default() += 1;
             }
         }
     }
@@ -47,24 +47,24 @@ impl ObjectLog {
     }
 
     /// An object's events, oldest first. Omitted events would come after the first [`KEPT_AT_EACH_END`].
-    pub fn of(&self, id: ObjectId) -> &[Happened] {
+    pub fn of(&self, id: ObjectId) -> &[ObjectEvent] {
         self.by_id.get(&id).map_or(&[], Vec::as_slice)
     }
 
     /// The number of omitted events.
-    pub fn left_out(&self, id: ObjectId) -> usize {
-        self.left_out.get(&id).copied().unwrap_or(0)
+    pub fn omitted(&self, id: ObjectId) -> usize {
+        self.omitted.get(&id).copied().unwrap_or(0)
     }
 
     /// The log up to a position.
     pub fn up_to(&self, position: usize) -> Self {
         let mut log = self.clone();
         for list in log.by_id.values_mut() {
-            list.retain(|happened| happened.position <= position);
+            list.retain(|event| event.position <= position);
         }
         // Events are only omitted between two kept parts.
         let by_id = &log.by_id;
-        log.left_out
+        log.omitted
             .retain(|id, _| by_id.get(id).is_some_and(|list| list.len() > KEPT_AT_EACH_END));
         log
     }

@@ -1,20 +1,18 @@
 //! The open cluster, indexed for display.
 
-mod answer;
 mod catalog;
-mod chain;
 mod forest;
-mod live;
 mod log;
 mod natural;
+mod outcomes;
 mod ownership;
 mod source;
+mod status;
 
-pub use answer::{Mark, Outcomes};
 pub use catalog::{Catalog, ObjectId};
-pub use chain::{call, main_reason};
 pub use forest::Forest;
-pub use live::{Live, live, live_on_branch};
-pub use log::{Happened, KEPT_AT_EACH_END, ObjectLog};
+pub use log::{KEPT_AT_EACH_END, ObjectLog};
+pub use outcomes::{Mark, Outcomes, main_reason};
 pub use ownership::{OwnerState, Ownership, ownerships};
 pub use source::{Sample, Source};
+pub use status::{ObjectStatus, status, status_in_run};

@@ -8,10 +8,10 @@ use kubeloupe_core::sim::{ReferenceClass, World};
 pub struct Ownership {
     pub reference: OwnerReference,
     /// The entry with the reference's UID.
-    pub thing: Option<ObjectId>,
+    pub owner: Option<ObjectId>,
     /// `None` if the collector cannot look the owner up.
     pub class: Option<ReferenceClass>,
-    pub because: OwnerState,
+    pub state: OwnerState,
     /// The id of the rule that applies.
     pub rule: &'static str,
 }
@@ -47,12 +47,12 @@ pub fn ownerships(world: &World, catalog: &Catalog, object: &Object) -> Vec<Owne
 }
 
 fn look_up(world: &World, catalog: &Catalog, object: &Object, reference: &OwnerReference) -> Ownership {
-    let thing = catalog.owner(reference, object.meta.namespace);
-    let found = |class, because, rule| Ownership {
+    let owner = catalog.owner(reference, object.meta.namespace);
+    let found = |class, state, rule| Ownership {
         reference: *reference,
-        thing,
+        owner,
         class,
-        because,
+        state,
         rule,
     };
     let kinds = &world.cluster().kinds;
@@ -70,28 +70,28 @@ fn look_up(world: &World, catalog: &Catalog, object: &Object, reference: &OwnerR
         name: reference.name,
     };
     let dangling = Some(ReferenceClass::Dangling);
-    let Some(owner) = world.api().get(&key) else {
-        let elsewhere = thing
-            .filter(|&thing| !catalog.is_absent(thing))
-            .map(|thing| catalog.get(thing).identity.namespace);
+    let Some(stored) = world.api().get(&key) else {
+        let elsewhere = owner
+            .filter(|&owner| !catalog.is_absent(owner))
+            .map(|owner| catalog.get(owner).identity.namespace);
         return match elsewhere.filter(|&elsewhere| elsewhere != namespace) {
             Some(elsewhere) => found(dangling, OwnerState::Elsewhere(elsewhere), "GC-39"),
             None => found(dangling, OwnerState::Gone, "GC-39"),
         };
     };
-    if owner.meta.uid != reference.uid {
+    if stored.meta.uid != reference.uid {
         return found(dangling, OwnerState::OtherUid, "GC-39");
     }
-    if !owner.meta.is_deleting() {
-        let assumed = thing.is_none_or(|thing| catalog.is_absent(thing));
-        let because = if assumed {
+    if !stored.meta.is_deleting() {
+        let assumed = owner.is_none_or(|owner| catalog.is_absent(owner));
+        let state = if assumed {
             OwnerState::Assumed
         } else {
             OwnerState::Lives
         };
-        return found(Some(ReferenceClass::Solid), because, "GC-40");
+        return found(Some(ReferenceClass::Solid), state, "GC-40");
     }
-    if owner.meta.has_finalizer(Name::FOREGROUND_DELETION) {
+    if stored.meta.has_finalizer(Name::FOREGROUND_DELETION) {
         return found(Some(ReferenceClass::Waiting), OwnerState::Waits, "GC-40");
     }
     found(Some(ReferenceClass::Solid), OwnerState::Deleting, "GC-40")

@@ -1,4 +1,4 @@
-use crate::hooks::copy;
+use crate::browser::copy;
 use crate::store::use_stores;
 use crate::ui::use_lang;
 use gloo_timers::callback::Timeout;

@@ -1,7 +1,7 @@
 //! The appearance of a scene's boxes and edges at one step.
 
 use super::{Graph, Node, Scene};
-use crate::cluster::{Catalog, Live, Mark, ObjectId, Outcomes};
+use crate::cluster::{Catalog, Mark, ObjectId, ObjectStatus, Outcomes};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::{Effect, Item, World};
 use kubeloupe_engine::events::EdgeStates;
@@ -52,7 +52,7 @@ impl BoxStyle {
 pub struct Styling<'a> {
     pub catalog: &'a Catalog,
     pub world: &'a World,
-    pub state: &'a dyn Fn(ObjectId) -> Live,
+    pub state: &'a dyn Fn(ObjectId) -> ObjectStatus,
     pub forecast: Option<&'a Outcomes>,
     pub playback: Option<Playback<'a>>,
     pub lang: Lang,
@@ -133,8 +133,8 @@ impl Styling<'_> {
         node.tone = tone(state, mark);
         node.tag = match (state, mark) {
             _ if compact => None,
-            (Live::Here, Mark::Deleted) => Some(tr!(self.lang, graph_will_be_deleted)),
-            (Live::NotYet, _) => Some(tr!(self.lang, graph_not_created)),
+            (ObjectStatus::Exists, Mark::Deleted) => Some(tr!(self.lang, graph_will_be_deleted)),
+            (ObjectStatus::NotCreated, _) => Some(tr!(self.lang, graph_not_created)),
             _ => node.tag,
         };
         // The layout does not depend on the step, and leaves room for one row.
@@ -228,17 +228,18 @@ impl Styling<'_> {
 }
 
 /// The current state takes precedence over the forecast.
-fn tone(state: Live, mark: Mark) -> Tone {
+fn tone(state: ObjectStatus, mark: Mark) -> Tone {
     match (state, mark) {
-        (Live::Absent | Live::NotYet, _) => Tone::Virtual,
-        (Live::Gone, _) => Tone::Gone,
-        (Live::Stopping { .. }, _) => Tone::Stopping,
-        (Live::Held, _) | (Live::Here | Live::WaitsForDependents | Live::Orphaning, Mark::Stuck) => {
+        (ObjectStatus::Absent | ObjectStatus::NotCreated, _) => Tone::Virtual,
+        (ObjectStatus::Deleted, _) => Tone::Gone,
+        (ObjectStatus::InGracePeriod { .. }, _) => Tone::Stopping,
+        (ObjectStatus::Finalizing, _)
+        | (ObjectStatus::Exists | ObjectStatus::WaitsForDependents | ObjectStatus::Orphaning, Mark::Stuck) => {
             Tone::Stuck
         }
-        (Live::WaitsForDependents | Live::Orphaning, _) => Tone::Waiting,
-        (Live::Freed, _) | (Live::Here, Mark::Orphaned) => Tone::Orphaned,
-        (Live::Here, Mark::Deleted | Mark::Waiting) => Tone::Doomed,
-        (Live::Here, _) => Tone::Plain,
+        (ObjectStatus::WaitsForDependents | ObjectStatus::Orphaning, _) => Tone::Waiting,
+        (ObjectStatus::Orphaned, _) | (ObjectStatus::Exists, Mark::Orphaned) => Tone::Orphaned,
+        (ObjectStatus::Exists, Mark::Deleted | Mark::Waiting) => Tone::Doomed,
+        (ObjectStatus::Exists, _) => Tone::Plain,
     }
 }

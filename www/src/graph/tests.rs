@@ -1,6 +1,6 @@
 use super::*;
 use crate::cluster::{ObjectId, Source};
-use crate::state::{Inputs, Reading};
+use crate::state::{DumpParser, Inputs};
 use kubeloupe_core::job::{Pace, complete};
 use kubeloupe_engine::picture::{self, Rect, Shape};
 use kubeloupe_formats::text::Lang;
@@ -23,13 +23,13 @@ fn object(kind: &str, namespace: &str, name: &str, owners: &[(&str, &str)]) -> V
 
 fn read(items: &[Value]) -> Rc<Source> {
     let list = json!({ "apiVersion": "v1", "kind": "List", "items": items });
-    let mut reading = Reading::new(
+    let mut reading = DumpParser::new(
         Inputs::one("cluster", list.to_string().into_bytes()),
         37,
         Lang::En,
     );
     while !reading.advance(1 << 20).unwrap().done {}
-    reading.finish().unwrap().into_session().source().clone()
+    reading.finish().unwrap().into_workspace_now().source().clone()
 }
 
 /// Each namespace has Deployments with a ReplicaSet and Pods.

@@ -1,6 +1,6 @@
 //! Routing by URL fragment.
 
-use super::{address, addressed_lens};
+use crate::browser::{address, addressed_lens};
 use crate::state::Screen;
 use crate::store::{use_shell, use_stores};
 use gloo_events::EventListener;

@@ -1,6 +1,6 @@
 //! Opens dropped, pasted and chosen files.
 
-use super::gather::{Dropped, FileSelection};
+use crate::browser::{Dropped, FileSelection};
 use crate::state::Inputs;
 use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};

@@ -1,6 +1,6 @@
 //! A reader's progress, in `localStorage`. Each lesson has its own key, so tabs do not overwrite each other.
 
-use crate::hooks::{keep, kept};
+use crate::browser::{store_setting, stored_setting};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
@@ -14,7 +14,7 @@ pub struct Progress {
 impl Progress {
     /// A missing or damaged record counts as no progress.
     pub fn load(lesson: &str) -> Self {
-        kept(&key(lesson))
+        stored_setting(&key(lesson))
             .and_then(|text| serde_json::from_str(&text).ok())
             .unwrap_or_default()
     }
@@ -22,7 +22,7 @@ impl Progress {
     /// Stores the page. A completed lesson stays completed.
     pub fn save(mut self, lesson: &str) {
         self.completed |= Self::load(lesson).completed;
-        keep(&key(lesson), &serde_json::to_string(&self).unwrap_or_default());
+        store_setting(&key(lesson), &serde_json::to_string(&self).unwrap_or_default());
     }
 }
 

@@ -21,9 +21,6 @@ pub struct DeletionSession {
     pub(super) performed: Vec<(usize, Value)>,
 }
 
-/// Why a step or a seek failed.
-pub type PlayerError = HistoryError;
-
 impl Deref for DeletionSession {
     type Target = Run<DeletionRecorder>;
 
@@ -40,7 +37,7 @@ impl DerefMut for DeletionSession {
 
 impl DeletionSession {
     /// Starts with `actions`, in a world whose controllers are running.
-    pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, PlayerError> {
+    pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, HistoryError> {
         let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::without_background());
         Ok(Self::from_run(Run::new(world, recorder).starting_with(actions)?))
     }
@@ -61,13 +58,13 @@ impl DeletionSession {
     }
 
     /// Advances the session with `schedule`.
-    pub fn run_ahead(&mut self, schedule: Schedule, steps: u32) -> Result<bool, PlayerError> {
+    pub fn run_ahead(&mut self, schedule: Schedule, steps: u32) -> Result<bool, HistoryError> {
         self.schedule = schedule;
         self.session.advance(steps)
     }
 
     /// Discards the steps after the position.
-    pub fn truncate_later_steps(&mut self) -> Result<(), PlayerError> {
+    pub fn truncate_later_steps(&mut self) -> Result<(), HistoryError> {
         let position = self.position();
         self.truncate()?;
         let length = self.length();
@@ -76,7 +73,7 @@ impl DeletionSession {
     }
 
     /// Takes a step at the position, in place of all later ones. `written` is the scenario action that it comes from.
-    pub fn replace_next_step(&mut self, action: &Action, written: Option<Value>) -> Result<(), PlayerError> {
+    pub fn replace_next_step(&mut self, action: &Action, written: Option<Value>) -> Result<(), HistoryError> {
         self.truncate_later_steps()?;
         let position = self.position();
         // The requests that start a run survive truncation.
@@ -122,14 +119,6 @@ impl DeletionSession {
     /// The key steps of the current branch.
     pub fn key_steps(&self) -> &KeySteps {
         &self.recorder.branches[self.branch().0].key_steps
-    }
-
-    /// The number of key steps up to `position`. The last known step always counts as one.
-    pub fn key_count(&self, position: usize) -> usize {
-        match self.length().checked_sub(1) {
-            Some(last) if position > last => self.key_steps().count(last) + 1,
-            _ => self.key_steps().count(position),
-        }
     }
 
     /// The position that is `offset` key steps away, limited to the start and the end.

@@ -55,13 +55,6 @@ impl IndexedFindings {
             }
         }
     }
-
-    /// Whether a deletion is blocked permanently.
-    pub fn is_anything_stuck(&self) -> bool {
-        self.list()
-            .first()
-            .is_some_and(|finding| finding.outcome == Outcome::Stuck)
-    }
 }
 
 impl PartialEq for IndexedFindings {

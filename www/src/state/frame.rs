@@ -1,6 +1,5 @@
 //! The data of the shown step.
 
-use super::Queues;
 use super::caption::Captions;
 use super::deletion_session::DeletionSession;
 use crate::cluster::{Catalog, ObjectId};
@@ -29,8 +28,6 @@ pub struct Frame {
     pub marks: Vec<usize>,
     /// Whether the run plays a scenario.
     pub scripted: bool,
-    /// The number of key steps up to the position, and in total.
-    pub key_steps: (usize, usize),
     pub(super) captions: Captions,
     /// The classifications of owner references.
     pub edges: Arc<EdgeStates>,
@@ -43,7 +40,6 @@ pub struct Frame {
     pub reconciler: Option<(&'static str, ObjectKey)>,
     /// The requests of this step.
     pub calls: Rc<Vec<CallRow>>,
-    pub queues: Rc<Queues>,
     /// The steps that the user can choose next.
     pub choices: Rc<Vec<Action>>,
     /// The next timer and its cause.
@@ -64,12 +60,12 @@ pub struct CallRow {
     /// A summary of the body.
     pub detail: String,
     /// The status code and reason.
-    pub answer: String,
-    pub refused: bool,
+    pub status: String,
+    pub failed: bool,
     /// Whether the response is an injected fault.
     pub injected: bool,
     /// The target, if it is in the catalog.
-    pub thing: Option<ObjectId>,
+    pub object: Option<ObjectId>,
 }
 
 impl PartialEq for Frame {
@@ -94,7 +90,7 @@ impl Frame {
         let cluster = world.cluster().clone();
         let calls = effects.iter().filter_map(|effect| match effect {
             Effect::Call(call) => Some(CallRow {
-                thing: catalog.by_key(&call.request.target.key()),
+                object: catalog.by_key(&call.request.target.key()),
                 ..row(&cluster, call)
             }),
             _ => None,
@@ -107,7 +103,6 @@ impl Frame {
             stepped_from: stepped_from.filter(|&from| from < position),
             marks: marks.take(MAX_MARKS).collect(),
             scripted: run.is_scripted(),
-            key_steps: (run.key_count(position), run.key_count(run.length())),
             captions: Captions::of(run),
             edges: run.key_steps().edges().clone(),
             complete: run.is_complete(),
@@ -119,7 +114,6 @@ impl Frame {
                     _ => None,
                 }),
             calls: Rc::new(calls.collect()),
-            queues: Rc::new(Queues::of(world, catalog, &effects, |time| run.since_start(time))),
             choices: Rc::new(run.choices()),
             effects: Rc::new(effects),
             due: world
@@ -133,7 +127,7 @@ impl Frame {
 
 fn row(cluster: &Cluster, call: &Call) -> CallRow {
     let response = &call.response;
-    let answer = match &response.body {
+    let status = match &response.body {
         Body::Status(status) if !response.is_success() => match status.reason {
             Some(reason) => format!("{} {reason:?}", response.code),
             None => response.code.to_string(),
@@ -146,10 +140,10 @@ fn row(cluster: &Cluster, call: &Call) -> CallRow {
         verb: call_verb(&call.request.verb),
         path: call_path(cluster, &call.request),
         detail: call_detail(&cluster.names, &call.request.verb),
-        answer,
-        refused: !response.is_success(),
+        status,
+        failed: !response.is_success(),
         injected: call.injected,
-        thing: None,
+        object: None,
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::cluster::{Catalog, ObjectLog, Source};
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::{BranchId, Effect, World};
+use kubeloupe_core::sim::{BranchId, Effect};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::{RecordedStep, Recorder};
 use std::borrow::Cow;

@@ -1,9 +1,9 @@
 //! The open cluster, its simulated version and the selected object.
 
 use super::observable::Observable;
-use crate::cluster::{Live, ObjectId, Sample, Source};
-use crate::hooks::FileSelection;
-use crate::state::{ExampleScenario, Inputs, Queues, Workspace};
+use crate::browser::FileSelection;
+use crate::cluster::{ObjectId, ObjectStatus, Sample, Source};
+use crate::state::{ExampleScenario, Inputs, Workspace};
 use kubeloupe_core::sim::World;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -102,15 +102,10 @@ impl ClusterStore {
     }
 
     /// The state of an object at the shown step.
-    pub fn live(&self, id: ObjectId) -> Live {
+    pub fn live(&self, id: ObjectId) -> ObjectStatus {
         self.read(|workspace| workspace.source().catalog.has_id(id).then(|| workspace.live(id)))
             .flatten()
-            .unwrap_or(Live::Here)
-    }
-
-    /// The queues before playback.
-    pub fn queues(&self) -> Queues {
-        self.read_shown(Workspace::queues).unwrap_or_default()
+            .unwrap_or(ObjectStatus::Exists)
     }
 
     /// The open sample, unless it was edited.
@@ -123,7 +118,7 @@ impl ClusterStore {
 
     /// Whether the cluster is a sample or a built-in scenario, and so holds none of the user's data.
     pub(super) fn is_built_in(&self) -> bool {
-        let example = self.read(|workspace| ExampleScenario::of_script(workspace.script()?));
+        let example = self.read(|workspace| ExampleScenario::of_scenario_file(workspace.scenario_file()?));
         self.unedited_sample().is_some() || example.flatten().is_some()
     }
 

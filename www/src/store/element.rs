@@ -45,7 +45,7 @@ impl Stores {
     /// Passes the played scenario to a lens that is not mounted yet and can play it. Call this before showing the lens.
     pub fn offer_scenario(&self, lens: Lens) {
         let shell = self.shell.state();
-        if let Some(file) = self.forecast.state().played().map(|played| &played.script)
+        if let Some(file) = self.forecast.state().played().map(|played| &played.scenario_file)
             && !shell.visited[lens as usize]
             && file
                 .read(shell.language)

@@ -1,7 +1,7 @@
 //! The files that Share offers: scenarios, reports, graphs, traces and pictures.
 
 use super::Stores;
-use crate::hooks::download;
+use crate::browser::download;
 use crate::state::{LensSource, Sheet, Workspace, mermaid, scenario};
 use crate::ui::paint;
 use kubeloupe_formats::forecast::impact_markdown;
@@ -85,7 +85,7 @@ impl Stores {
             "{original}\n---\n\n# {}\n\n```json\n{}\n```\n\n{}",
             revised.summary(lang),
             actions.join("\n"),
-            revised.diagnosed.findings.markdown(lang)
+            revised.findings.findings.markdown(lang)
         )
     }
 

@@ -65,7 +65,7 @@ impl ForecastState {
 
     /// The findings that remain after the user's actions.
     pub fn findings(&self) -> Option<&Rc<IndexedFindings>> {
-        let revised = self.revised.as_ref().map(|revised| &revised.diagnosed);
+        let revised = self.revised.as_ref().map(|revised| &revised.findings);
         revised.or(self.original_findings.as_ref())
     }
 }

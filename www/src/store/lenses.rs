@@ -2,7 +2,7 @@
 
 use super::observable::Observable;
 use super::shell::ShellStore;
-use crate::hooks::SavedPicture;
+use crate::browser::SavedPicture;
 use crate::state::{Inputs, Lens, LensExports, LensRequest, LensSource, LensState};
 use crate::ui::StepCommand;
 use kubeloupe_core::object::Time;

@@ -2,7 +2,7 @@
 
 use super::Stores;
 use super::open::ScenarioStart;
-use crate::hooks::{address, wants_yaml};
+use crate::browser::{address, wants_yaml};
 use crate::lessons;
 use crate::state::{
     LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, ScenarioSource, Screen, checksum, unpack_text,

@@ -2,8 +2,8 @@
 
 use super::Stores;
 use super::open::ScenarioStart;
+use crate::browser::{load_yaml, needs_yaml, page_url};
 use crate::cluster::Sample;
-use crate::hooks::{load_yaml, needs_yaml, page_url};
 use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource, Screen};
 use kubeloupe_formats::scenario::Scenario;
 use std::sync::Arc;
@@ -37,8 +37,8 @@ impl Stores {
             .read(|workspace| workspace.shared(targets, forecast.cascade, schedule))
             .ok_or(LinkError::Loading)??;
         if lens != Lens::Deletion {
-            cluster.place.step = None;
-            cluster.place.chosen.clear();
+            cluster.saved_position.step = None;
+            cluster.saved_position.chosen.clear();
         }
         if let Some(sample) = self.cluster.unedited_sample() {
             cluster.scenario["sample"] = sample.slug.into();

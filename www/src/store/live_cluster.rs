@@ -3,7 +3,7 @@
 use super::Stores;
 use super::cluster::Origin;
 use super::loader::Loader;
-use crate::state::{Busy, Read};
+use crate::state::{Busy, ParsedDump};
 use crate::text::cluster_error;
 use crate::ui::{Job, paint};
 use gloo_timers::future::TimeoutFuture;
@@ -37,8 +37,11 @@ impl Stores {
                 loader.show_progress(Busy::Reading(0, 0));
                 paint().await;
                 job.ensure_active()?;
-                let read =
-                    loader.or_report(Read::of_cluster(host(), reader.finish(), loader.shell.language()))?;
+                let read = loader.or_report(ParsedDump::of_cluster(
+                    host(),
+                    reader.finish(),
+                    loader.shell.language(),
+                ))?;
                 stores.install(loader.index(job, read).await?, Origin::Unavailable);
                 stores.forecast.plan(Vec::new());
                 Some(())

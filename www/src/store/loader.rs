@@ -7,9 +7,9 @@ use super::cluster::{ClusterStore, Replacement};
 use super::forecast::ForecastStore;
 use super::playback::PlaybackStore;
 use super::shell::{Activity, ShellStore};
+use crate::browser::{BlobChunks, load_yaml, needs_yaml};
 use crate::cluster::ObjectId;
-use crate::hooks::{BlobChunks, load_yaml, needs_yaml};
-use crate::state::{Busy, Inputs, Read, Reading, ScenarioPreview, ScenarioSource, Workspace};
+use crate::state::{Busy, DumpParser, Inputs, ParsedDump, ScenarioPreview, ScenarioSource, Workspace};
 use crate::ui::{Job, JobSlot, paint};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::controllers::ControllerSet;
@@ -129,17 +129,17 @@ impl Loader {
         paint().await;
         job.ensure_active()?;
         let (mut chunks, lang) = (BlobChunks::new(&inputs.files), self.shell.language());
-        let mut reading = Reading::new(inputs, minor.unwrap_or_else(|| self.default_minor()), lang);
+        let mut parser = DumpParser::new(inputs, minor.unwrap_or_else(|| self.default_minor()), lang);
         loop {
-            let supplied = match reading.wanted() {
-                Some(index) => chunks.next(index, lang).await.map(|chunk| reading.supply(chunk)),
+            let supplied = match parser.wanted() {
+                Some(index) => chunks.next(index, lang).await.map(|chunk| parser.supply(chunk)),
                 None => Ok(()),
             };
-            let result = supplied.and_then(|()| reading.advance(BATCH_BYTES));
+            let result = supplied.and_then(|()| parser.advance(BATCH_BYTES));
             let yielded = job.checkpoint().await?;
-            if result.is_err() && reading.lacks_yaml() {
+            if result.is_err() && parser.lacks_yaml() {
                 self.require_yaml(job).await?;
-                reading.resume();
+                parser.resume();
                 continue;
             }
             let progress = self.or_report(result)?;
@@ -151,14 +151,14 @@ impl Loader {
             }
         }
         if minor.is_none() {
-            reading.infer_version();
+            parser.infer_version();
         }
-        let read = job.run(reading.finish_in_slices(&mut Pace::default())).await?;
+        let read = job.run(parser.finish_in_slices(&mut Pace::default())).await?;
         self.index(job, self.or_report(read)?).await
     }
 
     /// Builds and prepares the workspace of a parsed dump.
-    pub(super) async fn index(&self, job: &mut Job, read: Read) -> Option<Workspace> {
+    pub(super) async fn index(&self, job: &mut Job, read: ParsedDump) -> Option<Workspace> {
         self.show_progress(Busy::WarmingUp);
         let workspace = job.run(read.into_workspace(&mut Pace::default())).await?;
         self.prepare(job, workspace).await
@@ -246,7 +246,7 @@ impl Loader {
         }
         let Some(file) = self
             .cluster
-            .read(|workspace| workspace.script().cloned())
+            .read(|workspace| workspace.scenario_file().cloned())
             .flatten()
         else {
             return self.reconfigure(|workspace| workspace.with_minor(minor));

@@ -26,7 +26,7 @@ mod shell;
 
 pub use cluster::ClusterState;
 pub use drawing::DrawingStorage;
-pub use drawing::{DrawingFormat, DrawingState, SavedDrawing};
+pub use drawing::{DrawingState, SavedDrawing};
 pub use forecast::{ForecastState, PolicyForecasts};
 pub use hooks::{
     use_busy, use_cluster, use_drawing, use_forecast, use_lens_requests, use_new_stores, use_playback,

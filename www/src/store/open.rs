@@ -2,8 +2,8 @@
 
 use super::Stores;
 use super::cluster::{Origin, Replacement};
+use crate::browser::{Gathered, wants_yaml};
 use crate::cluster::Sample;
-use crate::hooks::{Gathered, wants_yaml};
 use crate::state::{
     Busy, DetectedScenario, ExampleScenario, Inputs, Lens, LensState, ScenarioSource, SharedCluster,
     SharedPosition, Workspace, is_scenario,
@@ -44,7 +44,10 @@ impl Stores {
 
     pub fn open_example(&self, example: ExampleScenario) {
         self.shell.enter_workbench();
-        self.open_scenario(example.script(self.shell.language()), ScenarioStart::InLens(None));
+        self.open_scenario(
+            example.scenario_file(self.shell.language()),
+            ScenarioStart::InLens(None),
+        );
     }
 
     /// Opens a scenario. A lens other than Deletion starts in `state`.
@@ -59,7 +62,7 @@ impl Stores {
 
     /// Opens the files that the user chose.
     pub fn open_gathered(&self, Gathered { inputs, selection }: Gathered) {
-        if !inputs.files.is_empty() || !inputs.passed_over.is_empty() {
+        if !inputs.files.is_empty() || !inputs.skipped.is_empty() {
             self.open_inputs(inputs, Origin::Files(selection));
         }
     }
@@ -110,8 +113,8 @@ impl Stores {
     }
 
     pub(super) fn restore_cluster(&self, shared: SharedCluster, on_open: OnOpen) {
-        if let Some(file) = shared.script {
-            return self.open_scenario(file, ScenarioStart::Saved(shared.place, on_open));
+        if let Some(file) = shared.scenario_file {
+            return self.open_scenario(file, ScenarioStart::Saved(shared.saved_position, on_open));
         }
         self.dismiss_overlays();
         let (inputs, origin) = (
@@ -121,9 +124,9 @@ impl Stores {
         let minor = shared.minor().unwrap_or_else(|| self.loader.default_minor());
         let restore = move |stores: &Stores| {
             let targets = stores.cluster.read(|workspace| workspace.targets_of(&shared));
-            stores.forecast.set_cascade(shared.place.cascade);
+            stores.forecast.set_cascade(shared.saved_position.cascade);
             stores.plan_deletion(targets.unwrap_or_default());
-            stores.playback.restore(shared.place);
+            stores.playback.restore(shared.saved_position);
             on_open(stores);
         };
         self.open_dump(inputs, Some(minor), origin, Box::new(restore));
@@ -146,7 +149,7 @@ impl Stores {
             let saved = match start {
                 ScenarioStart::Saved(position, on_open) => Some((position, on_open)),
                 ScenarioStart::InLens(state) => {
-                    stores.route_scenario(&run.script, &run.scenario, state);
+                    stores.route_scenario(&run.scenario_file, &run.scenario, state);
                     None
                 }
             };
@@ -173,7 +176,7 @@ impl Stores {
     pub(super) fn after_yaml(&self, resume: OnOpen) {
         let stores = self.clone();
         wasm_bindgen_futures::spawn_local(async move {
-            if crate::hooks::load_yaml().await {
+            if crate::browser::load_yaml().await {
                 resume(&stores);
             } else {
                 stores.shell.set_sheet(None);

@@ -2,8 +2,8 @@
 
 use super::Stores;
 use super::drawing::open_drawing;
+use crate::browser::{address, session_storage};
 use crate::cluster::Sample;
-use crate::hooks::{address, session_storage};
 use crate::state::{Lens, LensSource, LinkError, SavedState, SharedCluster, checksum};
 use gloo_events::{EventListener, EventListenerOptions};
 use kubeloupe_core::controllers::ControllerSet;
@@ -127,7 +127,7 @@ impl Stores {
                 }
                 Err(LinkError::Loading) => continue,
                 Err(LinkError::TooLong) => Omission::TooLarge,
-                Err(LinkError::OfCluster) => Omission::LiveCluster,
+                Err(LinkError::LiveCluster) => Omission::LiveCluster,
                 Err(_) => Omission::Unsupported,
             };
             if !record.omitted.contains(&omission) {

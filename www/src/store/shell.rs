@@ -2,7 +2,7 @@
 
 use super::drawing::open_drawing;
 use super::observable::Observable;
-use crate::hooks::{address, addressed_lens, behind_proxy, keep, kept};
+use crate::browser::{address, addressed_lens, behind_proxy, store_setting, stored_setting};
 use crate::host::Host;
 use crate::state::{Busy, Lens, OpenLesson, Screen, Sheet, Theme};
 use kubeloupe_core::versions::COMPARED_MINORS;
@@ -65,7 +65,7 @@ impl ShellStore {
         let (language, theme, lens) = match host.options() {
             Some(options) => (options.language, options.theme, options.lens),
             None => (
-                kept(LANGUAGE_KEY).map(|tag| Lang::of_tag(&tag)),
+                stored_setting(LANGUAGE_KEY).map(|tag| Lang::of_tag(&tag)),
                 stored_theme().unwrap_or_default(),
                 addressed_lens().unwrap_or_default(),
             ),
@@ -104,12 +104,12 @@ impl ShellStore {
 
     pub fn set_language(&self, language: Lang) {
         self.state.update(|state| state.language = language);
-        self.store_setting(LANGUAGE_KEY, language.tag());
+        self.remember(LANGUAGE_KEY, language.tag());
     }
 
     pub fn set_theme(&self, theme: Theme) {
         self.state.update(|state| state.theme = theme);
-        self.store_setting(THEME_KEY, THEME_NAMES[theme as usize].1);
+        self.remember(THEME_KEY, THEME_NAMES[theme as usize].1);
     }
 
     pub fn show_screen(&self, screen: Screen) {
@@ -183,25 +183,25 @@ impl ShellStore {
 
     /// The version that the user last chose on the page, otherwise the newest.
     pub(super) fn preferred_minor(&self) -> u32 {
-        kept(VERSION_KEY)
+        stored_setting(VERSION_KEY)
             .and_then(|text| text.strip_prefix("1.")?.parse().ok())
             .filter(|minor| self.host.is_page() && COMPARED_MINORS.contains(minor))
             .unwrap_or(*COMPARED_MINORS.end())
     }
 
     pub(super) fn set_preferred_minor(&self, minor: u32) {
-        self.store_setting(VERSION_KEY, &format!("1.{minor}"));
+        self.remember(VERSION_KEY, &format!("1.{minor}"));
     }
 
-    fn store_setting(&self, key: &str, value: &str) {
+    fn remember(&self, key: &str, value: &str) {
         if self.host.is_page() {
-            keep(key, value);
+            store_setting(key, value);
         }
     }
 }
 
 fn stored_theme() -> Option<Theme> {
-    let stored = kept(THEME_KEY)?;
+    let stored = stored_setting(THEME_KEY)?;
     THEME_NAMES
         .into_iter()
         .find_map(|(theme, name)| (name == stored).then_some(theme))

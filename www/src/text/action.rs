@@ -118,7 +118,7 @@ pub fn describe_action(
 }
 
 /// The upstream name of a queue. It is not translated.
-pub fn queue_name(queue: QueueName) -> &'static str {
+fn queue_name(queue: QueueName) -> &'static str {
     match queue {
         QueueName::GraphChanges => "graphChanges",
         QueueName::AttemptToDelete => "attemptToDelete",

@@ -27,9 +27,11 @@ pub fn cluster_error(lang: Lang, error: LiveError) -> String {
 /// Why a step could not be taken.
 pub fn history_error(lang: Lang, error: HistoryError) -> String {
     match error {
-        HistoryError::TooManySteps | HistoryError::TooManyBranches => tr!(lang, branch_step_limit).to_owned(),
-        HistoryError::NoSuchStep => tr!(lang, branch_no_such_step).to_owned(),
-        HistoryError::Rejected(_) => tr!(lang, branch_action_rejected).to_owned(),
+        HistoryError::TooManySteps | HistoryError::TooManyBranches => {
+            tr!(lang, history_step_limit).to_owned()
+        }
+        HistoryError::NoSuchStep => tr!(lang, history_no_such_step).to_owned(),
+        HistoryError::Rejected(_) => tr!(lang, history_action_rejected).to_owned(),
     }
 }
 

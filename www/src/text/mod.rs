@@ -7,18 +7,19 @@ mod names;
 mod narrate;
 mod node_action;
 mod reason;
-mod tell;
+mod rules;
 
-pub use action::{describe_action, queue_name};
+pub use action::describe_action;
 pub use choice::why_possible;
 pub use kubeloupe_engine::text::{
     format_clock, format_duration, format_time, short_kind, short_uid, shorten,
 };
+pub use kubeloupe_formats::text::{rule_entry, sentence};
 pub use labels::{
     cluster_error, history_error, kind_count, outcome_name, outcome_sentence, policy_description,
     policy_name, reference_class, timer_event,
 };
-pub use names::{call_in, call_path, call_verb};
+pub use names::{call_path, call_verb, kind_and_name};
 pub use narrate::Narration;
 pub use reason::explain;
-pub use tell::{rule_entry, rule_id, rule_of, tell};
+pub use rules::rule_of;

@@ -5,7 +5,7 @@ use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::Names;
 
 /// `ReplicaSet web-1`.
-pub fn call_in(names: &Names, identity: &Identity) -> String {
+pub fn kind_and_name(names: &Names, identity: &Identity) -> String {
     format!("{} {}", names.text(identity.kind), names.text(identity.name))
 }
 

@@ -8,13 +8,6 @@ pub struct Narration {
 }
 
 impl Narration {
-    pub fn plain(text: &str) -> Self {
-        Narration {
-            text: text.to_owned(),
-            rules: Vec::new(),
-        }
-    }
-
     /// Appends a sentence.
     pub fn add(&mut self, text: &str) {
         if !self.text.is_empty() {

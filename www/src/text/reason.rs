@@ -1,25 +1,22 @@
 //! Explains verdicts.
 
-use super::call_in;
+use super::kind_and_name;
 use kubeloupe_core::analyse::{ExplanationStep, Reason};
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_formats::text::{Lang, explanation};
 
 /// One reason of a verdict as a sentence, with the objects that it refers to.
-pub fn explain(lang: Lang, names: &Names, because: &ExplanationStep) -> String {
-    let objects: Vec<String> = because
+pub fn explain(lang: Lang, names: &Names, step: &ExplanationStep) -> String {
+    let objects: Vec<String> = step
         .refs
         .iter()
         .filter(|one| one.name != Name::EMPTY)
-        .map(|one| call_in(names, one))
+        .map(|one| kind_and_name(names, one))
         .collect();
-    let (text, lists_objects) = if because.rule.is_reconciler_rule() {
-        (explanation(because, lang), true)
+    let (text, lists_objects) = if step.rule.is_reconciler_rule() {
+        (explanation(step, lang), true)
     } else {
-        (
-            reason_text(lang, because.reason),
-            refers_to_objects(because.reason),
-        )
+        (reason_text(lang, step.reason), refers_to_objects(step.reason))
     };
     if lists_objects && !objects.is_empty() {
         tr!(

@@ -1,4 +1,4 @@
-use crate::hooks::SavedPicture;
+use crate::browser::SavedPicture;
 use kubeloupe_engine::picture::{Group, Ink, Pen, Rect, svg_file};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

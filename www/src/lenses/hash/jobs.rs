@@ -4,7 +4,7 @@ use super::state::{
     Busy, CollisionFinder, HashAction, HashState, LabelMatches, LoadRequest, Search, VersionTable,
     match_label,
 };
-use crate::hooks::load_yaml;
+use crate::browser::load_yaml;
 use crate::store::use_stores;
 use crate::ui::{use_job, use_lang};
 use kubeloupe_formats::template::describe_hash_error;

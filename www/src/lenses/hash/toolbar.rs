@@ -116,7 +116,7 @@ pub fn WorkloadOptions(OptionsProps { workloads, without }: &OptionsProps) -> Ht
 /// The cluster keeps no templates, so they are read again from its scenario or its files.
 async fn cluster_request(stores: &Stores, lang: Lang) -> Result<LoadRequest, String> {
     if let Some(scenario) = &stores.forecast.state().scenario {
-        return LoadRequest::from_source(LensSource::Scenario(scenario.script.clone()), lang);
+        return LoadRequest::from_source(LensSource::Scenario(scenario.scenario_file.clone()), lang);
     }
     let cluster = &stores.cluster;
     let inputs = cluster.read_again().await.filter(|_| cluster.has_templates());

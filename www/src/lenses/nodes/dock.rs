@@ -1,8 +1,9 @@
 use super::StateProps;
 use super::prompt::NodesPrompt;
 use super::state::Msg;
-use crate::hooks::{Timeline, use_remote};
+use crate::hooks::use_remote;
 use crate::state::Lens;
+use crate::store::Timeline;
 use crate::ui::{Dock, Playhead, use_lang};
 use yew::prelude::*;
 

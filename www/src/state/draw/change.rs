@@ -21,7 +21,7 @@ pub(super) fn apply_change(
         Change::Name(_) => EditName::Name,
         Change::Namespace(_) => EditName::Namespace,
         Change::Uid(_) => EditName::Uid,
-        Change::Finalizers(_) | Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => EditName::Finalizers,
+        Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => EditName::Finalizers,
         Change::Labels(_) => EditName::Labels,
         Change::AddOwner(_) | Change::WriteOwner(None, _) => EditName::AddOwner,
         Change::WriteOwner(Some(_), _) => EditName::WriteOwner,
@@ -44,7 +44,7 @@ pub(super) fn apply_change(
             let uid = new_uid(&mut document, text)?;
             move_to(&mut document, index, |meta| meta.uid = uid)?;
         }
-        Change::Finalizers(_) | Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => {
+        Change::AddFinalizer(_) | Change::RemoveFinalizer(_) => {
             let list = change
                 .finalizers_after(&document.cluster.names, meta)
                 .unwrap_or_default();

@@ -22,8 +22,6 @@ pub enum Change {
     Namespace(String),
     /// Owner references to the object are updated.
     Uid(String),
-    /// Replaces all finalizers.
-    Finalizers(Vec<String>),
     AddFinalizer(String),
     RemoveFinalizer(String),
     /// Replaces all labels.
@@ -110,7 +108,6 @@ impl Change {
             all.filter(|other| other != finalizer).collect::<Vec<_>>()
         };
         match self {
-            Change::Finalizers(finalizers) => Some(finalizers.clone()),
             Change::AddFinalizer(finalizer) => Some([except(finalizer), vec![finalizer.clone()]].concat()),
             Change::RemoveFinalizer(finalizer) => Some(except(finalizer)),
             _ => None,

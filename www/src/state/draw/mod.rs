@@ -21,7 +21,7 @@ pub use apply::{Applied, apply, owned_by};
 pub use document::Document;
 pub use edit::{Change, CustomDraft, Draft, Edit, KindDraft, Owner, OwnerDraft, owner_of};
 pub use history::{EditHistory, EditName};
-pub use kinds::{KindChoice, declare_kinds, kind_choices};
+pub use kinds::{declare_kinds, kind_choices};
 pub use limits::{
     Limit, MAX_FINALIZERS, MAX_LABELS, MAX_OBJECTS, MAX_OWNERS, MAX_STORED_BYTES, MAX_TEXT_BYTES,
 };

@@ -28,8 +28,6 @@ pub enum RejectionReason {
     Gone,
     /// The object already references this owner.
     OwnedAlready,
-    /// A line of labels has no `=`.
-    NotLabel(String),
     /// The UID is empty or contains white space.
     NoUid,
     /// The named object has this UID.
@@ -67,7 +65,6 @@ impl RejectionReason {
             }
             RejectionReason::Gone => tr!(lang, invalid_object).to_owned(),
             RejectionReason::OwnedAlready => tr!(lang, invalid_duplicate_owner).to_owned(),
-            RejectionReason::NotLabel(line) => tr!(lang, invalid_label, line = line),
             RejectionReason::NoUid => tr!(lang, invalid_uid).to_owned(),
             RejectionReason::UidTaken(object) => tr!(lang, invalid_duplicate_uid, object = object),
             RejectionReason::NotApiVersion(_) => tr!(lang, invalid_api_version).to_owned(),

@@ -197,7 +197,7 @@ mod tests {
             ..Inputs::default()
         };
         match of("dump.yaml", "d/dump.yaml").scenario() {
-            Some(DetectedScenario::Played(script)) => assert_eq!(script.files.len(), 1),
+            Some(DetectedScenario::Played(scenario_file)) => assert_eq!(scenario_file.files.len(), 1),
             other => panic!("{other:?}"),
         }
         assert_eq!(of("dump.yaml", "d/more.yaml").scenario(), None);

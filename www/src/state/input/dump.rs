@@ -19,7 +19,7 @@ use kubeloupe_formats::{LoadError, Problem};
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub struct Reading {
+pub struct DumpParser {
     title: String,
     language: Lang,
     reader: DumpReader<'static>,
@@ -29,7 +29,7 @@ pub struct Reading {
 }
 
 /// Parsed objects, with their names and kinds.
-pub struct Read {
+pub struct ParsedDump {
     title: String,
     cluster: Cluster,
     dump: Dump,
@@ -39,7 +39,7 @@ pub struct Read {
     listed: Set<KindId>,
 }
 
-impl Reading {
+impl DumpParser {
     /// Starts to read files as a cluster of version 1.`minor`. Errors are messages in `language`.
     pub fn new(inputs: Inputs, minor: u32, language: Lang) -> Self {
         let mut names = Names::default();
@@ -67,10 +67,10 @@ impl Reading {
                 None => reader.add(file.name, file.bytes),
             }
         }
-        for (name, why) in inputs.passed_over {
+        for (name, why) in inputs.skipped {
             reader.note_skipped_file(name, why);
         }
-        Reading {
+        DumpParser {
             title,
             language,
             reader,
@@ -99,7 +99,7 @@ impl Reading {
         self.reader.supply(chunk);
     }
 
-    /// Clears [`Reading::lacks_yaml`], once the parser is loaded.
+    /// Clears [`DumpParser::lacks_yaml`], once the parser is loaded.
     pub fn resume(&mut self) {
         self.lacks_yaml = false;
     }
@@ -120,13 +120,13 @@ impl Reading {
     }
 
     #[cfg(test)]
-    pub fn finish(self) -> Result<Read, String> {
+    pub fn finish(self) -> Result<ParsedDump, String> {
         kubeloupe_core::job::complete(self.finish_in_slices(&mut Pace::default()))
     }
 
-    /// Returns the objects. Call it when [`Reading::advance`] reports that it is done.
-    pub async fn finish_in_slices(self, pace: &mut Pace) -> Result<Read, String> {
-        let Reading {
+    /// Returns the objects. Call it when [`DumpParser::advance`] reports that it is done.
+    pub async fn finish_in_slices(self, pace: &mut Pace) -> Result<ParsedDump, String> {
+        let DumpParser {
             title,
             language,
             reader,
@@ -139,18 +139,18 @@ impl Reading {
         let dump = dump.map_err(|error| refuse(&describe_error(&error, language)))?;
         if dump.objects.is_empty() {
             // If everything was skipped, report the first reason.
-            let left_out = dump.notes.iter().find(|note| {
+            let omitted = dump.notes.iter().find(|note| {
                 matches!(
                     note,
                     Note::FileSkipped(_) | Note::FilesPassedOver { .. } | Note::Skipped { .. }
                 )
             });
-            let why = left_out.map(|note| describe_note(note, &cluster, language));
+            let why = omitted.map(|note| describe_note(note, &cluster, language));
             return Err(refuse(
                 &why.unwrap_or_else(|| tr!(language, open_no_objects).to_owned()),
             ));
         }
-        Ok(Read {
+        Ok(ParsedDump {
             title,
             cluster,
             dump,
@@ -161,7 +161,7 @@ impl Reading {
     }
 }
 
-impl Read {
+impl ParsedDump {
     pub fn of_cluster(title: String, read: LiveSnapshot, language: Lang) -> Result<Self, String> {
         let LiveSnapshot {
             cluster,
@@ -176,7 +176,7 @@ impl Read {
                 tr!(language, open_no_objects)
             ));
         }
-        Ok(Read {
+        Ok(ParsedDump {
             title,
             cluster,
             dump,
@@ -188,7 +188,7 @@ impl Read {
 
     /// Indexes the objects and prepares their simulation.
     pub async fn into_workspace(self, pace: &mut Pace) -> Workspace {
-        let Read {
+        let ParsedDump {
             title,
             mut cluster,
             dump,
@@ -215,7 +215,7 @@ impl Read {
     }
 
     #[cfg(test)]
-    pub fn into_session(self) -> Workspace {
+    pub fn into_workspace_now(self) -> Workspace {
         kubeloupe_core::job::complete(self.into_workspace(&mut Pace::default()))
     }
 }

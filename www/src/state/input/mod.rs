@@ -5,7 +5,7 @@ mod dump;
 mod visible_names;
 
 pub use detect::{DetectedScenario, is_scenario};
-pub use dump::{Read, Reading};
+pub use dump::{DumpParser, ParsedDump};
 
 use super::SharedCluster;
 use super::share::snapshot_controllers;
@@ -20,7 +20,7 @@ pub const FILE_TYPES: &str = ".json,.jsonl,.ndjson,.yaml,.yml,.txt,.dot,.gz,.tgz
 pub struct Inputs {
     pub files: Vec<Input>,
     /// The files of a folder that are not read, with the reason.
-    pub passed_over: Vec<(String, FileSkipReason)>,
+    pub skipped: Vec<(String, FileSkipReason)>,
     /// The time that becomes virtual time 0. By default, the newest in the dump.
     pub epoch: Option<Epoch>,
     /// The `kinds` field of a scenario.
@@ -33,7 +33,7 @@ impl Default for Inputs {
     fn default() -> Self {
         Inputs {
             files: Vec::new(),
-            passed_over: Vec::new(),
+            skipped: Vec::new(),
             epoch: None,
             kinds: Value::Null,
             controllers: Some(ControllerSet::all()),

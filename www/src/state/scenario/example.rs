@@ -60,15 +60,15 @@ impl ExampleScenario {
     }
 
     /// The built-in scenario that a file equals, with the language of its title.
-    pub fn of_script(script: &ScenarioSource) -> Option<(Self, Lang)> {
+    pub fn of_scenario_file(scenario_file: &ScenarioSource) -> Option<(Self, Lang)> {
         let mut all = Self::ALL
             .into_iter()
             .flat_map(|lesson| Lang::ALL.map(|lang| (lesson, lang)));
         all.find(|(lesson, lang)| {
-            *script
+            *scenario_file
                 == ScenarioSource {
-                    minor: script.minor,
-                    ..lesson.script(*lang)
+                    minor: scenario_file.minor,
+                    ..lesson.scenario_file(*lang)
                 }
         })
     }
@@ -82,7 +82,7 @@ impl ExampleScenario {
     }
 
     /// The scenario, with its title in this language.
-    pub fn script(self, language: Lang) -> ScenarioSource {
+    pub fn scenario_file(self, language: Lang) -> ScenarioSource {
         let title = self.title(language);
         let text = Example::find(self.slug).map_or("", |example| example.text);
         ScenarioSource {

@@ -20,13 +20,13 @@ impl ScenarioSource {
         Ok(ScenarioPreview {
             run: ScenarioRun::owned(scenario.clone(), RunOptions::default()),
             scenario: Arc::new(scenario),
-            script: self,
+            scenario_file: self,
         })
     }
 }
 
 pub struct ScenarioPreview {
-    pub script: ScenarioSource,
+    pub scenario_file: ScenarioSource,
     pub scenario: Arc<Scenario>,
     run: ScenarioRun<'static>,
 }
@@ -43,7 +43,7 @@ impl ScenarioPreview {
 
     pub fn finish(self) -> PreviewedScenario {
         let ScenarioPreview {
-            script,
+            scenario_file,
             scenario,
             run,
         } = self;
@@ -62,7 +62,7 @@ impl ScenarioPreview {
             expectations: run.finish().expectations,
             forecast,
             scenario,
-            script,
+            scenario_file,
         }
     }
 }
@@ -70,7 +70,7 @@ impl ScenarioPreview {
 /// A scenario with the result of its first run.
 #[derive(Clone, Debug)]
 pub struct PreviewedScenario {
-    pub script: ScenarioSource,
+    pub scenario_file: ScenarioSource,
     pub scenario: Arc<Scenario>,
     /// The objects that the run creates.
     created: Vec<Arc<Object>>,
@@ -93,7 +93,7 @@ impl PreviewedScenario {
     pub fn source(&self) -> Source {
         let scenario = &self.scenario;
         let title = match scenario.title.as_str() {
-            "" => self.script.name.to_string(),
+            "" => self.scenario_file.name.to_string(),
             title => title.to_owned(),
         };
         Source {
@@ -108,17 +108,22 @@ impl PreviewedScenario {
     }
 
     /// Indexes the outcome with `catalog`.
-    pub fn open_scenario(&self, catalog: &Catalog, world: &World, acted: Vec<usize>) -> OpenScenario {
+    pub fn open_scenario(
+        &self,
+        catalog: &Catalog,
+        world: &World,
+        action_positions: Vec<usize>,
+    ) -> OpenScenario {
         OpenScenario {
             world: Rc::new(world.clone()),
-            script: self.script.clone(),
+            scenario_file: self.scenario_file.clone(),
             scenario: self.scenario.clone(),
             outcomes: Rc::new(Outcomes::new(
                 catalog,
                 Impact::new(world.cluster().clone(), self.forecast.clone()),
             )),
             expectations: self.expectations.clone().into(),
-            acted: acted.into(),
+            action_positions: action_positions.into(),
         }
     }
 }
@@ -126,7 +131,7 @@ impl PreviewedScenario {
 /// A scenario that is played, with its outcome.
 #[derive(Clone, Debug)]
 pub struct OpenScenario {
-    pub script: ScenarioSource,
+    pub scenario_file: ScenarioSource,
     scenario: Arc<Scenario>,
     /// The initial world.
     pub world: Rc<World>,
@@ -134,7 +139,7 @@ pub struct OpenScenario {
     /// The results of the file's `expect` section.
     pub expectations: Rc<[ExpectationResult]>,
     /// The position after each action that has been simulated.
-    pub acted: Rc<[usize]>,
+    pub action_positions: Rc<[usize]>,
 }
 
 impl OpenScenario {
@@ -144,21 +149,21 @@ impl OpenScenario {
     }
 
     /// A copy with other positions of the actions.
-    pub fn acting(&self, acted: Vec<usize>) -> Self {
+    pub fn with_action_positions(&self, action_positions: Vec<usize>) -> Self {
         OpenScenario {
-            acted: acted.into(),
+            action_positions: action_positions.into(),
             ..self.clone()
         }
     }
 
     /// The number of expectations that are met.
-    pub fn as_expected(&self) -> usize {
+    pub fn met_expectations(&self) -> usize {
         self.expectations.iter().filter(|one| one.ok).count()
     }
 }
 
 impl PartialEq for OpenScenario {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.outcomes, &other.outcomes) && self.acted == other.acted
+        Rc::ptr_eq(&self.outcomes, &other.outcomes) && self.action_positions == other.action_positions
     }
 }

@@ -63,7 +63,7 @@ fn request_action(world: &World, epoch: Epoch, request: &Request) -> Option<Valu
             }
             Some(json!({ "delete": fields }))
         }
-        Verb::Patch(patch) => {
+        Verb::Patch(_) => {
             merge_fields(&mut fields, &patch_body(&cluster.names, request)?);
             Some(json!({ "patch": fields }))
         }

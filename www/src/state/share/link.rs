@@ -30,10 +30,10 @@ pub struct SharedCluster {
     /// The objects and the planned deletion as a scenario. Null if `script` is set.
     pub scenario: Value,
     /// The scenario file that is played.
-    pub script: Option<ScenarioSource>,
+    pub scenario_file: Option<ScenarioSource>,
     /// The time that becomes virtual time 0. By default, the newest among the objects.
     pub epoch: Option<Epoch>,
-    pub place: SharedPosition,
+    pub saved_position: SharedPosition,
 }
 
 impl SharedCluster {
@@ -48,7 +48,7 @@ impl SharedCluster {
         };
         SharedCluster {
             epoch: None,
-            place: SharedPosition {
+            saved_position: SharedPosition {
                 deletes: true,
                 cascade,
                 schedule: Schedule::Fair,
@@ -56,28 +56,28 @@ impl SharedCluster {
                 chosen: Vec::new(),
             },
             scenario,
-            script: None,
+            scenario_file: None,
         }
     }
 
-    pub fn of_script(script: ScenarioSource, place: SharedPosition) -> Self {
+    pub fn of_scenario_file(scenario_file: ScenarioSource, saved_position: SharedPosition) -> Self {
         SharedCluster {
             scenario: Value::Null,
-            script: Some(script),
+            scenario_file: Some(scenario_file),
             epoch: None,
-            place,
+            saved_position,
         }
     }
 
     /// Serializes it.
     pub fn content(&self) -> Value {
-        if let Some(script) = &self.script {
-            return json!({ "script": script.to_json(), "place": self.place.to_json() });
+        if let Some(scenario_file) = &self.scenario_file {
+            return json!({ "script": scenario_file.to_json(), "place": self.saved_position.to_json() });
         }
         json!({
             "scenario": self.scenario,
             "epoch": self.epoch.map(|epoch| epoch.unix_s),
-            "place": self.place.to_json(),
+            "place": self.saved_position.to_json(),
         })
     }
 
@@ -88,11 +88,11 @@ impl SharedCluster {
     /// Parses content that lists its objects.
     pub(super) fn from_json(content: &Value) -> Option<Self> {
         Some(SharedCluster {
-            script: None,
+            scenario_file: None,
             epoch: Some(Epoch {
                 unix_s: content["epoch"].as_i64()?,
             }),
-            place: SharedPosition::of_json(&content["place"])?,
+            saved_position: SharedPosition::of_json(&content["place"])?,
             scenario: content
                 .get("scenario")
                 .filter(|scenario| scenario.is_object())
@@ -115,9 +115,9 @@ pub enum LinkError {
     /// The lens has nothing to show yet.
     Loading,
     /// The state has a step or a binary file that links cannot represent.
-    Untold,
+    Unsupported,
     /// Links cannot carry the discovery data of a live cluster.
-    OfCluster,
+    LiveCluster,
     /// The link is truncated or invalid.
     Broken,
     /// The link has a newer format, with this number.
@@ -127,7 +127,7 @@ pub enum LinkError {
 impl SavedState {
     /// The URL fragment of a link: the prefix, then the deflated JSON in base64url.
     pub fn to_link(&self) -> Result<String, LinkError> {
-        let content = self.to_json().ok_or(LinkError::Untold)?;
+        let content = self.to_json().ok_or(LinkError::Unsupported)?;
         pack_link(PREFIX, &content.to_string())
     }
 
@@ -192,11 +192,11 @@ mod tests {
     fn shared(title: &str) -> SharedCluster {
         SharedCluster {
             scenario: json!({ "kubeloupe": "v1", "title": title, "objects": [] }),
-            script: None,
+            scenario_file: None,
             epoch: Some(Epoch {
                 unix_s: 1_800_000_000,
             }),
-            place: SharedPosition {
+            saved_position: SharedPosition {
                 deletes: true,
                 cascade: Cascade::Orphan,
                 schedule: Schedule::Random,

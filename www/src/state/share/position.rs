@@ -98,7 +98,7 @@ impl SharedPosition {
         run: Option<&DeletionSession>,
         fixes: &[Fix],
     ) -> Option<Self> {
-        let mut place = SharedPosition {
+        let mut saved_position = SharedPosition {
             deletes: run.is_none_or(|run| run.starts_with_requests()),
             cascade,
             schedule,
@@ -106,18 +106,18 @@ impl SharedPosition {
             chosen: Vec::new(),
         };
         if let Some(run) = run {
-            place.chosen = run.deviations(schedule, |before, taken| {
+            saved_position.chosen = run.deviations(schedule, |before, taken| {
                 let written = run.performed.iter().find(|(at, _)| *at == before.position());
                 SavedStep::of(before, fixes, taken, written.map(|(_, action)| action))
             })?;
         }
-        Some(place)
+        Some(saved_position)
     }
 
     pub(super) fn to_json(&self) -> Value {
         let word = SCHEDULES.iter().find(|(one, _)| *one == self.schedule);
         let cascade = CASCADES.iter().find(|(one, _)| *one == self.cascade);
-        let mut place = json!({
+        let mut saved_position = json!({
             "cascade": cascade.map(|(_, word)| word),
             "schedule": word.map(|(_, word)| word),
             "deletes": self.deletes,
@@ -129,10 +129,10 @@ impl SharedPosition {
             }).collect::<Vec<Value>>(),
         });
         let defaults = json!({ "schedule": "fair", "deletes": true, "chosen": [] });
-        if let Some(fields) = place.as_object_mut() {
+        if let Some(fields) = saved_position.as_object_mut() {
             fields.retain(|name, value| *value != defaults[name]);
         }
-        place
+        saved_position
     }
 
     pub(super) fn of_json(value: &Value) -> Option<Self> {

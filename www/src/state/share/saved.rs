@@ -32,8 +32,11 @@ impl SavedState {
 
     /// Whether it contains one of the user's files or pod templates, unfiltered.
     pub fn is_private(&self) -> bool {
-        let script = self.cluster.as_ref().and_then(|cluster| cluster.script.as_ref());
-        script.is_some_and(|script| ExampleScenario::of_script(script).is_none())
+        let scenario_file = self
+            .cluster
+            .as_ref()
+            .and_then(|cluster| cluster.scenario_file.as_ref());
+        scenario_file.is_some_and(|scenario_file| ExampleScenario::of_scenario_file(scenario_file).is_none())
             || self.lenses.iter().any(|(_, state)| state.source.is_private())
     }
 
@@ -42,10 +45,10 @@ impl SavedState {
         let mut content = match &self.cluster {
             None => json!({}),
             Some(SharedCluster {
-                script: Some(script),
-                place,
+                scenario_file: Some(scenario_file),
+                saved_position,
                 ..
-            }) => json!({ "script": write_script(script)?, "place": place.to_json() }),
+            }) => json!({ "script": write_scenario_file(scenario_file)?, "place": saved_position.to_json() }),
             Some(cluster) if cluster.sample().is_some() => write_sample(cluster),
             Some(cluster) => cluster.content(),
         };
@@ -53,7 +56,9 @@ impl SavedState {
         for (lens, state) in &self.lenses {
             let mut value = match &state.source {
                 LensSource::Preset(slug) => json!({ "preset": slug }),
-                LensSource::Scenario(script) => json!({ "script": write_script(script)? }),
+                LensSource::Scenario(scenario_file) => {
+                    json!({ "script": write_scenario_file(scenario_file)? })
+                }
                 LensSource::Cluster => json!({}),
             };
             value["at"] = state.position.into();
@@ -74,12 +79,15 @@ impl SavedState {
                     .filter(|minor| SUPPORTED_MINORS.contains(minor))?,
             ),
         };
-        let place = || SharedPosition::of_json(&content["place"]);
-        let cluster = if let Some(script) = content.get("script") {
-            Some(SharedCluster::of_script(read_script(script)?, place()?))
+        let saved_position = || SharedPosition::of_json(&content["place"]);
+        let cluster = if let Some(scenario_file) = content.get("script") {
+            Some(SharedCluster::of_scenario_file(
+                read_scenario_file(scenario_file)?,
+                saved_position()?,
+            ))
         } else if content.get("sample").is_some() {
             Some(SharedCluster {
-                place: place()?,
+                saved_position: saved_position()?,
                 ..SharedCluster::of_scenario(read_sample(content, minor?)?)
             })
         } else if content.get("scenario").is_some() {
@@ -96,7 +104,7 @@ impl SavedState {
                 (Some(slug), _) => {
                     LensSource::Preset(slug.as_str().filter(|slug| slug.len() <= 63)?.to_owned())
                 }
-                (_, Some(script)) => LensSource::Scenario(read_script(script)?),
+                (_, Some(scenario_file)) => LensSource::Scenario(read_scenario_file(scenario_file)?),
                 _ => cluster.as_ref().map(|_| LensSource::Cluster)?,
             };
             lenses.push((
@@ -119,7 +127,7 @@ impl SavedState {
 impl LensSource {
     /// Whether it is one of the user's files.
     pub fn is_private(&self) -> bool {
-        matches!(self, LensSource::Scenario(script) if ExampleScenario::of_script(script).is_none())
+        matches!(self, LensSource::Scenario(scenario_file) if ExampleScenario::of_scenario_file(scenario_file).is_none())
     }
 }
 
@@ -130,13 +138,13 @@ impl SharedCluster {
     }
 }
 
-fn write_script(script: &ScenarioSource) -> Option<Value> {
-    ExampleScenario::of_script(script)
-        .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), script.minor]))
-        .or_else(|| script.to_json())
+fn write_scenario_file(scenario_file: &ScenarioSource) -> Option<Value> {
+    ExampleScenario::of_scenario_file(scenario_file)
+        .map(|(lesson, lang)| json!([lesson.slug, lang.tag(), scenario_file.minor]))
+        .or_else(|| scenario_file.to_json())
 }
 
-fn read_script(value: &Value) -> Option<ScenarioSource> {
+fn read_scenario_file(value: &Value) -> Option<ScenarioSource> {
     if !value.is_array() {
         return ScenarioSource::of_json(value);
     }
@@ -144,11 +152,17 @@ fn read_script(value: &Value) -> Option<ScenarioSource> {
     let lang = Lang::ALL.into_iter().find(|lang| lang.tag() == tag)?;
     Some(ScenarioSource {
         minor: minor.filter(|minor| SUPPORTED_MINORS.contains(minor)),
-        ..ExampleScenario::of_slug(&slug)?.script(lang)
+        ..ExampleScenario::of_slug(&slug)?.scenario_file(lang)
     })
 }
 
-fn write_sample(SharedCluster { scenario, place, .. }: &SharedCluster) -> Value {
+fn write_sample(
+    SharedCluster {
+        scenario,
+        saved_position,
+        ..
+    }: &SharedCluster,
+) -> Value {
     let actions = scenario["actions"].as_array().into_iter().flatten();
     let targets = actions
         .map(|action| ["apiVersion", "kind", "namespace", "name"].map(|field| &action["delete"][field]));
@@ -156,7 +170,7 @@ fn write_sample(SharedCluster { scenario, place, .. }: &SharedCluster) -> Value 
         "sample": scenario["sample"],
         "delete": targets.collect::<Vec<_>>(),
         "controllers": scenario.get("controllers").filter(|names| **names != SAMPLE_CONTROLLERS.split(' ').collect::<Value>()),
-        "place": place.to_json(),
+        "place": saved_position.to_json(),
     })
 }
 

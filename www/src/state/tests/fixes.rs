@@ -62,7 +62,7 @@ fn assert_exports_repeat(workspace: &Workspace) {
 fn consecutive_fixes_are_recomputed_and_exported() {
     let mut workspace = open_sample(Sample::STUCK);
     assert!(workspace.start_revision().is_none());
-    let mut diagnosed = workspace.findings().unwrap().clone();
+    let mut indexed = workspace.findings().unwrap().clone();
     for (title, resolved) in [
         ("example.com/backup", 1),
         ("broken.example.com", 3),
@@ -70,13 +70,13 @@ fn consecutive_fixes_are_recomputed_and_exported() {
         ("node-3", 7),
         ("Ghost", 8),
     ] {
-        let after = fix(&mut workspace, &diagnosed.findings, title);
+        let after = fix(&mut workspace, &indexed.findings, title);
         assert_eq!(
-            (after.resolved, after.diagnosed.list().len()),
+            (after.resolved, after.findings.list().len()),
             (resolved, 22 - resolved),
             "{title}"
         );
-        diagnosed = after.diagnosed;
+        indexed = after.findings;
     }
     assert_exports_repeat(&workspace);
 }
@@ -87,9 +87,9 @@ fn finalizing_a_namespace_is_exported() {
         br#"{"apiVersion": "v1", "kind": "Namespace", "spec": {"finalizers": ["example.com/token"]},
         "metadata": {"name": "a", "uid": "a", "deletionTimestamp": "2026-01-01T00:00:00Z"}}"#;
     let mut workspace = open(Inputs::one("dump", &namespace[..]));
-    let diagnosed = workspace.findings().unwrap().clone();
-    let after = fix(&mut workspace, &diagnosed.findings, "example.com/token");
-    assert_eq!((after.resolved, after.diagnosed.list().len()), (1, 0));
+    let indexed = workspace.findings().unwrap().clone();
+    let after = fix(&mut workspace, &indexed.findings, "example.com/token");
+    assert_eq!((after.resolved, after.findings.list().len()), (1, 0));
     assert_exports_repeat(&workspace);
 }
 

@@ -17,11 +17,11 @@ fn invalid_files_among_several_are_skipped_with_a_note() {
     let good = r#"{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"n"}}"#;
     let workspace = read(Inputs {
         files: vec![input("dump/a.json", good), input("dump/b.json", "{")],
-        passed_over: vec![("dump/pods.log".to_owned(), FileSkipReason::Name)],
+        skipped: vec![("dump/pods.log".to_owned(), FileSkipReason::Name)],
         ..Inputs::default()
     })
     .unwrap()
-    .into_session();
+    .into_workspace_now();
     let source = workspace.source();
     assert_eq!((source.name.as_str(), source.catalog.object_count()), ("dump", 1));
     let notes: Vec<String> = source
@@ -36,7 +36,7 @@ fn invalid_files_among_several_are_skipped_with_a_note() {
     );
     let nothing = read(Inputs {
         files: vec![input("a.json", "{"), input("b.json", "[]")],
-        passed_over: Vec::new(),
+        skipped: Vec::new(),
         ..Inputs::default()
     });
     let error = nothing.err().unwrap();
@@ -54,7 +54,7 @@ fn objects_that_share_a_uid_get_their_own_entries() {
     ]}"#;
     let workspace = read(Inputs::one("a.json", text.as_bytes()))
         .unwrap()
-        .into_session();
+        .into_workspace_now();
     let catalog = &workspace.source().catalog;
     // The other entries are one absent owner and two implied Namespaces.
     assert_eq!((catalog.object_count(), catalog.entry_count()), (4, 7));

@@ -9,9 +9,9 @@ fn link_replays_a_chosen_step() {
     let shared = workspace
         .shared(&[web], Cascade::Foreground, Schedule::Fair)
         .unwrap();
-    assert_eq!(shared.place.step, Some(40));
+    assert_eq!(shared.saved_position.step, Some(40));
     assert_eq!(
-        shared.place.chosen,
+        shared.saved_position.chosen,
         [(25, SavedStep::Action("restart controllers".to_owned()))]
     );
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
@@ -61,10 +61,14 @@ fn v1_link_that_is_shared_again_keeps_its_controllers() {
         let old = read(name);
         let workspace = open_link(&old);
         let new = workspace
-            .shared(&workspace.targets_of(&old), old.place.cascade, old.place.schedule)
+            .shared(
+                &workspace.targets_of(&old),
+                old.saved_position.cascade,
+                old.saved_position.schedule,
+            )
             .unwrap();
         assert!(
-            !new.place
+            !new.saved_position
                 .chosen
                 .iter()
                 .any(|(_, step)| matches!(step, SavedStep::Candidate(_)))
@@ -77,5 +81,5 @@ fn v1_link_that_is_shared_again_keeps_its_controllers() {
     let again = read_link(&link(&read("scenario-sets")).unwrap())
         .unwrap()
         .unwrap();
-    assert!(!again.script.unwrap().reconcilers);
+    assert!(!again.scenario_file.unwrap().reconcilers);
 }

@@ -17,14 +17,14 @@ use kubeloupe_core::sim::{Action, Fault, Schedule};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-fn read(inputs: Inputs) -> Result<Read, String> {
-    let mut reading = Reading::new(inputs, 37, Lang::En);
-    while !reading.advance(1 << 10)?.done {}
-    reading.finish()
+fn read(inputs: Inputs) -> Result<ParsedDump, String> {
+    let mut parser = DumpParser::new(inputs, 37, Lang::En);
+    while !parser.advance(1 << 10)?.done {}
+    parser.finish()
 }
 
 fn open(inputs: Inputs) -> Workspace {
-    prepare(read(inputs).unwrap().into_session())
+    prepare(read(inputs).unwrap().into_workspace_now())
 }
 
 pub(super) fn open_sample(sample: Sample) -> Workspace {
@@ -117,8 +117,8 @@ fn digest(workspace: &Workspace) -> u128 {
 fn open_link(shared: &SharedCluster) -> Workspace {
     let decoded = read_link(&link(shared).unwrap()).unwrap().unwrap();
     assert_eq!(&decoded, shared);
-    let position = &decoded.place;
-    let mut workspace = decoded.script.clone().map_or_else(
+    let position = &decoded.saved_position;
+    let mut workspace = decoded.scenario_file.clone().map_or_else(
         || {
             let mut workspace = open(Inputs::of_shared(&decoded));
             let targets = workspace.targets_of(&decoded);

@@ -78,7 +78,7 @@ fn stepping_into_a_sync_makes_each_request_a_step() {
         "{counts:?}"
     );
     seek(&mut workspace, usize::MAX);
-    assert_eq!(workspace.live(web), Live::Gone);
+    assert_eq!(workspace.live(web), ObjectStatus::Deleted);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn acting_at_earlier_steps_has_no_limit() {
         restart_controllers_at(&mut workspace, 20 - attempt % 10);
     }
     assert_eq!(workspace.run().unwrap().branches().count(), 1);
-    assert_eq!(workspace.live(web), Live::Gone);
+    assert_eq!(workspace.live(web), ObjectStatus::Deleted);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn key_steps_skip_background_activity_in_both_directions() {
 #[test]
 fn no_step_of_an_example_has_a_blank_caption() {
     for example in ExampleScenario::ALL {
-        let mut workspace = open_scenario(example.script(Lang::En));
+        let mut workspace = open_scenario(example.scenario_file(Lang::En));
         for position in 1..=simulate(&mut workspace, Schedule::Fair, 0).length {
             let caption = narrate(&seek(&mut workspace, position), Lang::En, true).text;
             assert!(caption.len() > 5, "{} at {position}: {caption:?}", example.slug);

@@ -121,8 +121,8 @@ fn playback_of_every_case_ends_like_its_preview() {
             opened.outcomes.impact.forecast.digest,
             "{name}"
         );
-        assert_eq!(opened.acted.len(), opened.actions().len(), "{name}");
-        assert!(opened.acted.is_sorted(), "{name}");
+        assert_eq!(opened.action_positions.len(), opened.actions().len(), "{name}");
+        assert!(opened.action_positions.is_sorted(), "{name}");
         count += 1;
     }
     assert!(count > 50, "{count} cases");
@@ -132,14 +132,18 @@ fn playback_of_every_case_ends_like_its_preview() {
 fn examples_meet_their_expectations_in_both_languages() {
     for example in ExampleScenario::ALL {
         for language in Lang::ALL {
-            let script = example.script(language);
-            assert!(script.text.contains(example.title(language)), "{}", example.slug);
-            let inputs = Inputs::one("example", script.text.as_bytes().to_vec());
+            let scenario_file = example.scenario_file(language);
+            assert!(
+                scenario_file.text.contains(example.title(language)),
+                "{}",
+                example.slug
+            );
+            let inputs = Inputs::one("example", scenario_file.text.as_bytes().to_vec());
             let mut workspace = start_scenario(&inputs);
             let opened = finish(&mut workspace);
             assert!(!opened.expectations.is_empty(), "{}", example.slug);
             assert_eq!(
-                opened.as_expected(),
+                opened.met_expectations(),
                 opened.expectations.len(),
                 "{}",
                 example.slug
@@ -153,13 +157,22 @@ fn created_objects_have_ids_from_the_start() {
     let mut workspace = recreated();
     let made = pods(&workspace);
     assert_eq!(made.len(), 2);
-    assert!(made.iter().all(|&pod| workspace.live(pod) == Live::NotYet));
+    assert!(
+        made.iter()
+            .all(|&pod| workspace.live(pod) == ObjectStatus::NotCreated)
+    );
     let opened = finish(&mut workspace);
-    assert!(made.iter().all(|&pod| workspace.live(pod) == Live::Gone));
-    assert_eq!((opened.as_expected(), opened.expectations.len()), (1, 1));
-    let before = opened.acted[1] - 1;
+    assert!(
+        made.iter()
+            .all(|&pod| workspace.live(pod) == ObjectStatus::Deleted)
+    );
+    assert_eq!((opened.met_expectations(), opened.expectations.len()), (1, 1));
+    let before = opened.action_positions[1] - 1;
     workspace.play(|run| run.seek(before).unwrap());
-    assert!(made.iter().all(|&pod| workspace.live(pod) == Live::Here));
+    assert!(
+        made.iter()
+            .all(|&pod| workspace.live(pod) == ObjectStatus::Exists)
+    );
     workspace.end_run();
     assert!(pods(&workspace).is_empty());
 }
@@ -168,16 +181,16 @@ fn created_objects_have_ids_from_the_start() {
 fn remaining_actions_run_after_a_chosen_step() {
     let mut workspace = recreated();
     let opened = finish(&mut workspace);
-    let between = opened.acted[0] + 1;
+    let between = opened.action_positions[0] + 1;
     workspace.play(|run| {
         run.seek(between).unwrap();
         let restart = run.choices().pop().unwrap();
         run.act(&restart).unwrap();
     });
     let branched = workspace.open_scenario().unwrap();
-    assert_eq!(branched.acted.len(), 1);
+    assert_eq!(branched.action_positions.len(), 1);
     let opened = finish(&mut workspace);
-    assert_eq!(opened.acted.len(), 2);
+    assert_eq!(opened.action_positions.len(), 2);
     let ends = workspace.run().unwrap().now();
     assert!(ends >= Time::from_secs(20), "{ends:?}");
 }
@@ -228,7 +241,7 @@ fn action_after_the_end_of_a_scenario_has_effects() {
     finish(&mut workspace);
     assert_eq!(
         (workspace.live(one), workspace.live(two)),
-        (Live::Gone, Live::Gone)
+        (ObjectStatus::Deleted, ObjectStatus::Deleted)
     );
 }
 
@@ -240,12 +253,12 @@ fn exported_scenario_names_the_chosen_version() {
         r#"{ "kubeloupe": "v1", "kubernetes": "1.37" }"#.to_owned(),
     ] {
         let inputs = Inputs::one("s", text.into_bytes());
-        let Some(DetectedScenario::Played(mut script)) = inputs.scenario() else {
+        let Some(DetectedScenario::Played(mut scenario_file)) = inputs.scenario() else {
             panic!("not a scenario")
         };
-        assert_eq!(script.written(), script.text.to_string());
-        script.minor = Some(30);
-        let again = Inputs::one("s", script.written().into_bytes());
+        assert_eq!(scenario_file.written(), scenario_file.text.to_string());
+        scenario_file.minor = Some(30);
+        let again = Inputs::one("s", scenario_file.written().into_bytes());
         let Some(DetectedScenario::Played(again)) = again.scenario() else {
             panic!("not a scenario")
         };
@@ -257,12 +270,12 @@ fn exported_scenario_names_the_chosen_version() {
 #[test]
 fn link_carries_the_scenario_and_a_chosen_step() {
     let mut workspace = recreated();
-    let position = finish(&mut workspace).acted[0] + 1;
+    let position = finish(&mut workspace).action_positions[0] + 1;
     restart_controllers_at(&mut workspace, position);
     let shared = workspace
         .shared(&[], Cascade::ApiDefault, Schedule::Fair)
         .unwrap();
-    assert_eq!(shared.place.chosen.len(), 1);
+    assert_eq!(shared.saved_position.chosen.len(), 1);
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
 }
 
@@ -292,7 +305,12 @@ fn link_carries_the_requests_of_the_user() {
         .unwrap();
     let is_request = |step: &(usize, SavedStep)| matches!(step.1, SavedStep::Request(_));
     assert_eq!(
-        shared.place.chosen.iter().filter(|step| is_request(step)).count(),
+        shared
+            .saved_position
+            .chosen
+            .iter()
+            .filter(|step| is_request(step))
+            .count(),
         4
     );
     let other = open_link(&shared);

@@ -66,7 +66,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
     let catalog = &workspace.source().catalog;
     let created: BTreeSet<_> = catalog
         .objects()
-        .filter(|&id| catalog.is_created(id) && workspace.live(id) == Live::Here)
+        .filter(|&id| catalog.is_created(id) && workspace.live(id) == ObjectStatus::Exists)
         .map(|id| catalog.text(catalog.get(id).identity.uid))
         .collect();
     assert!(!created.is_empty());
@@ -82,7 +82,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
         .shared(&[node], Cascade::Background, Schedule::Fair)
         .unwrap();
     assert_eq!(
-        shared.place.chosen,
+        shared.saved_position.chosen,
         [(3, SavedStep::Action("restart controllers".to_owned()))]
     );
     assert_eq!(digest(&open_link(&shared)), digest(&workspace));
@@ -110,14 +110,14 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
         let impact = forecast(&reopened, reopened.targets_of(&shared)[0], Cascade::Background).impact;
         assert_eq!(impact_json(&impact), impact_json(&expected));
 
-        let script = ScenarioSource {
+        let scenario_file = ScenarioSource {
             name: file.into(),
             text: text.into(),
             files: [].into(),
             minor: None,
             reconcilers: true,
         };
-        let mut played = open_scenario(script);
+        let mut played = open_scenario(scenario_file);
         let run = &played.open_scenario().unwrap().outcomes.impact;
         assert_eq!(uids(run, Fate::Deleted), uids(&expected, Fate::Deleted));
         play_to_end(&mut played);
@@ -139,4 +139,28 @@ fn link_replays_an_object_that_the_user_created_again() {
             .expect(kind);
         assert_eq!(digest(&open_link(&shared)), digest(&workspace), "{kind}");
     }
+}
+
+#[test]
+fn objects_of_discarded_steps_keep_their_names() {
+    let mut workspace = full_cluster("everything");
+    let (node, config_map) = (
+        find(&workspace, "Node", "worker-2"),
+        find(&workspace, "ConfigMap", ""),
+    );
+    workspace.start_deletion(&[node], Cascade::Background).unwrap();
+    play_to_end(&mut workspace);
+    let names = |workspace: &Workspace| -> Vec<String> {
+        let catalog = &workspace.source().catalog;
+        catalog
+            .objects()
+            .map(|id| catalog.name_of(id).to_owned())
+            .collect()
+    };
+    let before = names(&workspace);
+    seek(&mut workspace, 1);
+    let change = Change::AddFinalizer("example.com/new".to_owned());
+    perform(&mut workspace, &UserAction::Change(config_map, change)).unwrap();
+    play_to_end(&mut workspace);
+    assert_eq!(names(&workspace)[..before.len()], before);
 }

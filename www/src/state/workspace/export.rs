@@ -19,28 +19,28 @@ impl Workspace {
         schedule: Schedule,
     ) -> Result<SharedCluster, LinkError> {
         if !self.listed.is_empty() {
-            return Err(LinkError::OfCluster);
+            return Err(LinkError::LiveCluster);
         }
         if self.source.catalog.object_count() > MAX_SHARED_OBJECTS {
             return Err(LinkError::TooLong);
         }
         let run = self.run.as_ref();
-        let place = SharedPosition::of(cascade, schedule, run, &self.v1_fixes);
-        if let Some(script) = self
-            .script()
+        let saved_position = SharedPosition::of(cascade, schedule, run, &self.v1_fixes);
+        if let Some(scenario_file) = self
+            .scenario_file()
             .filter(|_| run.is_some_and(DeletionSession::is_scripted))
         {
-            script.to_json().ok_or(LinkError::Untold)?;
-            return Ok(SharedCluster::of_script(
-                script.clone(),
-                place.ok_or(LinkError::Untold)?,
+            scenario_file.to_json().ok_or(LinkError::Unsupported)?;
+            return Ok(SharedCluster::of_scenario_file(
+                scenario_file.clone(),
+                saved_position.ok_or(LinkError::Unsupported)?,
             ));
         }
         Ok(SharedCluster {
-            script: None,
+            scenario_file: None,
             scenario: scenario(&self.source, targets, cascade),
             epoch: Some(self.source.epoch),
-            place: place.ok_or(LinkError::Untold)?,
+            saved_position: saved_position.ok_or(LinkError::Unsupported)?,
         })
     }
 
@@ -64,7 +64,7 @@ impl Workspace {
     /// The played scenario or the planned deletion as a scenario file, with the user's actions.
     pub fn scenario_text(&self, plays_scenario: bool, targets: &[ObjectId], cascade: Cascade) -> String {
         let applied = self.user_actions();
-        if let Some(file) = self.script().filter(|_| plays_scenario) {
+        if let Some(file) = self.scenario_file().filter(|_| plays_scenario) {
             return file.with_actions(applied);
         }
         let mut scenario = scenario(&self.source, targets, cascade);

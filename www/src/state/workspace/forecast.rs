@@ -26,7 +26,7 @@ impl Workspace {
             for _ in 0..steps {
                 let next = world.next_startup_action();
                 if next.is_none_or(|action| world.apply_silently(&action).is_err()) {
-                    self.scenario_world = self.script.as_ref().map(|_| world.clone());
+                    self.scenario_world = self.scenario_file.as_ref().map(|_| world.clone());
                     self.start = without_deletion(world, self.assumed_owners.clone());
                     return false;
                 }
@@ -70,8 +70,8 @@ impl Workspace {
         let mut impact = run.advance(steps, self.baseline.as_ref())?;
         // Playback interns names of its own, which can collide with those of the forecast.
         let opened = self.original_source.as_ref().unwrap_or(&self.source);
-        if let Some(diagnosed) = &self.diagnosed {
-            diagnosed.mark_progress(&opened.catalog, &mut impact);
+        if let Some(indexed) = &self.findings {
+            indexed.mark_progress(&opened.catalog, &mut impact);
         }
         Some(Outcomes::new(&opened.catalog, impact))
     }
@@ -110,11 +110,11 @@ impl Workspace {
 
     /// Stores the result of [`Workspace::diagnose`].
     pub fn set_findings(&mut self, findings: Findings) {
-        self.diagnosed = Some(Rc::new(IndexedFindings::new(&self.source.catalog, findings)));
+        self.findings = Some(Rc::new(IndexedFindings::new(&self.source.catalog, findings)));
     }
 
     pub fn findings(&self) -> Option<&Rc<IndexedFindings>> {
-        self.diagnosed.as_ref()
+        self.findings.as_ref()
     }
 
     pub(super) fn question(&self, targets: &[ObjectId], cascade: Cascade) -> Question {

@@ -43,13 +43,13 @@ pub struct Workspace {
     /// The UIDs of the placeholders for owners that are not in the source.
     assumed_owners: Set<Name>,
     baseline: Option<Baseline>,
-    diagnosed: Option<Rc<IndexedFindings>>,
+    findings: Option<Rc<IndexedFindings>>,
     /// The candidate fixes that `#v1/` links refer to by index.
     v1_fixes: Vec<Fix>,
     /// The kinds that were listed completely. Empty unless a live cluster was read.
     listed: Set<KindId>,
     run: Option<DeletionSession>,
-    script: Option<Rc<PreviewedScenario>>,
+    scenario_file: Option<Rc<PreviewedScenario>>,
     /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
     scenario_world: Option<World>,
     startup_steps: u64,
@@ -119,22 +119,28 @@ impl Workspace {
         Workspace::in_world(source, world, objects, assumed)
     }
 
-    pub fn from_scenario(script: PreviewedScenario) -> Self {
-        let scenario = &script.scenario;
-        let source = Rc::new(script.source());
+    pub fn from_scenario(scenario_file: PreviewedScenario) -> Self {
+        let scenario = &scenario_file.scenario;
+        let source = Rc::new(scenario_file.source());
         let (config, objects) = (scenario.config.clone(), scenario.objects.clone());
         let workspace = if config.is_snapshot() {
-            let snapshot = Snapshot::new(script.cluster(), objects, &Set::default(), config, scenario.seed);
+            let snapshot = Snapshot::new(
+                scenario_file.cluster(),
+                objects,
+                &Set::default(),
+                config,
+                scenario.seed,
+            );
             complete(Workspace::from_snapshot(source, snapshot, &mut Pace::default()))
         } else {
-            let mut world = World::new(config, script.cluster(), scenario.seed);
+            let mut world = World::new(config, scenario_file.cluster(), scenario.seed);
             if scenario.namespaces_assumed {
                 world.assume_namespaces();
             }
             Workspace::in_world(source, world, objects, Set::default())
         };
         Workspace {
-            script: Some(Rc::new(script)),
+            scenario_file: Some(Rc::new(scenario_file)),
             ..workspace
         }
     }
@@ -155,11 +161,11 @@ impl Workspace {
             unloaded,
             assumed_owners,
             baseline: None,
-            diagnosed: None,
+            findings: None,
             v1_fixes: Vec::new(),
             listed: Set::default(),
             run: None,
-            script: None,
+            scenario_file: None,
             scenario_world: None,
             startup_steps: 0,
         }
@@ -242,8 +248,10 @@ impl Workspace {
     }
 
     /// The scenario file that was opened, if any.
-    pub fn script(&self) -> Option<&ScenarioSource> {
-        self.script.as_ref().map(|script| &script.script)
+    pub fn scenario_file(&self) -> Option<&ScenarioSource> {
+        self.scenario_file
+            .as_ref()
+            .map(|scenario_file| &scenario_file.scenario_file)
     }
 
     /// The world before any deletion or playback.

@@ -1,18 +1,19 @@
 //! Starts and ends the run of a workspace, and reads its shown step.
 
 use super::Workspace;
-use crate::cluster::{Catalog, Live, ObjectId, Source, live, live_on_branch};
+use crate::cluster::{Catalog, ObjectId, ObjectStatus, Source, status, status_in_run};
 use crate::state::share::deletion;
-use crate::state::{DeletionSession, Frame, OpenScenario, PlayerError, Queues};
+use crate::state::{DeletionSession, Frame, OpenScenario};
 use kubeloupe_core::analyse::{Cascade, delete_request};
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::{Action, Fault, Schedule, World};
 use serde_json::json;
 use std::rc::Rc;
 
 impl Workspace {
     /// Starts a run whose first steps delete `targets`.
-    pub fn start_deletion(&mut self, targets: &[ObjectId], cascade: Cascade) -> Result<(), PlayerError> {
+    pub fn start_deletion(&mut self, targets: &[ObjectId], cascade: Cascade) -> Result<(), HistoryError> {
         self.end_run();
         let question = self.question(targets, cascade);
         let requests: Vec<_> = question
@@ -45,16 +46,16 @@ impl Workspace {
     /// is no scenario.
     pub fn start_scenario(&mut self) -> bool {
         self.end_run();
-        let (Some(script), Some(world)) = (&self.script, &self.scenario_world) else {
+        let (Some(scenario_file), Some(world)) = (&self.scenario_file, &self.scenario_world) else {
             return false;
         };
         self.run = Some(DeletionSession::from_scenario(
             world.clone(),
             &self.source,
-            script.scenario.clone(),
+            scenario_file.scenario.clone(),
             self.startup_steps,
         ));
-        let catalog = script.with_created(&self.source.catalog);
+        let catalog = scenario_file.with_created(&self.source.catalog);
         if catalog.entry_count() > self.source.catalog.entry_count() {
             self.extend_source(catalog);
         }
@@ -71,13 +72,13 @@ impl Workspace {
 
     /// The scenario and its outcome, if the run plays one.
     pub fn open_scenario(&self) -> Option<OpenScenario> {
-        let (script, run, world) = (
-            self.script.as_ref()?,
+        let (scenario_file, run, world) = (
+            self.scenario_file.as_ref()?,
             self.run.as_ref()?,
             self.scenario_world.as_ref()?,
         );
         run.is_scripted()
-            .then(|| script.open_scenario(&self.source.catalog, world, run.action_positions()))
+            .then(|| scenario_file.open_scenario(&self.source.catalog, world, run.action_positions()))
     }
 
     /// The steps in which the controllers filled their caches. Playback starts after them.
@@ -87,9 +88,9 @@ impl Workspace {
 
     /// The scenario's schedule.
     pub fn schedule(&self) -> Schedule {
-        self.script
+        self.scenario_file
             .as_ref()
-            .map_or(Schedule::Fair, |script| script.scenario.schedule)
+            .map_or(Schedule::Fair, |scenario_file| scenario_file.scenario.schedule)
     }
 
     pub fn run(&self) -> Option<&DeletionSession> {
@@ -106,7 +107,7 @@ impl Workspace {
         position: usize,
         stepped_from: Option<usize>,
         revision: u64,
-    ) -> Result<Option<Frame>, PlayerError> {
+    ) -> Result<Option<Frame>, HistoryError> {
         self.play(|run| run.seek(position)).transpose()?;
         self.update_source();
         Ok(self
@@ -125,19 +126,11 @@ impl Workspace {
     }
 
     /// The state of an object at the shown step.
-    pub fn live(&self, id: ObjectId) -> Live {
+    pub fn live(&self, id: ObjectId) -> ObjectStatus {
         match &self.run {
-            Some(run) => live_on_branch(run.world(), &self.source.catalog, run.log(), id),
-            None => live(self.world(), &self.source.catalog, id),
+            Some(run) => status_in_run(run.world(), &self.source.catalog, run.log(), id),
+            None => status(self.world(), &self.source.catalog, id),
         }
-    }
-
-    /// The queues before playback.
-    pub fn queues(&self) -> Queues {
-        let origin = self.world().now();
-        Queues::of(self.world(), &self.source.catalog, &[], |time| {
-            Time::START + (time - origin)
-        })
     }
 
     /// Whether playback has created objects or names that the source lacks.

@@ -4,10 +4,11 @@ use super::Workspace;
 use crate::cluster::ObjectId;
 use crate::state::draw::{Rejection, RejectionReason, rejection_of};
 use crate::state::share::{SavedStep, fix_action, read_scenario_action};
-use crate::state::{DeletionSession, PlayerError, UserAction};
+use crate::state::{DeletionSession, UserAction};
 use kubeloupe_core::analyse::diagnosis::Fix;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::object::{Names, Object};
+use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::{Action, Effect, World};
 use serde_json::Value;
 use std::sync::Arc;
@@ -57,15 +58,15 @@ impl Workspace {
     }
 
     /// Takes a step that a link records, at its position.
-    pub fn replay(&mut self, position: usize, step: &SavedStep) -> Result<(), PlayerError> {
-        let run = self.run.as_mut().ok_or(PlayerError::NoSuchStep)?;
+    pub fn replay(&mut self, position: usize, step: &SavedStep) -> Result<(), HistoryError> {
+        let run = self.run.as_mut().ok_or(HistoryError::NoSuchStep)?;
         run.seek(position)?;
         if let SavedStep::Request(action) = step {
-            return self.perform(action).map_err(|_| PlayerError::NoSuchStep);
+            return self.perform(action).map_err(|_| HistoryError::NoSuchStep);
         }
         let action = step
             .candidate(run, &self.v1_fixes)
-            .ok_or(PlayerError::NoSuchStep)?;
+            .ok_or(HistoryError::NoSuchStep)?;
         let is_fix = !run.choices().contains(&action);
         let written = fix_action(run.world(), self.source.epoch, &action).filter(|_| is_fix);
         run.replace_next_step(&action, written)
@@ -79,7 +80,7 @@ impl Workspace {
         })
     }
 
-    fn ensure_run(&mut self) -> Result<&mut DeletionSession, PlayerError> {
+    fn ensure_run(&mut self) -> Result<&mut DeletionSession, HistoryError> {
         let run = match self.run.take() {
             Some(run) => run,
             None => DeletionSession::new(self.initial_world().clone(), self.source(), &[])?,

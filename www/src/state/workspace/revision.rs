@@ -17,7 +17,7 @@ pub struct RevisedForecast {
     /// The outcome for every object.
     pub outcomes: Rc<Outcomes>,
     /// The findings that remain.
-    pub diagnosed: Rc<IndexedFindings>,
+    pub findings: Rc<IndexedFindings>,
     /// How many of the original findings are gone.
     pub resolved: usize,
 }
@@ -35,7 +35,7 @@ impl RevisedForecast {
             lang,
             findings_after_changes,
             resolved = self.resolved,
-            count = self.diagnosed.list().len()
+            count = self.findings.list().len()
         );
         if destroyed == 0 {
             findings
@@ -84,9 +84,9 @@ impl RevisionRun {
             DiagnosisRun::after(end, &self.original.findings)
         });
         let catalog = &workspace.source().catalog;
-        let diagnosed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);
+        let indexed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);
         // A pending deletion that has started since is still the same finding.
-        let remaining: Set<_> = diagnosed
+        let remaining: Set<_> = indexed
             .list()
             .iter()
             .map(|one| {
@@ -105,11 +105,11 @@ impl RevisionRun {
             self.replay.initial_cluster(),
             self.replay.finish(workspace.baseline.as_ref()),
         );
-        diagnosed.mark_progress(catalog, &mut impact);
+        indexed.mark_progress(catalog, &mut impact);
         Some(RevisedForecast {
             resolved: self.original.list().iter().filter(is_resolved).count(),
             outcomes: Rc::new(Outcomes::new(catalog, impact)),
-            diagnosed: Rc::new(diagnosed),
+            findings: Rc::new(indexed),
         })
     }
 }

@@ -10,7 +10,7 @@ pub(super) use storage::open_drawing;
 use super::cluster::{Origin, Replacement};
 use super::loader::Loader;
 use super::observable::Observable;
-use crate::hooks::download;
+use crate::browser::download;
 use crate::state::{Busy, Document, EditHistory, EditName, Inputs, Lens, StoredDrawing, Workspace, manifest};
 use entry::Drawing;
 use kubeloupe_core::analyse::Cascade;
@@ -40,13 +40,6 @@ pub struct SavedDrawing {
     pub id: u64,
     pub title: String,
     pub objects: usize,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DrawingFormat {
-    Scenario,
-    /// Manifests for `kubectl apply`.
-    Manifest,
 }
 
 pub struct DrawingStore {
@@ -153,37 +146,17 @@ impl DrawingStore {
         self.set_current(self.current.get().filter(|&current| current != id));
     }
 
-    /// Downloads the open cluster.
-    pub fn download(&self, format: DrawingFormat) {
-        let (
-            Loader {
-                shell,
-                cluster,
-                forecast,
-                ..
-            },
-            Some(document),
-        ) = (&*self.loader, self.document())
-        else {
+    /// Downloads the open cluster as manifests for `kubectl apply`.
+    pub fn download_manifests(&self) {
+        let (shell, Some(document)) = (&self.loader.shell, self.document()) else {
             return;
         };
-        let (name, forecast) = (document.file_stem(), forecast.state());
-        let saved = match format {
-            DrawingFormat::Scenario => {
-                let text = cluster
-                    .read(|workspace| workspace.scenario_text(false, &forecast.targets, forecast.cascade));
-                download(
-                    &format!("{name}.scenario.json"),
-                    "application/json",
-                    &text.unwrap_or_default(),
-                )
-            }
-            DrawingFormat::Manifest => {
-                let text = manifest(&document, tr!(shell.language(), editor_manifest_header));
-                download(&format!("{name}.yaml"), "application/yaml", &text)
-            }
-        };
-        if saved {
+        let text = manifest(&document, tr!(shell.language(), editor_manifest_header));
+        if download(
+            &format!("{}.yaml", document.file_stem()),
+            "application/yaml",
+            &text,
+        ) {
             self.mark_downloaded();
         } else {
             shell.report(tr!(shell.language(), app_save_failed));

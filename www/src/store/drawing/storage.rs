@@ -3,7 +3,7 @@
 //! `localStorage` holds only drawings that started empty or from built-in data. An edited upload or link can contain a
 //! real cluster, so it goes to `sessionStorage` and disappears with the tab.
 
-use crate::hooks::{local_storage, session_storage};
+use crate::browser::{local_storage, session_storage};
 use web_sys::Storage;
 
 /// The id of the drawing follows.

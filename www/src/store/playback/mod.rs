@@ -7,9 +7,10 @@ use super::cluster::ClusterStore;
 use super::forecast::ForecastStore;
 use super::observable::Observable;
 use super::shell::ShellStore;
-use crate::state::{DeletionSession, Frame, PlayerError, Workspace};
+use crate::state::{DeletionSession, Frame, Workspace};
 use crate::text::history_error;
 use crate::ui::{JobSlot, StepCommand};
+use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -229,7 +230,7 @@ impl PlaybackStore {
         self.cluster.write(|workspace| workspace.play(change))?
     }
 
-    fn report(&self, error: PlayerError) {
+    fn report(&self, error: HistoryError) {
         self.set_playing(false);
         self.shell.report(history_error(self.shell.language(), error));
     }

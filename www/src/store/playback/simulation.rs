@@ -2,10 +2,11 @@
 
 use super::PlaybackStore;
 use crate::cluster::ObjectId;
-use crate::state::{Busy, DeletionSession, PlayerError, SavedStep, SharedPosition, Workspace};
+use crate::state::{Busy, DeletionSession, SavedStep, SharedPosition, Workspace};
 use crate::store::BATCH_STEPS;
 use crate::store::shell::Activity;
 use crate::ui::{Job, StepCommand};
+use kubeloupe_core::sim::HistoryError;
 use kubeloupe_core::sim::Schedule;
 use std::rc::Rc;
 
@@ -55,7 +56,7 @@ impl PlaybackStore {
     pub(in crate::store) fn play_scenario_at(self: &Rc<Self>, saved: Option<SharedPosition>) {
         let started = self
             .cluster
-            .read(|workspace| workspace.script().map(|_| workspace.schedule()));
+            .read(|workspace| workspace.scenario_file().map(|_| workspace.schedule()));
         let Some(schedule) = started.flatten() else { return };
         self.reset();
         self.cluster.write(Workspace::start_scenario);
@@ -79,7 +80,7 @@ impl PlaybackStore {
     /// Changes the run at the shown step, and simulates the rest of it again.
     pub(super) fn continue_after(
         self: &Rc<Self>,
-        change: impl FnOnce(&mut DeletionSession) -> Result<(), PlayerError>,
+        change: impl FnOnce(&mut DeletionSession) -> Result<(), HistoryError>,
     ) {
         let before = self.position();
         match self.run(change) {
@@ -138,7 +139,7 @@ impl PlaybackStore {
         let forecast = self.forecast.state();
         if let Some((scenario, positions)) = forecast.played().zip(self.run(|run| run.action_positions())) {
             self.forecast
-                .set_scenario(Some(Rc::new(scenario.acting(positions))), true);
+                .set_scenario(Some(Rc::new(scenario.with_action_positions(positions))), true);
         }
         self.forecast.revise();
         for command in self.deferred.take() {

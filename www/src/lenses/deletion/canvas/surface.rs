@@ -1,7 +1,7 @@
 use super::pen::CanvasPen;
+use crate::browser::SavedPicture;
 use crate::cluster::ObjectId;
 use crate::graph::{Camera, Node, Pointers, Region, Scene, Styles, paint};
-use crate::hooks::SavedPicture;
 use crate::lenses::deletion::palette::Palette;
 use kubeloupe_engine::picture::{Group, Point, Rect, Size};
 use std::cell::{RefCell, RefMut};

@@ -140,8 +140,8 @@ fn calls(lang: Lang, frame: &Frame) -> Html {
         html! {
             <>
                 <span><code><b>{call.verb}</b>{" "}{&call.path}</code><small>{&call.detail}</small></span>
-                <span class={classes!(call.refused.then_some("caution"))}>
-                    <code>{&call.answer}</code>
+                <span class={classes!(call.failed.then_some("caution"))}>
+                    <code>{&call.status}</code>
                     if call.injected { <small>{tr!(lang, advanced_injected)}</small> }
                 </span>
             </>

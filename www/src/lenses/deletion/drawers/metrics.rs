@@ -1,5 +1,5 @@
 use super::parts::{button, field_list, limited_list, run};
-use crate::hooks::{download, read_text};
+use crate::browser::{download, read_text};
 use crate::store::{use_cluster, use_playback, use_stores};
 use crate::text::format_duration;
 use crate::ui::use_lang;

@@ -1,7 +1,7 @@
 use super::details::short_reason;
 use super::parts::{run, use_spoiler};
 use super::search::{Row, search};
-use crate::cluster::{Live, Mark, ObjectId, Source};
+use crate::cluster::{Mark, ObjectId, ObjectStatus, Source};
 use crate::components::FateMark;
 use crate::store::{use_forecast, use_playback, use_selection, use_stores};
 use crate::text::outcome_name;
@@ -122,7 +122,7 @@ pub fn Objects(props: &Props) -> Html {
         let live = if is_running {
             stores.cluster.live(id)
         } else {
-            Live::Here
+            ObjectStatus::Exists
         };
         let onclick = {
             let activate = activate.clone();

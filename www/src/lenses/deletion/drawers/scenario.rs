@@ -24,7 +24,7 @@ pub fn Scenario(Props { on_open }: &Props) -> Html {
         return html! { <p class="hint">{tr!(lang, scenario_closed)}</p> };
     };
     let steps = if forecast.plays_scenario {
-        &scenario.acted[..]
+        &scenario.action_positions[..]
     } else {
         &[]
     };
@@ -79,14 +79,14 @@ pub fn Scenario(Props { on_open }: &Props) -> Html {
     };
     html! {
         <>
-            if let Some((example, _)) = ExampleScenario::of_script(&scenario.script) {
+            if let Some((example, _)) = ExampleScenario::of_scenario_file(&scenario.scenario_file) {
                 <p class={classes!(spoiler)}>{example.about(lang)}</p>
             }
             <h3>{tr!(lang, scenario_actions)}</h3>
             if actions.is_empty() { <p class="hint">{tr!(lang, scenario_no_actions)}</p> }
             {limited_list(lang, "timeline scenario-actions", actions.len(), MAX_ROWS, &action)}
             if !checks.is_empty() {
-                <h3>{tr!(lang, scenario_checks_passed, passed = scenario.as_expected(), count = checks.len())}</h3>
+                <h3>{tr!(lang, scenario_checks_passed, passed = scenario.met_expectations(), count = checks.len())}</h3>
                 <div class={classes!(spoiler)}>{limited_list(lang, "rows scenario-checks", checks.len(), usize::MAX, &check)}</div>
             }
             <p class="actions">{switch}</p>
@@ -96,7 +96,7 @@ pub fn Scenario(Props { on_open }: &Props) -> Html {
 
 /// How many of the scenario's expectations hold: `✓ 2/2`.
 pub fn checks_badge(lang: Lang, scenario: &OpenScenario) -> Html {
-    let (passed, count) = (scenario.as_expected(), scenario.expectations.len());
+    let (passed, count) = (scenario.met_expectations(), scenario.expectations.len());
     let (class, symbol) = if passed == count {
         ("check-passed", "✓")
     } else {

@@ -1,4 +1,5 @@
-use crate::cluster::{ObjectId, Source, call};
+use crate::cluster::{ObjectId, Source};
+use crate::text::kind_and_name;
 use kubeloupe_core::Map;
 use kubeloupe_core::hash::HASH_LABEL;
 use kubeloupe_formats::template::TemplateObject;
@@ -94,7 +95,7 @@ impl ClusterWorkloads {
         let mut ids: Vec<ObjectId> = self.by_name.values().copied().collect();
         ids.sort_unstable();
         let catalog = &self.source.catalog;
-        let display_name = |id: &ObjectId| call(catalog, &catalog.get(*id).identity);
+        let display_name = |id: &ObjectId| kind_and_name(catalog.names(), &catalog.get(*id).identity);
         ids.iter().map(display_name).collect()
     }
 }

@@ -1,8 +1,8 @@
 use super::HashOptions;
 use super::cluster_workloads::ClusterWorkloads;
 use super::reader::WorkloadReader;
+use crate::browser::BlobChunks;
 use crate::cluster::{Sample, Source};
-use crate::hooks::BlobChunks;
 use crate::state::{Input, Inputs, LensSource, is_scenario};
 use kubeloupe_formats::text::Lang;
 use std::cell::RefCell;

@@ -58,7 +58,7 @@ impl WorkloadReader {
                 None => reader.add(file.name, file.bytes),
             }
         }
-        for (name, reason) in inputs.passed_over {
+        for (name, reason) in inputs.skipped {
             reader.note_skipped_file(name, reason);
         }
         WorkloadReader {

@@ -130,7 +130,7 @@ fn labels_finalizers_and_flags_are_replaced() {
     change(
         &mut document,
         map,
-        Change::Finalizers(vec!["example.com/x".to_owned()]),
+        Change::AddFinalizer("example.com/x".to_owned()),
     );
     assert_eq!(document.get(&map).unwrap().meta.finalizers.len(), 1);
     change(&mut document, pod, Change::Blocks(0, false));
@@ -224,11 +224,12 @@ fn editing_a_dump_keeps_its_other_objects() {
         })
         .unwrap()
         .key();
-    let more = Change::Finalizers(vec!["example.com/a".to_owned(), "example.com/b".to_owned()]);
+    let more = Change::AddFinalizer("example.com/a".to_owned());
     assert!(
         message(&rejected(&before, &Edit::Change(held, more))).contains("no new finalizers can be added")
     );
-    let applied = apply(&before, &Edit::Change(held, Change::Finalizers(Vec::new()))).unwrap();
+    let last = text(&before, before.get(&held).unwrap().meta.finalizers[0]).to_owned();
+    let applied = apply(&before, &Edit::Change(held, Change::RemoveFinalizer(last))).unwrap();
     assert_eq!((applied.focus, applied.document.get(&held)), (None, None));
 }
 

@@ -60,7 +60,7 @@ fn rich() -> Document {
     change(
         &mut document,
         map,
-        Change::Finalizers(vec!["example.com/hold".to_owned(), "orphan".to_owned()]),
+        Change::AddFinalizer("example.com/hold".to_owned()),
     );
     change(
         &mut document,

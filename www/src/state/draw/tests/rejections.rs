@@ -60,7 +60,7 @@ fn rejected_edit_names_the_field_and_changes_nothing() {
 
     let finalizer = rejected(
         &document,
-        &Edit::Change(map, Change::Finalizers(vec!["cleanup".to_owned()])),
+        &Edit::Change(map, Change::AddFinalizer("cleanup".to_owned())),
     );
     assert!(
         message(&finalizer).contains("name is neither a standard finalizer name"),
@@ -177,17 +177,15 @@ fn limits_are_enforced_and_stated() {
         limit(Edit::Add(Box::new(draft(&document, "ConfigMap", &long, "a")))),
         Limit::Text
     );
-    assert_eq!(
-        limit(Edit::Change(map, Change::Finalizers(many(MAX_FINALIZERS + 1)))),
-        Limit::Finalizers
+    let mut held = document.clone();
+    for finalizer in many(MAX_FINALIZERS) {
+        change(&mut held, map, Change::AddFinalizer(finalizer));
+    }
+    let one_more = rejected(
+        &held,
+        &Edit::Change(map, Change::AddFinalizer("example.com/more".to_owned())),
     );
-    assert!(
-        apply(
-            &document,
-            &Edit::Change(map, Change::Finalizers(many(MAX_FINALIZERS)))
-        )
-        .is_ok()
-    );
+    assert_eq!(one_more.reason, RejectionReason::Limit(Limit::Finalizers));
     let labels = |count: usize| many(count).into_iter().map(|key| (key, String::new())).collect();
     assert_eq!(
         limit(Edit::Change(map, Change::Labels(labels(MAX_LABELS + 1)))),

@@ -1,7 +1,7 @@
 use super::super::parts::run;
 use super::subject::Subject;
 use crate::cluster::KEPT_AT_EACH_END;
-use crate::text::{format_time, tell};
+use crate::text::{format_time, sentence};
 use crate::ui::StepCommand;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ pub fn section(subject: &Subject<'_>, position: Option<usize>) -> Html {
     let log = subject.stores.playback.with_run(|session| {
         (
             session.log().of(subject.id).to_vec(),
-            session.log().left_out(subject.id),
+            session.log().omitted(subject.id),
         )
     });
     let (Some(position), Some((entries, omitted))) = (position, log) else {
@@ -33,7 +33,7 @@ pub fn section(subject: &Subject<'_>, position: Option<usize>) -> Html {
                 <li>
                     <button type="button" class={classes!((entry.position > position).then_some("ahead"))} aria-current={(entry.position == position).then_some("step")} onclick={seek(entry.position)}>
                         <time>{format_time(lang, entry.at)}</time>
-                        <span>{tell(&entry.effect, catalog.names(), catalog.kinds(), lang)}</span>
+                        <span>{sentence(&entry.effect, catalog.names(), catalog.kinds(), lang)}</span>
                     </button>
                 </li>
             }

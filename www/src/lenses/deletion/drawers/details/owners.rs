@@ -55,7 +55,7 @@ fn reference(subject: &Subject<'_>, index: usize, owner: &Ownership) -> Html {
         Some(ReferenceClass::Dangling) => "deleted",
         Some(ReferenceClass::Waiting) => "waiting",
     };
-    let (target, on_select) = (owner.thing, subject.on_select.clone());
+    let (target, on_select) = (owner.owner, subject.on_select.clone());
     let onclick = Callback::from(move |_| target.into_iter().for_each(|id| on_select.emit(id)));
     html! {
         <>
@@ -76,7 +76,7 @@ fn reference(subject: &Subject<'_>, index: usize, owner: &Ownership) -> Html {
 }
 
 fn explanation(lang: Lang, catalog: &Catalog, owner: &Ownership) -> String {
-    match owner.because {
+    match owner.state {
         OwnerState::Lives => tr!(lang, owner_exists).to_owned(),
         OwnerState::Assumed => tr!(lang, owner_assumed).to_owned(),
         OwnerState::Waits => tr!(lang, owner_waits).to_owned(),

@@ -2,7 +2,7 @@ use super::super::DrawerKind;
 use super::super::parts::{button, run, use_spoiler};
 use super::subject::Subject;
 use super::{finalizers, history, metadata, owners, verdict};
-use crate::cluster::{Live, ObjectId, Source};
+use crate::cluster::{ObjectId, ObjectStatus, Source};
 use crate::state::UserAction;
 use crate::store::{ForecastState, use_forecast, use_playback, use_stores};
 use crate::text::policy_name;
@@ -43,7 +43,10 @@ pub fn Details(props: &Props) -> Html {
     let can_change = if is_editing {
         !(catalog.is_absent(id) || catalog.is_implied(id) || catalog.is_created(id))
     } else {
-        !matches!(live, Live::Gone | Live::Absent | Live::NotYet)
+        !matches!(
+            live,
+            ObjectStatus::Deleted | ObjectStatus::Absent | ObjectStatus::NotCreated
+        )
     };
     let subject = Subject {
         lang,
@@ -88,7 +91,7 @@ pub fn Details(props: &Props) -> Html {
 }
 
 /// Before the run, a deletion is planned and forecast. During the run, it is a request at the shown step.
-fn actions(subject: &Subject<'_>, props: &Props, forecast: &ForecastState, live: Live) -> Html {
+fn actions(subject: &Subject<'_>, props: &Props, forecast: &ForecastState, live: ObjectStatus) -> Html {
     let (lang, id, catalog) = (subject.lang, subject.id, &subject.source.catalog);
     let plan = |targets: Vec<ObjectId>| {
         let (stores, on_open) = (subject.stores.clone(), props.on_open.clone());
@@ -117,7 +120,7 @@ fn actions(subject: &Subject<'_>, props: &Props, forecast: &ForecastState, live:
                 for cascade in [Cascade::Background, Cascade::Foreground, Cascade::Orphan] {
                     {button(&tr!(lang, details_delete, policy = policy_name(lang, cascade)), subject.perform(UserAction::Delete(id, cascade)))}
                 }
-            } else if live == Live::Gone {
+            } else if live == ObjectStatus::Deleted {
                 {button(tr!(lang, details_recreate), subject.perform(UserAction::Recreate(id)))}
             }
             {findings}

@@ -1,8 +1,8 @@
 use super::super::parts::{limited_list, sentence_list};
 use super::subject::Subject;
-use crate::cluster::{Live, Mark, Outcomes, main_reason};
+use crate::cluster::{Mark, ObjectStatus, Outcomes, main_reason};
 use crate::components::{FateMark, RuleLink};
-use crate::text::{call_in, explain, format_time, outcome_sentence};
+use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
 use kubeloupe_core::analyse::{Fate, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::text::{Lang, assumption};
@@ -11,7 +11,7 @@ use yew::prelude::*;
 const MAX_ROWS: usize = 24;
 
 /// The object's state at the shown step.
-pub fn status(lang: Lang, live: Live) -> Html {
+pub fn status(lang: Lang, live: ObjectStatus) -> Html {
     let is_terminating = live.mark() == Mark::Waiting;
     html! {
         <p class="object-status"><FateMark mark={live.mark()} />{tr!(lang, details_now, state = live.label(lang), terminating = is_terminating)}</p>
@@ -56,7 +56,7 @@ pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String 
                 tr!(
                     lang,
                     waits_dependents,
-                    dependent = call_in(&cluster.names, dependent),
+                    dependent = kind_and_name(&cluster.names, dependent),
                     count = count - 1
                 )
             }
@@ -88,7 +88,7 @@ fn explanation(lang: Lang, outcomes: &Outcomes, verdict: &Verdict) -> Html {
             <div>
                 <time>{format_time(lang, step.at)}</time>
                 <span>
-                    if let Some(owner) = &step.of { <b>{call_in(&cluster.names, owner)}</b>{": "} }
+                    if let Some(owner) = &step.of { <b>{kind_and_name(&cluster.names, owner)}</b>{": "} }
                     {explain(lang, &cluster.names, step)}{" "}<RuleLink rule={step.rule.0} />
                 </span>
             </div>
@@ -129,13 +129,13 @@ fn blocker(lang: Lang, cluster: &Cluster, waits: &WaitsFor) -> String {
             tr!(
                 lang,
                 waits_dependent,
-                dependent = call_in(&cluster.names, dependent)
+                dependent = kind_and_name(&cluster.names, dependent)
             )
         }
         WaitsFor::Refusal(dependent) => tr!(
             lang,
             waits_refusal,
-            dependent = call_in(&cluster.names, dependent)
+            dependent = kind_and_name(&cluster.names, dependent)
         ),
         WaitsFor::Kubelet => tr!(lang, waits_kubelet).to_owned(),
         WaitsFor::NoNode => tr!(lang, waits_no_node).to_owned(),

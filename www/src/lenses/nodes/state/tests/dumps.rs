@@ -1,7 +1,7 @@
 //! Runs that start from the open cluster.
 
 use super::*;
-use crate::state::{Inputs, Reading};
+use crate::state::{DumpParser, Inputs};
 use kubeloupe_engine::nodes::Mark;
 
 /// The node `dead` was marked Unknown long ago, and `mute` has just stopped renewing its Lease.
@@ -53,13 +53,13 @@ items:
 "#;
 
 fn opened(text: &str, replaces: bool) -> NodesState {
-    let mut reading = Reading::new(
+    let mut reading = DumpParser::new(
         Inputs::one("dump.yaml", text.as_bytes().to_vec()),
         MINOR,
         Lang::En,
     );
     while !reading.advance(1 << 20).unwrap().done {}
-    let source = reading.finish().unwrap().into_session().source().clone();
+    let source = reading.finish().unwrap().into_workspace_now().source().clone();
     NodesState::new(MINOR)
         .after(Msg::ClusterChanged {
             minor: MINOR,

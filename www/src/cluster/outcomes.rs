@@ -2,7 +2,7 @@
 
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Fate, Impact, Verdict};
+use kubeloupe_core::analyse::{ExplanationStep, Fate, Impact, Verdict};
 use kubeloupe_formats::text::Lang;
 
 /// The categories of outcomes that have their own symbol and colour.
@@ -142,13 +142,6 @@ impl Outcomes {
             .map(|&index| &self.impact.if_finalized[index])
     }
 
-    /// The catalog entry of a verdict's object. An object that only the forecast creates has none.
-    pub fn thing(&self, catalog: &Catalog, verdict: &Verdict) -> Option<ObjectId> {
-        catalog
-            .of_object(&verdict.object)
-            .filter(|id| (id.0 as usize) < self.by_id.len())
-    }
-
     pub fn mark(&self, id: ObjectId) -> Mark {
         self.verdict(id)
             .map_or(Mark::Untouched, |verdict| Mark::of(verdict.fate))
@@ -170,4 +163,10 @@ impl PartialEq for Outcomes {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
+}
+
+/// The reason to show where only one fits: the reclaim policy that destroys a volume, otherwise the first.
+pub fn main_reason(verdict: &Verdict) -> Option<&ExplanationStep> {
+    let reclaims = |one: &&ExplanationStep| one.of.is_none() && matches!(one.rule.0, "CTL-15" | "CTL-16");
+    verdict.why.iter().find(reclaims).or(verdict.why.first())
 }

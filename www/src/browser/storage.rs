@@ -14,28 +14,28 @@ pub fn session_storage() -> Option<Storage> {
 }
 
 /// Reads a setting from `localStorage`.
-pub fn kept(key: &str) -> Option<String> {
+pub fn stored_setting(key: &str) -> Option<String> {
     local_storage()?.get_item(key).ok()?
 }
 
 /// Writes a setting to `localStorage`. If that fails, the setting only applies to this visit.
-pub fn keep(key: &str, text: &str) {
+pub fn store_setting(key: &str, text: &str) {
     if let Some(storage) = local_storage() {
         let _ = storage.set_item(key, text);
     }
 }
 
 /// The base path of the API that was last read.
-pub fn kept_base() -> String {
-    kept(CLUSTER_BASE_KEY).unwrap_or_else(|| "/".to_owned())
+pub fn stored_base() -> String {
+    stored_setting(CLUSTER_BASE_KEY).unwrap_or_else(|| "/".to_owned())
 }
 
 /// The namespace that was last read. Empty for all namespaces.
-pub fn kept_namespace() -> String {
-    kept(CLUSTER_NAMESPACE_KEY).unwrap_or_default()
+pub fn stored_namespace() -> String {
+    stored_setting(CLUSTER_NAMESPACE_KEY).unwrap_or_default()
 }
 
-pub fn keep_cluster(base: &str, namespace: &str) {
-    keep(CLUSTER_BASE_KEY, base);
-    keep(CLUSTER_NAMESPACE_KEY, namespace);
+pub fn store_cluster_settings(base: &str, namespace: &str) {
+    store_setting(CLUSTER_BASE_KEY, base);
+    store_setting(CLUSTER_NAMESPACE_KEY, namespace);
 }

@@ -26,7 +26,7 @@ const PROBED_FILES: usize = 64;
 pub struct FileSelection {
     /// Each file with its name, and whether it is skipped if it has no objects.
     files: Vec<(String, Blob, bool)>,
-    passed_over: Vec<(String, FileSkipReason)>,
+    skipped: Vec<(String, FileSkipReason)>,
 }
 
 /// A selection that is ready to be opened.
@@ -37,16 +37,16 @@ pub struct Gathered {
 
 impl FileSelection {
     /// Pasted text, as a file.
-    pub(super) fn of_text(name: &str, text: &str) -> Self {
+    pub fn of_text(name: &str, text: &str) -> Self {
         let blob = Blob::new_with_str_sequence(&Array::of1(&text.into()));
         FileSelection {
             files: Vec::from_iter(blob.map(|blob| (name.to_owned(), blob, false))),
-            passed_over: Vec::new(),
+            skipped: Vec::new(),
         }
     }
 
     /// The files of a file picker. Those in a folder are named by their path.
-    pub(super) fn of_list(list: &FileList) -> Self {
+    pub fn of_list(list: &FileList) -> Self {
         let mut selection = FileSelection::default();
         let mut in_folder = Vec::new();
         for file in (0..list.length()).filter_map(|index| list.get(index)) {
@@ -66,7 +66,7 @@ impl FileSelection {
             if is_dump_file(&path) {
                 selection.files.push((path, file.into(), true));
             } else {
-                selection.passed_over.push((path, FileSkipReason::Name));
+                selection.skipped.push((path, FileSkipReason::Name));
             }
         }
         selection
@@ -75,7 +75,7 @@ impl FileSelection {
     /// Reads small files, and a scenario with its files. All others are left to be streamed.
     pub async fn gather(self) -> Gathered {
         let mut inputs = Inputs {
-            passed_over: self.passed_over.clone(),
+            skipped: self.skipped.clone(),
             ..Inputs::default()
         };
         let (mut preloaded, mut probed) = (0.0, 0);
@@ -136,13 +136,13 @@ async fn may_be_scenario(blob: &Blob) -> bool {
 }
 
 /// The content of a drop. It must be taken during the event, after which the browser withdraws it.
-pub(super) struct Dropped {
+pub struct Dropped {
     entries: Vec<FileSystemEntry>,
     files: Vec<File>,
 }
 
 impl Dropped {
-    pub(super) fn of(transfer: &DataTransfer) -> Self {
+    pub fn of(transfer: &DataTransfer) -> Self {
         let items = transfer.items();
         let mut dropped = Dropped {
             entries: Vec::new(),
@@ -160,7 +160,7 @@ impl Dropped {
     }
 
     /// Lists the files, including those in folders.
-    pub(super) async fn select(self) -> FileSelection {
+    pub async fn select(self) -> FileSelection {
         let mut selection = FileSelection::default();
         let several = self.entries.len() + self.files.len() > 1;
         let files = self.files.into_iter();
@@ -189,7 +189,7 @@ impl Dropped {
                     None
                 };
                 let Some(mut children) = listed else {
-                    selection.passed_over.push((name, FileSkipReason::Unreadable));
+                    selection.skipped.push((name, FileSkipReason::Unreadable));
                     continue;
                 };
                 children.sort_by_key(FileSystemEntry::name);
@@ -198,11 +198,11 @@ impl Dropped {
                     (child, path, depth + 1)
                 }));
             } else if depth > 0 && !is_dump_file(&name) {
-                selection.passed_over.push((name, FileSkipReason::Name));
+                selection.skipped.push((name, FileSkipReason::Name));
             } else {
                 match file_of(entry.unchecked_ref()).await {
                     Some(file) => selection.files.push((name, file.into(), several || depth > 0)),
-                    None => selection.passed_over.push((name, FileSkipReason::Unreadable)),
+                    None => selection.skipped.push((name, FileSkipReason::Unreadable)),
                 }
             }
         }

@@ -1,0 +1,24 @@
+//! Browser services: storage, the address, files, downloads and the YAML parser.
+
+mod blobs;
+mod clipboard;
+mod download;
+mod files;
+mod gather;
+mod location;
+mod picture;
+mod storage;
+mod yaml;
+
+pub use blobs::BlobChunks;
+pub use clipboard::copy;
+pub use download::download;
+pub use files::read_text;
+pub use gather::{Dropped, FileSelection, Gathered};
+pub use location::{address, addressed_lens, behind_proxy, page_url};
+pub use picture::SavedPicture;
+pub use storage::{
+    local_storage, session_storage, store_cluster_settings, store_setting, stored_base, stored_namespace,
+    stored_setting,
+};
+pub use yaml::{load_yaml, needs_yaml, wants_yaml};
