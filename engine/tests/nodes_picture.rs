@@ -83,7 +83,7 @@ fn each_zone_shows_its_state_queue_and_rate() {
         "Stopped|A small zone with 55% or more not ready."
     );
     assert_eq!(groups(&drawing, "queued:").count(), 3 + 4);
-    assert_eq!(texts(&drawing, "Node ").matches("NoExecute").count(), 3);
+    assert_eq!(texts(&drawing, "label:").matches("NoExecute").count(), 3);
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn a_node_passes_the_gate_before_its_tile_shows_the_taint() {
         (
             is_in_gate,
             groups(&drawing, "queued:").count(),
-            texts(&drawing, "Node ").matches("NoExecute").count(),
+            texts(&drawing, "label:").matches("NoExecute").count(),
         )
     };
     let mut stages: Vec<_> = clip.drawings().map(stage).collect();

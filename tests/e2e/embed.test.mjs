@@ -22,7 +22,7 @@ test("Share gives the HTML and the frame file of every view", async (t) => {
   await page.locator("input[type=file]").first().setInputFiles(SCENARIO);
   await page.locator(".script").waitFor();
 
-  const contents = { deletion: ".script", nodes: ".zone", expectations: ".expectations-lens .picture", hash: ".hash-lens .picture" };
+  const contents = { deletion: ".script", nodes: ".nodes-lens .picture", expectations: ".expectations-lens .picture", hash: ".hash-lens .picture" };
   for (const [lens, content] of Object.entries(contents)) {
     await page.keyboard.press("Escape");
     await page.locator(`.lenses [href="#/${lens}"]`).click();

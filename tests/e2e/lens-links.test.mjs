@@ -23,9 +23,10 @@ async function open(t, hash) {
   const page = await openApp(browser, t, {
     hash,
     viewport: { width: 1440, height: 900 },
+    reducedMotion: "reduce",
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  await page.locator(".source span").waitFor();
+  await page.locator(".top[data-objects]").waitFor();
   return page;
 }
 
@@ -35,9 +36,9 @@ const moment = (page) =>
     const find = (selector) => document.querySelector(`[data-main]:not([hidden]) ${selector}`);
     return {
       lens: document.querySelector(".lenses [aria-current]")?.hash,
-      version: document.querySelector(".version-button b")?.textContent,
-      ...find(".transport")?.dataset,
-      text: find(":is(.hash-answer, .zones, .ex-worlds, .pill)")?.textContent,
+      version: document.querySelector(".top")?.dataset.kubernetes,
+      ...find(".dock")?.dataset,
+      text: find(":is(.hash-answer, .picture)")?.textContent,
     };
   });
 
@@ -64,16 +65,14 @@ async function assertRestored(t, page) {
 
 /** Moves to a position that is neither the start nor the end. */
 async function advance(page) {
-  await page.locator('.transport[data-complete="true"]:visible').waitFor();
+  await page.locator('.dock[data-complete="true"]:visible').waitFor();
   await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("Home");
-  await page.locator('.transport[data-step="0"]:visible').waitFor();
-  // In Nodes, later events can share a step, so only the first move is certain to change it.
-  const moves = (await moment(page)).lens === "#/nodes" ? 1 : 3;
-  for (let count = 0; count < moves; count += 1) {
+  await page.locator('.dock[data-step="0"]:visible').waitFor();
+  for (let count = 0; count < 3; count += 1) {
     const { step } = await moment(page);
     await page.keyboard.press("ArrowRight");
-    await page.locator(`.transport:not([data-step="${step}"]):visible`).waitFor();
+    await page.locator(`.dock:not([data-step="${step}"]):visible`).waitFor();
   }
   const { step, steps } = await moment(page);
   assert.ok(Number(step) > 0 && Number(step) < Number(steps), `${step} of ${steps}`);
@@ -88,7 +87,7 @@ async function drop(page, name, text, title = name) {
     },
     [name, text.replace(/^title: .*/m, `title: ${title}`)],
   );
-  await page.locator(".source b", { hasText: title }).waitFor();
+  await page.locator(".top .source > button", { hasText: title }).waitFor();
 }
 
 /** Reloads, and returns what the browser had stored before the app started again. */
@@ -128,17 +127,17 @@ test("a reload keeps the steps taken after a link was opened, and a new link win
   assert.equal((await moment(page)).version, "1.33");
   assert.ok((await assertRestored(t, page)).length < 170);
   await page.goto(new URL(`?again${link("finalizer")}`, page.url()).href);
-  await page.locator(".source b", { hasText: /finalizer/i }).waitFor();
+  await page.locator(".top .source > button", { hasText: /finalizer/i }).waitFor();
 });
 
 for (const [lens, choose] of [
   [
     "nodes",
-    (page) =>
-      page
-        .locator(".nodes-lens")
-        .getByRole("button", { name: /open cluster/i })
-        .click(),
+    async (page) => {
+      await page.locator(".nodes-sample").waitFor({ state: "detached" });
+      await page.locator('[data-control="fail:0"]').click();
+      await page.locator('[data-control="recover:0"]').waitFor();
+    },
   ],
   [
     "expectations",

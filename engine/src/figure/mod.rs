@@ -10,7 +10,6 @@ mod hash;
 mod nodes;
 mod options;
 mod painter;
-mod parts;
 mod still;
 mod story;
 mod workloads;

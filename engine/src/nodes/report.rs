@@ -14,7 +14,7 @@ pub(crate) const SAME_STEP: Duration = Duration::from_millis(50);
 /// After each fault, this many taints are key steps of their own.
 const SINGLE_TAINTS: usize = 3;
 /// A caption gets a second event only if it stays within this many bytes.
-const MAX_CAPTION_BYTES: usize = 200;
+const MAX_CAPTION_BYTES: usize = 230;
 /// Which events of a key step make its caption. Those that are not listed come first.
 #[rustfmt::skip]
 const CAPTION_ORDER: [&str; 14] = [
@@ -124,6 +124,15 @@ impl NodeReport {
             return String::new();
         };
         let second = match best(Some(first)) {
+            // Two zones are described in their order.
+            Some(second) if second.name == first.name => {
+                return tr!(
+                    lang,
+                    node_caption_pair,
+                    first = second.caption(lang),
+                    second = first.caption(lang)
+                );
+            }
             Some(second) if second.important || first.name != "tainted" => {
                 Some(second.caption(lang).to_owned())
             }

@@ -1,7 +1,14 @@
 ## Key events
 
 node_event_start = Each kubelet sends heartbeats by renewing a Lease. The node controller watches these Leases.
-node_event_end = End of the scenario. NoExecute taints added: { $taints }. Pods evicted: { $pods }.
+node_event_end = { $pods ->
+    [0] { $taints ->
+        [0] No node was tainted, so no Pod was evicted.
+       *[other] No Pod was evicted, because no taint lasted longer than a Pod's toleration.
+        }
+    [1] 1 Pod was evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
+   *[other] { $pods } Pods were evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
+    }
 node_event_heartbeat = The kubelet on { $name } renews its Lease, as it does every { $time }.
 node_event_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
 node_event_down = { $count ->
@@ -50,7 +57,7 @@ node_event_queued = { $count ->
     }
 node_event_tainted = { $count ->
     [1] { $name } takes its zone's token and gets a NoExecute taint.
-   *[other] { $count } nodes have now passed the rate limiter and received a NoExecute taint.
+   *[other] { $name } takes its zone's token and gets a NoExecute taint ({ $count } so far).
     }
 node_event_untainted = { $count ->
     [1] The controller removes the NoExecute taint from { $name }, which cancels any pending evictions.
@@ -76,26 +83,26 @@ node_event_pod_not_ready = The node controller marks Pod { $name } as not ready.
 node_event_scheduled = Eviction timers start. Pod { $name } will be evicted in { $time } unless the taint is removed.
 node_event_cancelled = { $count ->
     [1] The eviction of Pod { $name } is cancelled.
-   *[other] The evictions of { $count } pods have been cancelled.
+   *[other] The evictions of { $count } Pods have been cancelled.
     }
 node_event_evicted = { $count ->
     [1] Pod { $name } no longer tolerates the taint and is evicted.
-   *[other] { $count } pods have now been evicted, because they no longer tolerate the taint.
+   *[other] { $count } Pods have now been evicted, because they no longer tolerate the taint.
     }
 node_event_removed = { $count ->
     [1] Pod { $name } is removed from the API server.
-   *[other] { $count } pods have been removed from the API server.
+   *[other] { $count } Pods have been removed from the API server.
     }
 node_event_created = { $count ->
     [1] Pod { $name } is created.
-   *[other] { $count } new pods have been created.
+   *[other] { $count } new Pods have been created.
     }
 
 ## Captions between key events
 
 node_caption_pair = { $first } { $second }
 node_caption_earlier = At { $time }: { $event }
-node_caption_next_taint = Each token taints one node. { $name } is next, in { $time }.
+node_caption_next_taint = Each token taints one node: { $name } is next, in { $time }.
 
 ## Picture
 
@@ -127,6 +134,7 @@ node_tile_silent = no heartbeats
 node_tile_skipped = not checked
 node_tile_degraded = kubelet fault
 node_tile_excluded = excluded
+node_count_draining = NoExecute taint, Pods evicted
 node_pod_not_ready = Not ready
 node_queue_title = Waiting for a NoExecute taint
 node_queue_short_title = Taint queue

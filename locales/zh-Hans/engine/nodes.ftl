@@ -1,7 +1,13 @@
 ## Key events
 
 node_event_start = 每个 kubelet 通过续约 Lease 发送心跳，节点控制器监视这些 Lease。
-node_event_end = 场景结束。共添加 { $taints } 个 NoExecute 污点，驱逐 { $pods } 个 Pod。
+node_event_end = { $pods ->
+    [0] { $taints ->
+        [0] 没有节点被添加污点，因此没有 Pod 被驱逐。
+       *[other] 污点的持续时间都没有超过 Pod 的容忍时间，因此没有 Pod 被驱逐。
+        }
+   *[other] 共有 { $pods } 个 Pod 被驱逐。限速器决定节点何时被添加污点，Pod 的容忍度决定它此后还能停留多久。
+    }
 node_event_heartbeat = { $name } 上的 kubelet 续约 Lease，每 { $time }一次。
 node_event_missed = { $name } 错过了一次心跳。节点控制器的宽限期为 { $time }。
 node_event_down = { $count ->
@@ -50,7 +56,7 @@ node_event_queued = { $count ->
     }
 node_event_tainted = { $count ->
     [1] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点。
-   *[other] 至此已有 { $count } 个节点通过限速器，被添加 NoExecute 污点。
+   *[other] { $name } 取得所在可用区的令牌，被添加 NoExecute 污点，至此共 { $count } 个节点。
     }
 node_event_untainted = { $count ->
     [1] 控制器移除 { $name } 的 NoExecute 污点，尚未执行的驱逐随之取消。
@@ -127,6 +133,7 @@ node_tile_silent = 没有心跳
 node_tile_skipped = 未检查
 node_tile_degraded = kubelet 故障
 node_tile_excluded = 不计入
+node_count_draining = NoExecute 污点，Pod 已驱逐
 node_pod_not_ready = 未就绪
 node_queue_title = 等待添加 NoExecute 污点
 node_queue_short_title = 污点队列

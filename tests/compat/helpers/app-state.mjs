@@ -27,18 +27,19 @@ export const appState = (page) =>
 const nodesState = (page) =>
   page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(`.nodes-lens ${selector}`)];
-    const { cursor, until } = all(".nodes-time")[0]?.dataset ?? {};
+    const { until, faults } = document.querySelector(".nodes-lens")?.dataset ?? {};
     return {
-      position: { time: cursor, until },
-      faults: all(".faults .fault").length,
-      runs: all(".outcome").map((run) => {
-        const [notReady, tainted, evicted] = [...run.querySelectorAll("dd b")].map((count) =>
-          Number(count.textContent),
-        );
-        const shown = run.querySelector('.side[aria-pressed="false"]') === null;
-        return { complete: run.dataset.complete === "true", shown, notReady, tainted, evicted };
-      }),
-      zones: all(".zone").map(({ dataset }) => `${dataset.zone} ${dataset.state}`),
+      position: { time: all(".dock")[0]?.dataset.time, until },
+      faults: Number(faults),
+      runs: all(".outcome [data-side]").map(({ dataset, hidden }) => ({
+        complete: dataset.complete === "true",
+        shown: !hidden,
+        notReady: Number(dataset.notReady),
+        tainted: Number(dataset.tainted),
+        evicted: Number(dataset.evicted),
+      })),
+      // A zone's key is `zone:INDEX:STATE`.
+      zones: all('[data-key^="zone:"]').map(({ dataset }) => `${dataset.subject} ${dataset.key.split(":")[2]}`),
     };
   });
 
@@ -116,7 +117,8 @@ export const settingsState = (page) =>
 /** Waits until a source is open and no computation is running. */
 export const idle = (page) =>
   page.waitForFunction(
-    () => document.querySelector(".top[data-objects]") !== null && document.querySelector(".busy").dataset.busy === "false",
+    () =>
+      document.querySelector(".top[data-objects]") !== null && document.querySelector(".busy").dataset.busy === "false",
   );
 
 /** Opens the dialog for reading a live cluster. */

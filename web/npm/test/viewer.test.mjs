@@ -207,7 +207,7 @@ test("in every view, precomputed frames equal a live run, and the player continu
     const moment = {
       // The player does not count the steps of the controllers' startup, so the caption identifies the step.
       deletion: `.time:has([data-time="${time}"]):has-text("${caption}")`,
-      nodes: `[data-cursor="${time}"]`,
+      nodes: `.dock[data-time="${time}"]`,
       expectations: `.transport[data-step="${position}"][data-time="${time}"]`,
       hash: '.hash-answer:has-text("Deployment shop/web")',
     };
@@ -224,11 +224,11 @@ test("attributes, methods and events drive the player in every view", async (t) 
   const { element } = await open(t, { files, width: 390 });
   for (const [attributes, selector] of [
     [{ scenario: "foreground" }, ".canvas"],
-    [{ scenario: "half-zone" }, ".zone"],
-    [{ scenario: "outage", lens: "nodes" }, ".zone"],
-    [{ src: "nodes.json", lens: "nodes" }, ".zone"],
+    [{ scenario: "half-zone" }, '[data-key^="zone:"]'],
+    [{ scenario: "outage", lens: "nodes" }, '[data-key^="zone:"]'],
+    [{ src: "nodes.json", lens: "nodes" }, '[data-key^="zone:"]'],
     [{ scenario: "lost-add" }, ".expectations-lens .picture"],
-    [{ src: "dump.json", lens: "nodes" }, '.zone[data-zone*="only"]'],
+    [{ src: "dump.json", lens: "nodes" }, '[data-subject="only"]'],
     [{ src: "hash.yaml", lens: "hash" }, ".hash-answer"],
   ]) {
     await replace(element, { controls: "steps", step: "3", ...attributes });
@@ -281,11 +281,11 @@ test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom 
   await eventuallyEqual(async () => (await scale()) < fitted, true);
 
   await replace(element, { scenario: "half-zone" });
-  await element.locator(".zone").first().waitFor();
+  await element.locator('[data-key^="zone:"]').first().waitFor();
   await assertPageScrolls();
-  await element.locator(".zone-state").first().click();
+  await element.locator('[data-key^="rate:"]').first().click({ force: true });
   await page.mouse.wheel(0, 200);
-  await eventuallyEqual(() => element.locator(".nodes-lens").evaluate((lens) => lens.scrollTop > 100), true);
+  await eventuallyEqual(() => element.locator(".nodes-lens .stage-picture").evaluate((stage) => stage.scrollTop > 100), true);
 });
 
 test("a lesson is embedded in the site's language and theme", async (t) => {

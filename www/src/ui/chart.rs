@@ -39,8 +39,6 @@ pub enum Unit {
     Count,
     /// From 0 to 1, shown as a percentage.
     Percent,
-    /// From 0 to 1, shown with two decimals.
-    Fraction,
     /// Indexes into these pairs of label and colour. Each series is a row of coloured bands.
     States(Vec<(&'static str, &'static str)>),
 }
@@ -98,11 +96,10 @@ impl Series {
 }
 
 impl Unit {
-    pub fn format(&self, value: f64) -> String {
+    fn format(&self, value: f64) -> String {
         match self {
             Unit::Count => format!("{value:.0}").replace('-', "−"),
             Unit::Percent => format!("{:.0}%", value * 100.0),
-            Unit::Fraction => format!("{value:.2}"),
             Unit::States(states) => states[value as usize].0.to_owned(),
         }
     }
@@ -117,9 +114,6 @@ pub struct Props {
     /// Formats the time at a position.
     pub time_at: Callback<f64, String>,
     pub on_seek: Callback<f64>,
-    /// Stacks low plots above a single axis, instead of giving each a card.
-    #[prop_or_default]
-    pub compact: bool,
 }
 
 /// A group of charts. Hovering shows the values at that time, and a click seeks to it.
@@ -133,7 +127,7 @@ pub fn Charts(props: &Props) -> Html {
     };
     let data = &props.data;
     html! {
-        <section class={classes!("charts", props.compact.then_some("compact"))} aria-label={&props.label}>
+        <section class="charts" aria-label={&props.label}>
             for (index, plot) in data.plots.iter().enumerate() {
                 <figure class="chart" key={plot.id} data-plot={plot.id}>
                     <figcaption><h3>{plot.title}</h3><span class="at">{props.time_at.emit(x)}</span></figcaption>

@@ -11,7 +11,7 @@ use kubeloupe_formats::text::Lang;
 /// With more nodes in one zone or in all, nodes are counted by their state instead of drawn.
 const MAX_TILES: (usize, usize) = (100, 400);
 /// The least height of one count.
-pub(super) const COUNT_ROW: f64 = 20.0;
+pub(super) const COUNT_ROW: f64 = 24.0;
 
 pub(super) struct Layout {
     pub width: f64,
@@ -87,21 +87,16 @@ impl Layout {
             .max()
             .unwrap_or(1);
         let has_tiles = largest <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
-        let mut legend = Legend::new(
-            history,
-            lang,
-            if has_tiles { detail } else { Detail::Named },
-            text,
-            inner,
-        );
+        let detail = if has_tiles { detail } else { Detail::Named };
+        let legend = |has_pods| Legend::new(history, lang, detail, has_pods, text, inner);
         let top = header::height(history, is_interactive, inner);
-        let bottom = legend.height + if is_interactive { 6.0 } else { 1.0 };
+        let bottom = legend(true).height + if is_interactive { 6.0 } else { 1.0 };
         let available = viewport.height.map_or(0.0, |height| height - top - bottom);
         let offered = ((available + gap) / rows as f64 - gap).floor();
 
         let arrange = |is_roomy: bool| {
             let (padding, above, below) = if is_roomy {
-                (14.0, 86.0, 132.0)
+                (14.0, 88.0, 146.0)
             } else {
                 (8.0, 54.0, 64.0)
             };
@@ -113,9 +108,11 @@ impl Layout {
             let body = Rect::new(padding, above, body_width, needed.max(offered - above - below));
             (body, above + body.height + below)
         };
-        let is_roomy = zone_width >= 290.0 && offered >= 400.0 && arrange(true).1 <= offered;
+        let is_roomy = zone_width >= 290.0 && offered >= 410.0 && arrange(true).1 <= offered;
         let (body, zone_height) = arrange(is_roomy);
         let end = top + rows as f64 * (zone_height + gap) - gap;
+        let tiles = has_tiles.then(|| TileLayout::new(history, largest, body, text));
+        let mut legend = legend(tiles.as_ref().is_some_and(|tiles| tiles.pods.is_some()));
         legend.origin = Point::new(margin + 2.0, end);
         Layout {
             width,
@@ -131,7 +128,7 @@ impl Layout {
                 height: zone_height,
             },
             body,
-            tiles: has_tiles.then(|| TileLayout::new(history, largest, body, text)),
+            tiles,
             legend,
             top,
             gap,

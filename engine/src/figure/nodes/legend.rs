@@ -34,8 +34,18 @@ impl Symbol {
 }
 
 impl Legend {
-    pub(super) fn new(history: &NodeHistory, lang: Lang, detail: Detail, size: f64, width: f64) -> Self {
-        let (has_leases, pods) = (!history.leases.is_empty(), &history.pods);
+    pub(super) fn new(
+        history: &NodeHistory,
+        lang: Lang,
+        detail: Detail,
+        has_pods: bool,
+        size: f64,
+        width: f64,
+    ) -> Self {
+        let (has_leases, pods) = (
+            !history.leases.is_empty(),
+            if has_pods { &history.pods[..] } else { &[] },
+        );
         let parts = [
             (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
             (

@@ -17,7 +17,7 @@ impl Geometry {
     fn of(scene: &Scene<'_>, zone: usize) -> Self {
         let (layout, origin) = (scene.layout, scene.layout.origin(zone));
         let (above, height, radius, arrow) = if layout.is_roomy {
-            (30.0, 46.0, 27.0, 24.0)
+            (34.0, 48.0, 29.0, 24.0)
         } else {
             (8.0, 32.0, 18.0, 16.0)
         };
@@ -52,7 +52,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         Rect::new(0.0, 0.0, lane.width, lane.height),
         9.0,
         Some(Ink::Sunk),
-        None,
+        Some(Stroke::new(Ink::Line, 1.0)),
     );
     let (tip, middle) = (gate.x - radius - lane.x - 5.0, lane.height / 2.0);
     let arrow = [
@@ -83,7 +83,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (width, size, y) = (
         layout.inner_width(),
         if layout.is_roomy { 17.0 } else { layout.text },
-        if layout.is_roomy { 26.0 } else { 17.0 },
+        if layout.is_roomy { 29.0 } else { 17.0 },
     );
     let pen = drawing.group(format!("rate:{zone}"), lane.x, lane.y + lane.height + y);
     pen.describe("", title.clone());
@@ -125,7 +125,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
     let labels: Vec<String> = sample.queue.iter().map(|&node| label(node)).collect();
     let width = labels
         .iter()
-        .map(|label| scene.pill_width(label))
+        .map(|label| scene.pill_width(label) - 2.0)
         .fold(0.0, f64::max);
     let (height, pitch) = (lane.height.min(36.0) - 8.0, width + 4.0);
     let mut shown = sample.queue.len().min(((lane.width - 6.0) / pitch) as usize);
@@ -166,7 +166,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
 /// A ring that fills until the next token, which is then drawn inside it.
 fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64) {
     let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
-    let width = if scene.layout.is_roomy { 6.0 } else { 3.5 };
+    let width = if scene.layout.is_roomy { 5.0 } else { 3.5 };
     circle(
         pen,
         centre,

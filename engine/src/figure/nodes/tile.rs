@@ -92,8 +92,11 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         Some(stroke),
     );
 
+    // A button's text would have to be part of its accessible name.
+    let pen = drawing.group(format!("label:{node}"), tile.origin.x, tile.origin.y);
     let ((size, baseline), label) = (layout.title, &layout.labels[node]);
-    let title = Line::new(label, left, baseline, Ink::Text).size(size).bold();
+    let mut title = Line::new(label, left, baseline, Ink::Text).size(size);
+    title.bold = layout.detail != Detail::Small;
     let state = match layout.detail {
         Detail::Small => flags.mark().symbol(),
         _ if flags.has(NodeStateFlags::TAINTED) => "NoExecute",
@@ -175,12 +178,7 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: us
     for ((&track, renewals), (label, ink)) in layout.leases.iter().zip(&scene.history.leases[node]).zip(rows)
     {
         let age = moment.time - renewals.at(moment.position).copied().unwrap_or_default();
-        bar(
-            pen,
-            track,
-            age.0 as f64 / grace.0.max(1) as f64,
-            (ink, Ink::Panel),
-        );
+        bar(pen, track, age.0 as f64 / grace.0.max(1) as f64, (ink, Ink::Bg));
         if layout.detail == Detail::Named {
             let (age, grace) = (whole_seconds(age).to_string(), whole_seconds(grace).to_string());
             let (value, y) = (

@@ -157,7 +157,12 @@ impl TileLayout {
             Detail::Small => text * 0.75,
             _ => text_width("NoExecute", text) * 0.96,
         };
-        let (labels, has_state_beside) = labels(history, title.0 * BOLD, inner, state_width);
+        let (labels, has_state_beside) = labels(
+            history,
+            title.0 * if detail == Detail::Small { 1.0 } else { BOLD },
+            inner,
+            state_width,
+        );
         TileLayout {
             detail,
             size: Size { width, height },
@@ -200,7 +205,7 @@ impl PodGrid {
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
             / 2.0;
-        (places > 0 && radius >= 2.0).then(|| PodGrid {
+        (places > 0 && radius >= 3.0).then(|| PodGrid {
             radius,
             cell,
             has_groups: history.pods.len() <= MAX_POD_GROUPS,
@@ -226,15 +231,10 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
         short_names(&roster.nodes),
         by_zone.flat_map(short_names).collect(),
     ];
-    // A name that does not identify the zone is the last choice.
-    for (form, has_state) in [
-        (0, true),
-        (1, true),
-        (0, false),
-        (1, false),
-        (2, true),
-        (2, false),
-    ] {
+    for (has_state, form) in [true, false]
+        .into_iter()
+        .flat_map(|has_state| [0, 1, 2].map(|form| (has_state, form)))
+    {
         let room = width - if has_state { state_width } else { 0.0 };
         if forms[form]
             .iter()
@@ -258,7 +258,7 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
 }
 
 /// The names without their domains, and without the words with which all of them start.
-pub(super) fn short_names(nodes: &[RosterNode]) -> Vec<&str> {
+fn short_names(nodes: &[RosterNode]) -> Vec<&str> {
     let names = nodes.iter().map(|node| match node.name.split_once('.') {
         Some((host, _)) if host.starts_with(char::is_alphabetic) => host,
         _ => node.name.as_str(),

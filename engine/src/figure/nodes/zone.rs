@@ -152,7 +152,7 @@ fn draw_share(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, colours: Co
         threshold_percent(scene),
         layout.inner_width(),
     );
-    let label_width = text_width(&describe(counts.counted), layout.text) + 4.0;
+    let label_width = text_width(&describe(counts.counted), layout.text) + 8.0;
     let pen = drawing.group(
         format!("share:{zone}"),
         origin.x + layout.padding,
@@ -206,7 +206,11 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .min(3.0 * COUNT_ROW)
         .floor();
     for (row, mark) in marks_of(history).enumerate() {
-        let (count, label, (ink, fill)) = (counts[mark as usize], mark.label(scene.lang), mark_colours(mark));
+        let (count, ink) = (counts[mark as usize], mark_colours(mark).0);
+        let label = match mark {
+            Mark::Draining => tr!(scene.lang, node_count_draining),
+            _ => mark.label(scene.lang),
+        };
         let pen = drawing.group(
             count_key(zone, mark),
             origin.x + body.x,
@@ -221,22 +225,16 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
                 marks = count.to_string()
             ),
         );
-        let track = Rect::new(0.0, 0.0, body.width, pitch - (pitch / 8.0).floor());
-        let width = track.width * count as f64 / nodes.len() as f64;
-        pen.rect(track, 5.0, None, Some(Stroke::new(Ink::Line, 1.0)));
-        pen.rect(
-            Rect { width, ..track },
-            5.0,
-            Some(fill),
-            Some(Stroke::new(ink, 1.0)),
+        let thickness = (pitch / 2.0 - 8.0).min(14.0);
+        let y = (pitch - thickness) / 2.0 + 3.0;
+        bar(
+            pen,
+            Rect::new(0.0, y + 5.0, body.width, thickness),
+            count as f64 / nodes.len() as f64,
+            (ink, Ink::Line),
         );
-        let (y, ink) = (track.height / 2.0 + 4.5, if count > 0 { ink } else { Ink::Kind });
-        pen.text(scene.text(label, 8.0, y, ink));
-        pen.text(
-            scene
-                .text(&count.to_string(), body.width - 8.0, y, ink)
-                .bold()
-                .right(),
-        );
+        let ink = if count > 0 { ink } else { Ink::Kind };
+        pen.text(scene.text(label, 0.0, y, ink));
+        pen.text(scene.text(&count.to_string(), body.width, y, ink).bold().right());
     }
 }

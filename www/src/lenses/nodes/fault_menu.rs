@@ -3,7 +3,7 @@ use super::{StateProps, text};
 use crate::ui::{Menu, MenuItem, use_lang};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::ZoneControl;
-use kubeloupe_engine::nodes::NodeHistory;
+use kubeloupe_engine::nodes::{NodeHistory, NodeStateFlags};
 use kubeloupe_engine::picture::Rect;
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::Lang;
@@ -35,11 +35,13 @@ pub fn FaultMenu(props: &Props) -> Html {
         }
     };
     let name = text::target(lang, &history.roster, target);
-    let is_faulty = target
-        .nodes(&history.roster)
-        .any(|node| history.node_at(node, time).is_faulty());
+    let nodes = || {
+        target
+            .nodes(&history.roster)
+            .map(|node| history.node_at(node, time))
+    };
     let item = |kind: FaultKind, label: String| {
-        let disabled = kind == FaultKind::Recovers && !is_faulty;
+        let disabled = kind == FaultKind::Recovers && !nodes().any(NodeStateFlags::is_faulty);
         html! { <MenuItem {label} {disabled} on_select={send.reform(move |()| Msg::Inject(kind, target))} /> }
     };
     let main = [FaultKind::Down, FaultKind::Recovers];

@@ -65,28 +65,30 @@ fn assert_matches_run(state: &NodesState, text: &str) {
 
 #[test]
 fn presets_match_the_command_line_and_show_their_subject() {
-    let mut outcomes = String::new();
+    let mut outcomes = Vec::new();
     for slug in Preset::ALL.map(|preset| preset.slug) {
         let state = preset(slug);
         assert_matches_run(&state, state.preset().unwrap().file());
-        outcomes += &format!(
-            "{slug} {:?} {}\n",
+        outcomes.push(format!(
+            "{slug} {:?} {}",
             state.totals(),
             outcome(Lang::En, &state.shown().history)
-        );
+        ));
     }
-    assert_eq!(outcomes, "OUTCOMES");
+    let expected = ["three-zones [10, 6, 18] Outcome: 18 Pods evicted from zone-b, none from zone-c"];
+    println!("{}", outcomes.join("\n"));
+    assert_eq!(outcomes, expected);
 }
 
 #[test]
 fn the_default_preset_stops_at_the_first_taints_one_by_one() {
     let state = preset(Preset::DEFAULT.slug);
     let report = state.shown();
-    let steps: String = report
-        .key_times()
-        .map(|time| format!("{time}: {}\n", report.caption(time, Lang::En)))
-        .collect();
-    assert_eq!(steps, "STEPS");
+    let seconds: Vec<i64> = report.key_times().map(|time| time.0 / at(1).0).collect();
+    assert_eq!(seconds, [1, 50, 50, 60, 70, 100, 350, 400]);
+    let next = "Each token taints one node: zone-b-04 is next, in 4 s.";
+    assert_eq!(report.caption(at(76), Lang::En), next);
+    assert!(report.caption(at(200), Lang::En).starts_with("At 1 min 40.1 s: "));
 }
 
 #[test]
@@ -105,7 +107,7 @@ fn an_exported_file_reproduces_every_kind_of_change() {
     let settings = Flag::ALL.into_iter().fold(Settings::of(36), |settings, flag| {
         flag.set(settings, flag.stops()[5])
     });
-    let delete = json!({ "delete": { "kind": "Pod", "namespace": "default", "name": "zone-c-01-pod-1" } });
+    let delete = json!({ "delete": { "kind": "Pod", "namespace": "default", "name": "zone-b-14-pod-1" } });
     let state = state
         .after(Msg::Request(vec![delete]))
         .after(Msg::Compare(true))
@@ -154,7 +156,7 @@ fn a_large_cluster_counts_pods_in_batches() {
         .iter()
         .rfind(|event| event.name == "evicted")
         .unwrap();
-    assert!(last.caption(Lang::En).starts_with("800 pods"), "{last:?}");
+    assert!(last.caption(Lang::En).starts_with("800 Pods"), "{last:?}");
 }
 
 #[test]
