@@ -95,7 +95,9 @@ pub fn Screens(props: &Props) -> Html {
             </ContextProvider<SourceNameListener>>
             <BusyNotice />
             <ProblemNotice />
-            {shell.sheet.map(sheet)}
+            if let Some(open) = shell.sheet {
+                {sheet(open)}
+            }
             if is_dragging {
                 <div class="drop-hint">{tr!(lang, open_drop_here)}</div>
             }
