@@ -2,11 +2,10 @@
 
 use super::{FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};
-use crate::picture::{Clip, Drawing, Ink, Line, Pen, Transition};
+use crate::picture::{Clip, Drawing, Transition};
 use crate::recorder::RecordedStep;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
-use crate::text::format_time;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::Scenario;
@@ -112,13 +111,4 @@ impl FinishedRun<'_> {
         }
         Ok(samples)
     }
-}
-
-/// Draws the virtual time in the top right corner.
-pub(super) fn clock(drawing: &mut Drawing, time: Time, lang: Lang) {
-    let time = format_time(lang, time);
-    drawing
-        .group("clock", drawing.width - 4.0, 13.0)
-        .describe("", tr!(lang, figure_time, time = time))
-        .text(Line::new(&time, 0.0, 0.0, Ink::Heading).bold().right());
 }

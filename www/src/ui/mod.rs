@@ -5,7 +5,6 @@ mod browser_tests;
 pub mod chart;
 mod dock;
 mod drawer;
-mod figure;
 mod focus;
 mod icon;
 mod job;
@@ -22,7 +21,6 @@ mod terms;
 
 pub use dock::{Dock, use_rest};
 pub use drawer::{Drawer, DrawerButton};
-pub use figure::{Figure, svg_shapes};
 pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, now_ms, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem};
