@@ -141,6 +141,8 @@ test("the tools identify versions, convert hashes and find a collision", async (
   await hash.fill("hello");
   await shows(page, "#hash-encoding-error", "This is not a valid hash");
   assert.equal(await sum.inputValue(), "3706112918");
+  await page.keyboard.press("Escape");
+  await shows(page, "button:focus", "Tools");
 
   await chooseFromMenu(page, "Tools", "Collision");
   await button(page, "Find a collision").click();

@@ -25,7 +25,7 @@ pub(super) fn focus(element: &Element) {
 pub(super) fn use_borrowed_focus(node: &NodeRef, selector: &'static str) {
     use_effect_with(node.clone(), move |node| {
         let root = node.cast::<Element>();
-        let previous = root.as_ref().and_then(focused);
+        let previous = root.as_ref().and_then(focused).map(lasting_element);
         if let Some(root) = &root {
             focus(
                 &root
@@ -46,6 +46,13 @@ pub(super) fn use_borrowed_focus(node: &NodeRef, selector: &'static str) {
             }
         }
     });
+}
+
+/// The button of a drop-down menu in place of its item, which is about to disappear.
+fn lasting_element(element: Element) -> Element {
+    let menu = element.closest(".menu-button > .menu").ok().flatten();
+    menu.and_then(|menu| menu.previous_element_sibling())
+        .unwrap_or(element)
 }
 
 /// A key handler that calls `on_close` for Escape.
