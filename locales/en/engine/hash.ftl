@@ -33,6 +33,7 @@ hash_figure_sum = 32-bit sum
 hash_figure_unset = unset
 hash_figure_uncounted = { $function } hashes the text.
 hash_figure_counted = { $function } hashes the text and this count.
+hash_figure_retry = The next attempt hashes this count too.
 hash_figure_hash = Hash
 hash_figure_mapping = Digit to character
 hash_figure_name = { $kind } name

@@ -33,6 +33,7 @@ hash_figure_sum = 32 位校验和
 hash_figure_unset = 未设置
 hash_figure_uncounted = { $function } 对文本计算哈希。
 hash_figure_counted = { $function } 对文本和此计数计算哈希。
+hash_figure_retry = 下一次尝试会把此计数一并计入哈希。
 hash_figure_hash = 哈希
 hash_figure_mapping = 数字映射为字符
 hash_figure_name = { $kind } 名称

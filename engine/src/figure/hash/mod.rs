@@ -1,5 +1,6 @@
 //! The hash figure: a Deployment's template, its hash and its ReplicaSets.
 
+mod digits;
 mod events;
 mod layout;
 mod painter;

@@ -1,17 +1,15 @@
 //! Draws the pipeline: the template, the hashed text, the sum, the hash and the name.
 
 use super::HashPipeline;
-use super::layout::{DIGITS, Layout};
+use super::layout::Layout;
 use super::shapes::{Style, arrow, card, label, mono_width, pill, split_mono, truncate_mono};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, text_width};
-use kubeloupe_core::hash::safe_encode;
 use kubeloupe_formats::text::Lang;
 use std::cmp::Ordering;
 
 /// The key of the name's card.
 pub(super) const NAME_KEY: &str = "name";
-const RADIUS: f64 = 10.0;
-const ALL_DIGITS: &str = "0123456789";
+pub(super) const RADIUS: f64 = 10.0;
 
 /// How far the controller has come. The current step is highlighted, and later steps are empty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -51,15 +49,15 @@ pub(super) fn draw_steps(
     steps.parameters(drawing);
 }
 
-struct Steps<'a> {
-    pipeline: &'a HashPipeline,
-    progress: Progress,
-    layout: &'a Layout,
-    lang: Lang,
+pub(super) struct Steps<'a> {
+    pub pipeline: &'a HashPipeline,
+    pub progress: Progress,
+    pub layout: &'a Layout,
+    pub lang: Lang,
 }
 
 impl Steps<'_> {
-    fn style(&self, step: Progress) -> Style {
+    pub(super) fn style(&self, step: Progress) -> Style {
         match self.progress.cmp(&step) {
             Ordering::Less => Style::EMPTY,
             Ordering::Equal => Style::ACTIVE,
@@ -205,89 +203,6 @@ impl Steps<'_> {
         self.card_control(drawing, "input", layout.text, tr!(self.lang, hash_figure_text));
     }
 
-    /// Draws each digit of the sum above its character. A tile's key includes its text, so a changed tile arrives anew.
-    fn tiles(&self, drawing: &mut Drawing) {
-        let (layout, lang) = (self.layout, self.lang);
-        let sum = self.pipeline.sum.to_string();
-        let hash = safe_encode(&sum);
-        let rows = [
-            (
-                "sum",
-                layout.sum,
-                &sum,
-                Progress::Hashed,
-                tr!(lang, hash_figure_sum),
-            ),
-            (
-                "hash",
-                layout.hash,
-                &hash,
-                Progress::Named,
-                tr!(lang, hash_figure_hash),
-            ),
-        ];
-        for (key, row, text, step, heading) in rows {
-            let pen = drawing.group(key, 0.0, 0.0);
-            if self.progress < step {
-                for index in 0..DIGITS {
-                    pen.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
-                }
-                continue;
-            }
-            pen.describe("", format!("{heading}: {text}"));
-            // The description needs a shape to belong to.
-            pen.rect(row, 0.0, None, None);
-            for index in 0..text.len() {
-                let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
-                let (style, source) = match step {
-                    Progress::Hashed => (self.style(step), "text".to_owned()),
-                    _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
-                };
-                let tile = card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
-                let line = label(
-                    character,
-                    rect.width / 2.0,
-                    rect.height / 2.0,
-                    layout.large_size,
-                    style.ink,
-                );
-                tile.enter_from(source).text(line.mono().bold().centred());
-            }
-        }
-    }
-
-    /// Draws the character of each digit beside the tiles, if there is room.
-    fn digit_table(&self, drawing: &mut Drawing) {
-        let (layout, size) = (self.layout, self.layout.size);
-        let right = layout.text.x + layout.text.width;
-        let width = (right - layout.sum.x - layout.sum.width - 16.0).min(size * 17.0);
-        if width < size * 12.5 {
-            return;
-        }
-        let height = layout.hash.y + layout.hash.height - layout.sum.y;
-        let rect = Rect::new(right - width, layout.sum.y, width, height);
-        let (heading, characters) = (tr!(self.lang, hash_figure_mapping), safe_encode(ALL_DIGITS));
-        let pen = card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
-        pen.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
-        let row = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
-        pen.text(label(heading, width / 2.0, row(-1.0), size, Ink::Kind).centred());
-        for index in 0..ALL_DIGITS.len() {
-            let x = width * (index as f64 + 1.0) / 11.0;
-            pen.text(
-                label(&ALL_DIGITS[index..=index], x, row(0.1), size, Ink::Text)
-                    .mono()
-                    .centred(),
-            );
-            pen.text(
-                label(&characters[index..=index], x, row(1.0), size, Ink::Accent)
-                    .mono()
-                    .bold()
-                    .centred(),
-            );
-        }
-        self.card_control(drawing, "encoding", rect, heading);
-    }
-
     fn name(&self, drawing: &mut Drawing) {
         let (layout, name, size) = (self.layout, &self.pipeline.name, self.layout.large_size);
         let (style, ink, note) = match self.progress {
@@ -342,6 +257,9 @@ impl Steps<'_> {
             self.pill_control(pen, "versions", version);
         }
         let (count, about) = match pipeline.collision_count {
+            Some(count) if self.progress == Progress::Collided => {
+                (count.to_string(), tr!(lang, hash_figure_retry).into())
+            }
             Some(count) => (
                 count.to_string(),
                 tr!(lang, hash_figure_counted, function = function),
@@ -400,7 +318,7 @@ impl Steps<'_> {
     }
 
     /// Lays a button over a card. A button's name must contain its visible text, which is too long in a card.
-    fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
+    pub(super) fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
         if self.layout.interactive {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);
             button

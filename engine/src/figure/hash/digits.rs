@@ -1,0 +1,94 @@
+//! Draws how the digits of the sum become the characters of the hash.
+
+use super::layout::{DIGITS, Layout};
+use super::shapes::{Style, card, label};
+use super::steps::{Progress, RADIUS, Steps};
+use crate::picture::{Drawing, Ink, Pen, Rect};
+use kubeloupe_core::hash::safe_encode;
+
+const ALL_DIGITS: &str = "0123456789";
+
+impl Steps<'_> {
+    /// Draws each digit of the sum above its character. A tile's key includes its text, so a changed tile arrives anew.
+    pub(super) fn tiles(&self, drawing: &mut Drawing) {
+        let (layout, lang) = (self.layout, self.lang);
+        let sum = self.pipeline.sum.to_string();
+        let hash = safe_encode(&sum);
+        let rows = [
+            (
+                "sum",
+                layout.sum,
+                &sum,
+                Progress::Hashed,
+                tr!(lang, hash_figure_sum),
+            ),
+            (
+                "hash",
+                layout.hash,
+                &hash,
+                Progress::Named,
+                tr!(lang, hash_figure_hash),
+            ),
+        ];
+        for (key, row, text, step, heading) in rows {
+            let pen = drawing.group(key, 0.0, 0.0);
+            if self.progress < step {
+                for index in 0..DIGITS {
+                    pen.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
+                }
+                continue;
+            }
+            pen.describe("", format!("{heading}: {text}"));
+            // The description needs a shape to belong to.
+            pen.rect(row, 0.0, None, None);
+            for index in 0..text.len() {
+                let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
+                let (style, source) = match step {
+                    Progress::Hashed => (self.style(step), "text".to_owned()),
+                    _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
+                };
+                let tile = card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
+                let line = label(
+                    character,
+                    rect.width / 2.0,
+                    rect.height / 2.0,
+                    layout.large_size,
+                    style.ink,
+                );
+                tile.enter_from(source).text(line.mono().bold().centred());
+            }
+        }
+    }
+
+    /// Draws the character of each digit beside the tiles, if there is room.
+    pub(super) fn digit_table(&self, drawing: &mut Drawing) {
+        let (layout, size) = (self.layout, self.layout.size);
+        let right = layout.text.x + layout.text.width;
+        let width = (right - layout.sum.x - layout.sum.width - 16.0).min(size * 17.0);
+        if width < size * 12.5 {
+            return;
+        }
+        let height = layout.hash.y + layout.hash.height - layout.sum.y;
+        let rect = Rect::new(right - width, layout.sum.y, width, height);
+        let (heading, characters) = (tr!(self.lang, hash_figure_mapping), safe_encode(ALL_DIGITS));
+        let pen = card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
+        pen.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
+        let row = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
+        pen.text(label(heading, width / 2.0, row(-1.0), size, Ink::Kind).centred());
+        for index in 0..ALL_DIGITS.len() {
+            let x = width * (index as f64 + 1.0) / 11.0;
+            pen.text(
+                label(&ALL_DIGITS[index..=index], x, row(0.1), size, Ink::Text)
+                    .mono()
+                    .centred(),
+            );
+            pen.text(
+                label(&characters[index..=index], x, row(1.0), size, Ink::Accent)
+                    .mono()
+                    .bold()
+                    .centred(),
+            );
+        }
+        self.card_control(drawing, "encoding", rect, heading);
+    }
+}
