@@ -5,6 +5,7 @@ import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { chooseSource } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const VIEWPORT = { width: 1280, height: 720 };
@@ -213,6 +214,9 @@ test("Compare defaults to the previous revision", async (t) => {
   await paste(page, dump.replace("control:4.2", "control:4.3"));
   await captionSays(page, "(no matching ReplicaSet) differs from control-574f874d5f (revision 2) in 1 field.");
 
+  await chooseSource(page, "shop-cluster");
+  await page.locator(".deletion-lens:visible").waitFor();
+  await page.getByRole("link", { name: "Template hash" }).click();
   await chooseFromMenu(page, "Open", "From the open cluster");
   await selectWorkload(page, "Deployment shop/web");
   await captionSays(page, /\(revision 2\) differs from web-/);
