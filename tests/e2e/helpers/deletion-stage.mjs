@@ -20,10 +20,12 @@ export async function choose(page, subject, label) {
   await menuItem(page, label).click();
 }
 
-/** Waits until the accessible name of an object's box matches. */
+/** Waits until the description of an object's box matches. */
 export async function expectBox(page, subject, pattern) {
   await eventuallyEqual(async () => {
-    const labels = await box(page, subject).evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
+    const labels = await box(page, subject).evaluateAll((all) =>
+      all.map((one) => one.ariaDescription ?? one.ariaLabel),
+    );
     return labels.some((label) => pattern.test(label)) ? pattern : labels;
   }, pattern);
 }

@@ -343,10 +343,12 @@ var Stage = class extends Picture {
   }
   describe(element, group) {
     const { control, label, subject, handle } = group;
+    const visible = control && subject ? unspokenText(group) : void 0;
     update(element, {
       role: control ? "button" : label && "img",
       tabindex: control && (element === this.#tabStop ? 0 : -1),
-      "aria-label": label ?? (control && subject),
+      "aria-label": visible ?? label ?? (control && subject),
+      "aria-description": visible && label,
       "aria-hidden": control || label ? void 0 : "true",
       "aria-pressed": control && this.#selected.includes(control) ? "true" : void 0,
       "data-subject": subject,
@@ -418,6 +420,11 @@ var Stage = class extends Picture {
     return candidates.sort((one, other) => one.distance - other.distance)[0]?.element;
   }
 };
+function unspokenText({ shapes, label = "" }) {
+  const text = shapes.flatMap((shape) => shape.type === "text" ? shape.text : []).join(" ");
+  const letters = (words) => words.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+  return letters(label).includes(letters(text)) ? void 0 : text;
+}
 export {
   Stage
 };

@@ -80,10 +80,12 @@ export class Stage extends Picture {
 
   protected override describe(element: SVGElement, group: Group): void {
     const { control, label, subject, handle } = group;
+    const visible = control && subject ? unspokenText(group) : undefined;
     update(element, {
       role: control ? "button" : label && "img",
       tabindex: control && (element === this.#tabStop ? 0 : -1),
-      "aria-label": label ?? (control && subject),
+      "aria-label": visible ?? label ?? (control && subject),
+      "aria-description": visible && label,
       "aria-hidden": control || label ? undefined : "true",
       "aria-pressed": control && this.#selected.includes(control) ? "true" : undefined,
       "data-subject": subject,
@@ -162,4 +164,14 @@ export class Stage extends Picture {
     });
     return candidates.sort((one, other) => one.distance - other.distance)[0]?.element;
   }
+}
+
+/**
+ * A group's text, if its label does not contain it. Voice control needs a button's name to contain what is written on
+ * it, so that text becomes the name, and the label becomes the description.
+ */
+function unspokenText({ shapes, label = "" }: Group): string | undefined {
+  const text = shapes.flatMap((shape) => (shape.type === "text" ? shape.text : [])).join(" ");
+  const letters = (words: string) => words.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+  return letters(label).includes(letters(text)) ? undefined : text;
 }
