@@ -41,7 +41,7 @@ test("a cluster of 20,000 objects", async (t) => {
   const initial = await boxCount(page);
 
   await t.test("opens in few boxes, which expand and collapse", async () => {
-    assert.ok(initial >= 8 && initial <= 160, `${initial} boxes`);
+    assert.ok(initial >= 8 && initial <= 24, `${initial} boxes`);
     await assertAccessible(page);
     await button(page, "Expand all groups").click();
     await eventuallyEqual(async () => (await boxCount(page)) > 19_000, true);

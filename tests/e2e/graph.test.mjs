@@ -52,7 +52,7 @@ test("the Deletion stage", async (t) => {
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "SVG" }).click();
     const svg = await readFile(await (await download).path(), "utf8");
-    assert.match(svg, /^<svg .*>web-1<\/text>.*>attemptToDelete<\/text>/s);
+    assert.match(svg, /^<svg (?=.*>web-1<\/text>)(?=.*>attemptToDelete<\/text>)/s);
     assert.doesNotMatch(svg, /var\(|fill=""/);
   });
 

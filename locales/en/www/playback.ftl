@@ -1,9 +1,6 @@
-playback_title = Playback
 playback_advanced = Advanced
 playback_all_steps = All steps
 playback_all_steps_about = Stop at every step instead of only at key steps
-playback_key_step = key step { $position } of { $length }
-playback_not_started = not started
 
 schedule_title = Step order
 schedule_fair = Fair
@@ -12,24 +9,6 @@ schedule_manual = Manual
 schedule_fair_about = Process each controller queue in turn, then advance the clock
 schedule_random_about = Pick each step at random, using a fixed seed
 schedule_manual_about = Choose each step yourself, or inject a fault
-
-caption_start = The controllers are running. The delete request has not been sent yet.
-caption_not_started = Choose Step or Play to follow the deletion.
-caption_no_target = Select an object above, or press Delete on one in the list, to preview what would be deleted.
-
-queue_title = Queues and calls
-queue_graph_changes_about = Events for the graph builder
-queue_delete_about = Objects that a worker checks and may delete
-queue_orphan_about = Owners to detach from dependents
-queue_namespaces_about = Namespaces to empty
-queue_absent_about = Cached as not found
-queue_taken = taken
-queue_delayed = delayed
-queue_processing = processing
-queue_empty = empty
-queue_retry = in { $duration }, attempt { $attempt }
-queue_absent = Absent owners
-queue_absent_of = { $count } of { $limit }
 
 jump_into = Step into
 jump_into_about = Process the next queue item one API call at a time

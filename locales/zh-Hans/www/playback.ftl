@@ -1,9 +1,6 @@
-playback_title = 播放控制
 playback_advanced = 高级
 playback_all_steps = 所有步骤
 playback_all_steps_about = 在每一步停下，而不只是关键步骤
-playback_key_step = 关键步骤 { $position } / { $length }
-playback_not_started = 尚未开始
 
 schedule_title = 步骤顺序
 schedule_fair = 公平
@@ -12,24 +9,6 @@ schedule_manual = 手动
 schedule_fair_about = 依次处理每个控制器队列，然后推进时钟
 schedule_random_about = 使用固定的种子随机选择每一步
 schedule_manual_about = 手动选择每一步，或注入故障
-
-caption_start = 控制器正在运行，删除请求尚未发送。
-caption_not_started = 点击“前进一步”或“播放”，逐步查看删除过程。
-caption_no_target = 在上方选择对象，或在列表中的对象上按 Delete 键，即可预览哪些对象会被删除。
-
-queue_title = 队列和 API 调用
-queue_graph_changes_about = 等待图构建器处理的事件
-queue_delete_about = 等待工作线程检查、可能被删除的对象
-queue_orphan_about = 等待与依赖对象解除关系的属主
-queue_namespaces_about = 等待清空的命名空间
-queue_absent_about = 已缓存为“不存在”
-queue_taken = 已取出
-queue_delayed = 延迟中
-queue_processing = 处理中
-queue_empty = 空
-queue_retry = { $duration }后第 { $attempt } 次尝试
-queue_absent = 不存在的属主
-queue_absent_of = { $count }/{ $limit }
 
 jump_into = 单步进入
 jump_into_about = 处理下一个队列项，每步执行一次 API 调用

@@ -12,19 +12,23 @@ pub const MAX_BOXES: usize = 20_000;
 pub(super) const PAGE_SIZE: usize = 400;
 /// More siblings of one kind form a group.
 const MAX_UNGROUPED: usize = 6;
-/// Groups are expanded at first while the graph has no more boxes than this.
-const INITIAL_BOXES: usize = 160;
 const NO_BOX: u32 = u32::MAX;
 
 /// Which groups are expanded.
-#[derive(Clone, PartialEq, Debug, Default)]
+#[derive(Clone, PartialEq, Debug)]
 pub enum Expansion {
-    /// The smallest ones, while the graph stays readable.
-    #[default]
-    Automatic,
+    /// The smallest ones, while the graph has no more than this many boxes.
+    UpTo(usize),
     /// As many as [`MAX_BOXES`] allows.
     All,
     Only(BTreeSet<Group>),
+}
+
+impl Default for Expansion {
+    /// So few boxes can be read without zooming.
+    fn default() -> Self {
+        Expansion::UpTo(24)
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -75,7 +79,7 @@ impl Graph {
         }
         graph.rebuild(&trees);
         match expansion {
-            Expansion::Automatic => while graph.expand_smallest(&trees, INITIAL_BOXES, true) {},
+            &Expansion::UpTo(limit) => while graph.expand_smallest(&trees, limit, true) {},
             Expansion::All => {
                 while graph.expand_smallest(&trees, MAX_BOXES, false) {}
                 graph.truncated = graph.boxes.iter().any(|item| !item.hidden.is_empty());

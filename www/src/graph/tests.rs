@@ -94,7 +94,7 @@ fn assert_no_overlaps(scene: &Scene) {
 fn replicas_are_one_box_with_a_count() {
     let source = cluster(1, 2, 200);
     let deployment = source.catalog.find("Deployment", "team-0", "app-0").unwrap();
-    let graph = Graph::new(&source, &[deployment], &Expansion::Automatic, None);
+    let graph = Graph::new(&source, &[deployment], &Expansion::UpTo(160), None);
     assert_eq!(
         graph.boxes.iter().map(|item| item.count).collect::<Vec<_>>(),
         [1, 1, 200]
@@ -117,7 +117,7 @@ fn a_focus_brings_dependents_owners_and_namespace_contents_but_no_siblings() {
     ] {
         let focus = source.catalog.find(kind, namespace, name).unwrap();
         assert_eq!(
-            object_count(&Graph::new(&source, &[focus], &Expansion::Automatic, None)),
+            object_count(&Graph::new(&source, &[focus], &Expansion::UpTo(160), None)),
             expected,
             "{kind}"
         );
@@ -127,7 +127,7 @@ fn a_focus_brings_dependents_owners_and_namespace_contents_but_no_siblings() {
 #[test]
 fn the_whole_cluster_has_every_object_once_and_no_overlaps() {
     let source = cluster(3, 20, 30);
-    for (expansion, boxes) in [(Expansion::Automatic, 4..=160), (Expansion::All, 1_920..=2_000)] {
+    for (expansion, boxes) in [(Expansion::UpTo(160), 4..=160), (Expansion::All, 1_920..=2_000)] {
         let scene = scene(&source, &[], &expansion);
         assert!(boxes.contains(&scene.rects.len()), "{}", scene.rects.len());
         assert_eq!(object_count(&scene.graph), source.catalog.entry_count());

@@ -39,10 +39,12 @@ pub fn DeletionDock(props: &Props) -> Html {
             if let Some(revised) = forecast.revised.as_ref().filter(|_| frame.is_end()) {
                 narration.add(&revised.summary(lang));
             }
+            // More links would crowd the short caption of a key step.
+            let max_rules = if playback.shows_all_steps() { usize::MAX } else { 1 };
             html! {
                 <>
                     <span class="caption-text"><Terms {lang} text={narration.text} /></span>
-                    for rule in narration.rules {
+                    for rule in narration.rules.into_iter().take(max_rules) {
                         <RuleLink key={rule} {rule} />
                     }
                 </>

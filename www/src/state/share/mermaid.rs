@@ -5,6 +5,8 @@ use crate::graph::{Expansion, Graph, Node};
 use crate::text::kind_count;
 use std::fmt::Write;
 
+/// Beyond this, similar objects stay in one node.
+const MAX_NODES: usize = 160;
 const CLASSES: [(Mark, &str); 4] = [
     (Mark::Deleted, "stroke:#b3261e,color:#b3261e"),
     (Mark::Stuck, "stroke:#8a5a00,stroke-width:3px,color:#8a5a00"),
@@ -17,7 +19,7 @@ const CLASSES: [(Mark, &str); 4] = [
 pub fn mermaid(source: &Source, focus: &[ObjectId], outcomes: Option<&Outcomes>) -> String {
     let (catalog, graph) = (
         &source.catalog,
-        Graph::new(source, focus, &Expansion::Automatic, None),
+        Graph::new(source, focus, &Expansion::UpTo(MAX_NODES), None),
     );
     let mark = |node| match (node, outcomes) {
         (Node::Object(id), Some(outcomes)) => outcomes.mark(id),

@@ -37,7 +37,7 @@ fn flowchart_has_every_object_and_reference() {
     let id = target_of(&workspace, Sample::SHOP);
     let outcomes = forecast(&workspace, id, Cascade::Foreground);
     let source = workspace.source();
-    let graph = Graph::new(source, &[id], &Expansion::Automatic, None);
+    let graph = Graph::new(source, &[id], &Expansion::UpTo(160), None);
     let text = mermaid(source, &[id], Some(&outcomes));
     assert!(text.starts_with("flowchart BT\n"));
     assert_eq!(

@@ -100,7 +100,7 @@ pub fn NewObjectForm(
         };
         let is_kind = index == KIND;
         html! {
-            <div key={index}>
+            <div key={index} class={classes!((is_kind || index == NODE).then_some("wide"))}>
                 <label>{label}<input type="text" spellcheck="false" autocapitalize="off" value={text(index)} list={is_kind.then_some("new-object-kinds")} data-autofocus={is_kind.then_some("")} {oninput} /></label>
                 if let Some(hint) = hint {
                     <small>{hint}</small>

@@ -82,7 +82,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
                     }
                     <hr />
                 } else if metadata.is_some() {
-                    <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete)}</p>
+                    <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete, object = object_title(source, id))}</p>
                     for cascade in POLICIES {
                         {item(policy_name(lang, cascade).to_owned(), note(lang, &policies[cascade as usize]), UserAction::Delete(id, cascade))}
                     }
