@@ -39,13 +39,13 @@ test("the workbench's prompt and glossary", async (t) => {
     assert.equal(await input.inputValue(), "kubectl delete deployment web -n shop --cascade=orphan");
   });
 
-  await t.test("Tab completes a word, and then leaves the input", async () => {
+  await t.test("Tab completes a word, and the keyboard reaches the other completions", async () => {
     await input.fill("kubectl get depl");
     await input.press("Tab");
     assert.equal(await input.inputValue(), "kubectl get deployment ");
-    await input.press("Tab");
+    await input.press("Shift+Tab");
     await page.keyboard.press("Enter");
-    assert.equal(await input.inputValue(), "kubectl get deployment api ");
+    await eventuallyEqual(() => input.inputValue(), "kubectl get deployment web ");
   });
 
   await t.test("commands survive export, a link and a reload", async () => {
@@ -96,6 +96,7 @@ test("the workbench's prompt and glossary", async (t) => {
     await term.press("Escape");
     await definition.waitFor({ state: "detached" });
     await chooseMore(page, "Glossary");
-    await page.locator(".sheet").getByText(heading, { exact: true }).waitFor();
+    await page.locator(".glossary summary").click();
+    await page.locator(".glossary").getByText(heading, { exact: true }).waitFor();
   });
 });

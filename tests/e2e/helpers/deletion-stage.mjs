@@ -33,6 +33,6 @@ export async function expectBox(page, subject, pattern) {
 /** Shows the last step of the run. */
 export async function finish(page) {
   await idle(page);
-  await dock(page).getByRole("button", { name: "Back" }).press("End");
+  await dock(page).getByRole("button", { name: "Back", exact: true }).press("End");
   await page.locator(".deletion-lens[data-played]").waitFor();
 }

@@ -133,7 +133,7 @@ function drawGroup(parent, group) {
     if (element?.tagName !== tag) {
       const created = createSvg(tag);
       if (element) element.replaceWith(created);
-      else parent.append(created);
+      else parent.append(created, " ");
       element = created;
     }
     update(element, attributes);

@@ -61,7 +61,8 @@ export function drawGroup(parent: SVGElement, group: Group): void {
     if (element?.tagName !== tag) {
       const created = createSvg(tag);
       if (element) element.replaceWith(created);
-      else parent.append(created);
+      // Without a space, the words of two lines run together in the group's text content.
+      else parent.append(created, " ");
       element = created;
     }
     update(element, attributes);
