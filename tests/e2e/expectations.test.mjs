@@ -134,7 +134,7 @@ test("Next plays the requests, and Play reaches the next key steps", async (t) =
   }, ["POST", "POST ×2", "POST ×4", "POST ×8"]);
 });
 
-test("an event that is dropped in flight blocks scaling until the expectations expire", async (t) => {
+test("an event can be dropped in flight, and a short link keeps the actions", async (t) => {
   const page = await open(t);
   await act(page, "0:event:0", "Drop the next ADDED event");
   await shows(page, "0:loss", "drops next add");

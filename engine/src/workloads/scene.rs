@@ -248,19 +248,24 @@ fn pod_informer(world: &World) -> Option<&Informer> {
 fn events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent> {
     let names = &world.cluster().names;
     let shown: BTreeSet<Name> = view.pods.iter().map(|pod| pod.uid).collect();
-    let lost = view.pods.iter().filter(|pod| pod.lanes[0] != pod.lanes[2]);
-    let lost = lost.filter_map(|pod| {
+    let cache = world.workloads().cache().pods.iter();
+    let cached: Map<Name, u64> = cache
+        .map(|pod| (pod.meta.uid, pod.meta.resource_version))
+        .collect();
+    let lost = view.pods.iter().filter_map(|pod| {
         let mut losses = recording.lost.iter();
-        let (_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
-        pod.events.is_empty().then(|| PodEvent {
+        let &(_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
+        let is_missed = cached
+            .get(&pod.uid)
+            .map_or(pod.lanes[0] != PodState::Absent, |&known| known < version);
+        is_missed.then(|| PodEvent {
             uid: names.text(pod.uid).to_owned(),
-            version: *version,
+            version,
             kind: PodState::Absent,
             sent: Time::START,
             due: None,
         })
     });
-
     let pending = pod_informer(world).into_iter().flat_map(Informer::pending);
     let pending = pending
         .filter(|(_, event)| shown.contains(&event.object.meta.uid))

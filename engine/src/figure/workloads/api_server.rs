@@ -118,6 +118,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         Some(Ink::Panel),
         Some(outline),
     );
+    let pen = canvas.group(&format!("set-text:{index}"), x, y);
     let (indent, size) = (layout.padding, layout.text);
     if layout.is_wide && height >= 46.0 {
         pen.text(centred_on(

@@ -188,7 +188,15 @@ fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     let desired: i64 = scene.sets.iter().map(|set| set.counts.desired).sum();
     let unit = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
-    let pen = canvas.control(ROWS[row], id, area.x, area.y + area.height / 2.0 - 5.0);
+    let shown: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
+    let label = Vec::from_iter(
+        shown
+            .iter()
+            .map(|(look, count)| format!("{} ×{count}", look.label(lang))),
+    );
+    let target = canvas.control(&format!("{}-row", ROWS[row]), id, 0.0, 0.0);
+    target.describe("", label.join(", ")).rect(area, 8.0, None, None);
+    let pen = canvas.group(ROWS[row], area.x, area.y + area.height / 2.0 - 5.0);
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
     pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
@@ -196,16 +204,13 @@ fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
         pen.rect(bar(x, unit * count as f64), 3.0, Some(look.style().1), None);
         x += unit * count as f64;
     }
-    let shown: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
     let pitch = (area.width / shown.len() as f64).min(96.0);
-    let mut label = Vec::new();
+
     for (index, (look, count)) in shown.into_iter().enumerate() {
         let (x, text) = (index as f64 * pitch + radius + 1.0, format!("×{count}"));
         look.draw(pen, x, radius, false);
         pen.text(centred_on(&text, x + radius + 4.0, 0.0, layout.text, Ink::Text));
-        label.push(format!("{} {text}", look.label(lang)));
     }
-    pen.describe("", label.join(", "));
 }
 
 fn circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {

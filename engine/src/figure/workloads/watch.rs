@@ -92,7 +92,7 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
                 Some(_) => type_name(event.kind),
                 None => tr!(lang, ex_figure_lost),
             };
-            pen.describe("", tr!(lang, ex_figure_event, kind = word, name = pod.name));
+
             if event.due.is_some() {
                 pen.enter_from(from).exit_to(to);
             }
@@ -101,7 +101,8 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
             let mut widths = words.into_iter().map(|word| (word, pill_width(word, size) - 8.0));
             let fitting = widths.find(|(_, width)| width + 3.0 <= pitch);
             let (text, width) = fitting.unwrap_or((symbol(event), CHIP.min(pitch - 1.0)));
-            chip(pen, event, text, width, size);
+            let label = tr!(lang, ex_figure_event, kind = word, name = pod.name);
+            chip(pen, event, text, &label, width, size);
         }
     }
 }
@@ -146,11 +147,12 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
             x,
             y,
         );
-        pen.describe("", label).enter_from(from).exit_to(to);
+        pen.enter_from(from).exit_to(to);
         chip(
             pen,
             event,
             &text,
+            &label,
             pill_width(&text, layout.small) - 4.0,
             layout.small,
         );
@@ -170,7 +172,17 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     start + CHIP / 2.0 + progress.max(0.0) * (end - start - CHIP)
 }
 
-fn chip(pen: &mut Group, event: &PodEvent, text: &str, width: f64, size: f64) {
+fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
+    // An accessible name must contain the visible text.
+    let is_short = !label.ends_with(text);
+    pen.describe(
+        "",
+        if is_short {
+            format!("{label} ({text})")
+        } else {
+            label.to_owned()
+        },
+    );
     let (ink, fill, dash) = match event.kind {
         _ if event.due.is_none() => (Ink::Deleted, Ink::Panel, 3.0),
         PodState::Added => (Ink::Accent, Ink::AccentBg, 0.0),
