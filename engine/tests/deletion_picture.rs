@@ -5,7 +5,7 @@ use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{
-    DeletionPicture, Drawing, Forecast, Marks, Playback, Step, TooManyObjects, Viewport,
+    DeletionPicture, Drawing, Forecast, Marks, Playback, Step, TooManyObjects, Viewport, Width,
 };
 use kubeloupe_engine::lesson::Lesson;
 use kubeloupe_engine::picture::{Clip, Rect, Shape};
@@ -419,4 +419,27 @@ fn lesson_steps_show_what_their_captions_say() {
             .find(|warning| labels.contains(warning))
     });
     assert_eq!(warnings, [None, Some("data will be lost"), Some("data lost")]);
+}
+
+#[test]
+fn graphs_with_cycles_and_shared_owners_are_legible() {
+    let mut seed = 1_usize;
+    let mut random = |limit: usize| {
+        seed = (seed * 1_103 + 12_345) % 65_521;
+        seed % limit
+    };
+    for count in 1..=24 {
+        let names = Vec::from_iter((0..count).map(|number| format!("{}{number}", "name-".repeat(random(7)))));
+        let objects = names.iter().map(|name| {
+            let owners = BTreeSet::from_iter((0..random(3)).map(|_| names[random(count)].as_str()));
+            config_map(name, &Vec::from_iter(owners))
+        });
+        let workbench = Workbench::new(&objects.collect::<Vec<_>>(), json!([]));
+        let picture = workbench.picture(&[]).unwrap();
+        for viewport in [DESKTOP, PHONE, Width::Narrow.into(), Width::Wide.into()] {
+            let drawing = workbench.draw(&picture, viewport);
+            assert_legible(&drawing, 12.0);
+            assert_eq!(boxes(&drawing).len(), count);
+        }
+    }
 }

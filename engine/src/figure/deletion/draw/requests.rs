@@ -162,13 +162,17 @@ impl Scene<'_> {
             reserved.centre().x - offset - width,
             pill.x,
         ];
-        let row = |y: f64| lefts.map(|x| self.within_area(x, y, width, height));
+        let below = lefts.map(|x| self.within_area(x, bottom - OVERLAP, width, height));
         let beside = |x: f64| [Rect::new(x, level, width, height)];
         let candidates = [
             &beside(reserved.right() - OVERLAP)[..],
-            &row(bottom - OVERLAP),
+            &below,
             &beside(reserved.x + OVERLAP - width),
-            &row(reserved.y - height - 1.0),
+            // This one does not touch the box, so only the centre is unambiguous.
+            &[Rect {
+                y: reserved.y - height - 1.0,
+                ..pill
+            }],
         ];
         let page = Rect {
             height: self.layout.height - self.layout.area.y,
