@@ -64,11 +64,16 @@ impl DrawingStore {
         store
     }
 
-    /// Shows the open drawing, or else the latest one, or else a blank one.
+    /// Shows the open drawing if it was edited, or else the latest one, or else a blank one.
     pub fn resume(self: &Rc<Self>) {
         self.read_storage();
         let state = self.state.get();
-        match state.current.or(state.saved.first().map(|saved| saved.id)) {
+        let open = state.saved.iter().find(|saved| Some(saved.id) == state.current);
+        match open
+            .or(state.saved.first())
+            .map(|saved| saved.id)
+            .or(state.current)
+        {
             Some(id) => self.open(id),
             None => self.start_new(),
         }
