@@ -102,10 +102,16 @@ impl ClusterStore {
     }
 
     /// The state of an object at the shown step.
-    pub fn live(&self, id: ObjectId) -> ObjectStatus {
-        self.read(|workspace| workspace.source().catalog.has_id(id).then(|| workspace.live(id)))
-            .flatten()
-            .unwrap_or(ObjectStatus::Exists)
+    pub fn status(&self, id: ObjectId) -> ObjectStatus {
+        self.read(|workspace| {
+            workspace
+                .source()
+                .catalog
+                .has_id(id)
+                .then(|| workspace.status(id))
+        })
+        .flatten()
+        .unwrap_or(ObjectStatus::Exists)
     }
 
     /// The open sample, unless it was edited.

@@ -20,6 +20,8 @@ use web_sys::{AbortSignal, Headers, RequestCache, RequestInit, Response};
 /// Browsers allow six connections to one host.
 const MAX_CONCURRENT_REQUESTS: usize = 4;
 
+type PendingReply<'a> = Pin<Box<dyn Future<Output = Reply> + 'a>>;
+
 impl Stores {
     pub fn read_cluster(&self, base: Base, namespace: Option<Namespace>, facts: bool) {
         self.shell.clear_problem();
@@ -52,7 +54,7 @@ impl Stores {
 /// Makes the reader's requests until it is done.
 async fn list(loader: &Loader, job: &Job, reader: &mut LiveReader) -> Option<()> {
     let signal = loader.abort_signal();
-    let mut pending: Vec<(_, Pin<Box<dyn Future<Output = Reply> + '_>>)> = Vec::new();
+    let mut pending: Vec<(_, PendingReply<'_>)> = Vec::new();
     while !reader.is_done() {
         while pending.len() < MAX_CONCURRENT_REQUESTS
             && let Some(request) = reader.request()
@@ -70,7 +72,7 @@ async fn list(loader: &Loader, job: &Job, reader: &mut LiveReader) -> Option<()>
         let (index, reply) = first_reply.await;
         job.ensure_active()?;
         let handled = reader.handle_reply(pending.remove(index).0, reply);
-        loader.or_report(handled.map_err(|error| cluster_error(loader.shell.language(), error).into()))?;
+        loader.or_report(handled.map_err(|error| cluster_error(loader.shell.language(), error)))?;
         loader.show_progress(Busy::Listing(reader.progress()));
     }
     Some(())

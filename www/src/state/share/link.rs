@@ -170,6 +170,13 @@ pub fn unpack_text(packed: &str) -> Option<String> {
     (text.len() as u64 <= MAX_CONTENT_BYTES).then_some(text)
 }
 
+/// The CRC-32 of a text.
+pub fn checksum(text: &str) -> u32 {
+    let mut crc = flate2::Crc::new();
+    crc.update(text.as_bytes());
+    crc.sum()
+}
+
 #[cfg(test)]
 pub fn link(shared: &SharedCluster) -> Result<String, LinkError> {
     SavedState {
@@ -269,11 +276,4 @@ mod tests {
             [Some(MAX_CONTENT_BYTES), None]
         );
     }
-}
-
-/// The CRC-32 of a text.
-pub fn checksum(text: &str) -> u32 {
-    let mut crc = flate2::Crc::new();
-    crc.update(text.as_bytes());
-    crc.sum()
 }

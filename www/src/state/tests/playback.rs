@@ -78,7 +78,7 @@ fn stepping_into_a_sync_makes_each_request_a_step() {
         "{counts:?}"
     );
     seek(&mut workspace, usize::MAX);
-    assert_eq!(workspace.live(web), ObjectStatus::Deleted);
+    assert_eq!(workspace.status(web), ObjectStatus::Deleted);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn acting_at_earlier_steps_has_no_limit() {
         restart_controllers_at(&mut workspace, 20 - attempt % 10);
     }
     assert_eq!(workspace.run().unwrap().branches().count(), 1);
-    assert_eq!(workspace.live(web), ObjectStatus::Deleted);
+    assert_eq!(workspace.status(web), ObjectStatus::Deleted);
 }
 
 #[test]

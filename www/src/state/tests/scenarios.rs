@@ -159,19 +159,19 @@ fn created_objects_have_ids_from_the_start() {
     assert_eq!(made.len(), 2);
     assert!(
         made.iter()
-            .all(|&pod| workspace.live(pod) == ObjectStatus::NotCreated)
+            .all(|&pod| workspace.status(pod) == ObjectStatus::NotCreated)
     );
     let opened = finish(&mut workspace);
     assert!(
         made.iter()
-            .all(|&pod| workspace.live(pod) == ObjectStatus::Deleted)
+            .all(|&pod| workspace.status(pod) == ObjectStatus::Deleted)
     );
     assert_eq!((opened.met_expectations(), opened.expectations.len()), (1, 1));
     let before = opened.action_positions[1] - 1;
     workspace.play(|run| run.seek(before).unwrap());
     assert!(
         made.iter()
-            .all(|&pod| workspace.live(pod) == ObjectStatus::Exists)
+            .all(|&pod| workspace.status(pod) == ObjectStatus::Exists)
     );
     workspace.end_run();
     assert!(pods(&workspace).is_empty());
@@ -240,7 +240,7 @@ fn action_after_the_end_of_a_scenario_has_effects() {
     perform(&mut workspace, &UserAction::Delete(one, Cascade::Background)).unwrap();
     finish(&mut workspace);
     assert_eq!(
-        (workspace.live(one), workspace.live(two)),
+        (workspace.status(one), workspace.status(two)),
         (ObjectStatus::Deleted, ObjectStatus::Deleted)
     );
 }

@@ -66,7 +66,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
     let catalog = &workspace.source().catalog;
     let created: BTreeSet<_> = catalog
         .objects()
-        .filter(|&id| catalog.is_created(id) && workspace.live(id) == ObjectStatus::Exists)
+        .filter(|&id| catalog.is_created(id) && workspace.status(id) == ObjectStatus::Exists)
         .map(|id| catalog.text(catalog.get(id).identity.uid))
         .collect();
     assert!(!created.is_empty());

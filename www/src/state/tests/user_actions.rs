@@ -82,7 +82,7 @@ fn created_dependent_is_collected_with_its_owner() {
     );
     perform(&mut workspace, &UserAction::Delete(b, Cascade::Background)).unwrap();
     play_to_end(&mut workspace);
-    assert_eq!(workspace.live(created), ObjectStatus::Deleted);
+    assert_eq!(workspace.status(created), ObjectStatus::Deleted);
     let shared = workspace
         .shared(&[], Cascade::Background, Schedule::Fair)
         .unwrap();
@@ -114,7 +114,7 @@ fn recreated_object_gets_its_own_entry_until_the_run_ends() {
     let count = workspace.source().catalog.object_count();
     perform(&mut workspace, &UserAction::Delete(a, Cascade::Background)).unwrap();
     play_to_end(&mut workspace);
-    assert_eq!(workspace.live(a), ObjectStatus::Finalizing);
+    assert_eq!(workspace.status(a), ObjectStatus::Finalizing);
     perform(
         &mut workspace,
         &UserAction::Change(a, Change::RemoveFinalizer(FINALIZER.to_owned())),
@@ -124,13 +124,13 @@ fn recreated_object_gets_its_own_entry_until_the_run_ends() {
     perform(&mut workspace, &UserAction::Recreate(a)).unwrap();
     let new = workspace.last_written().unwrap();
     assert_eq!(
-        (workspace.live(a), workspace.live(new)),
+        (workspace.status(a), workspace.status(new)),
         (ObjectStatus::Deleted, ObjectStatus::Exists)
     );
     assert_eq!(workspace.source().catalog.object_count(), count + 1);
     assert_eq!(workspace.document().objects.len(), count);
     seek(&mut workspace, before);
-    assert_eq!(workspace.live(new), ObjectStatus::NotCreated);
+    assert_eq!(workspace.status(new), ObjectStatus::NotCreated);
     let add_deleted_owner = UserAction::Change(b, Change::AddOwner(owner_of(workspace.source(), a)));
     assert_eq!(
         perform(&mut workspace, &add_deleted_owner).unwrap_err().reason,

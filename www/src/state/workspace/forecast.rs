@@ -26,7 +26,7 @@ impl Workspace {
             for _ in 0..steps {
                 let next = world.next_startup_action();
                 if next.is_none_or(|action| world.apply_silently(&action).is_err()) {
-                    self.scenario_world = self.scenario_file.as_ref().map(|_| world.clone());
+                    self.scenario_world = self.previewed.as_ref().map(|_| world.clone());
                     self.start = without_deletion(world, self.assumed_owners.clone());
                     return false;
                 }

@@ -49,7 +49,7 @@ pub struct Workspace {
     /// The kinds that were listed completely. Empty unless a live cluster was read.
     listed: Set<KindId>,
     run: Option<DeletionSession>,
-    scenario_file: Option<Rc<PreviewedScenario>>,
+    previewed: Option<Rc<PreviewedScenario>>,
     /// The world in which the scenario starts: the caches are filled, but the controllers have not acted.
     scenario_world: Option<World>,
     startup_steps: u64,
@@ -119,13 +119,13 @@ impl Workspace {
         Workspace::in_world(source, world, objects, assumed)
     }
 
-    pub fn from_scenario(scenario_file: PreviewedScenario) -> Self {
-        let scenario = &scenario_file.scenario;
-        let source = Rc::new(scenario_file.source());
+    pub fn from_scenario(previewed: PreviewedScenario) -> Self {
+        let scenario = &previewed.scenario;
+        let source = Rc::new(previewed.source());
         let (config, objects) = (scenario.config.clone(), scenario.objects.clone());
         let workspace = if config.is_snapshot() {
             let snapshot = Snapshot::new(
-                scenario_file.cluster(),
+                previewed.cluster(),
                 objects,
                 &Set::default(),
                 config,
@@ -133,14 +133,14 @@ impl Workspace {
             );
             complete(Workspace::from_snapshot(source, snapshot, &mut Pace::default()))
         } else {
-            let mut world = World::new(config, scenario_file.cluster(), scenario.seed);
+            let mut world = World::new(config, previewed.cluster(), scenario.seed);
             if scenario.namespaces_assumed {
                 world.assume_namespaces();
             }
             Workspace::in_world(source, world, objects, Set::default())
         };
         Workspace {
-            scenario_file: Some(Rc::new(scenario_file)),
+            previewed: Some(Rc::new(previewed)),
             ..workspace
         }
     }
@@ -165,7 +165,7 @@ impl Workspace {
             v1_fixes: Vec::new(),
             listed: Set::default(),
             run: None,
-            scenario_file: None,
+            previewed: None,
             scenario_world: None,
             startup_steps: 0,
         }
@@ -249,9 +249,7 @@ impl Workspace {
 
     /// The scenario file that was opened, if any.
     pub fn scenario_file(&self) -> Option<&ScenarioSource> {
-        self.scenario_file
-            .as_ref()
-            .map(|scenario_file| &scenario_file.scenario_file)
+        self.previewed.as_ref().map(|previewed| &previewed.scenario_file)
     }
 
     /// The world before any deletion or playback.

@@ -1,7 +1,7 @@
 //! Starts and ends the run of a workspace, and reads its shown step.
 
 use super::Workspace;
-use crate::cluster::{Catalog, ObjectId, ObjectStatus, Source, status, status_in_run};
+use crate::cluster::{Catalog, ObjectId, ObjectStatus, status, status_in_run};
 use crate::state::share::deletion;
 use crate::state::{DeletionSession, Frame, OpenScenario};
 use kubeloupe_core::analyse::{Cascade, delete_request};
@@ -46,16 +46,16 @@ impl Workspace {
     /// is no scenario.
     pub fn start_scenario(&mut self) -> bool {
         self.end_run();
-        let (Some(scenario_file), Some(world)) = (&self.scenario_file, &self.scenario_world) else {
+        let (Some(previewed), Some(world)) = (&self.previewed, &self.scenario_world) else {
             return false;
         };
         self.run = Some(DeletionSession::from_scenario(
             world.clone(),
             &self.source,
-            scenario_file.scenario.clone(),
+            previewed.scenario.clone(),
             self.startup_steps,
         ));
-        let catalog = scenario_file.with_created(&self.source.catalog);
+        let catalog = previewed.with_created(&self.source.catalog);
         if catalog.entry_count() > self.source.catalog.entry_count() {
             self.extend_source(catalog);
         }
@@ -65,20 +65,20 @@ impl Workspace {
     /// Discards the run and the objects that it created.
     pub fn end_run(&mut self) {
         self.run = None;
-        if let Some(opened) = self.original_source.take() {
-            self.source = opened;
+        if let Some(original) = self.original_source.take() {
+            self.source = original;
         }
     }
 
     /// The scenario and its outcome, if the run plays one.
     pub fn open_scenario(&self) -> Option<OpenScenario> {
-        let (scenario_file, run, world) = (
-            self.scenario_file.as_ref()?,
+        let (previewed, run, world) = (
+            self.previewed.as_ref()?,
             self.run.as_ref()?,
             self.scenario_world.as_ref()?,
         );
         run.is_scripted()
-            .then(|| scenario_file.open_scenario(&self.source.catalog, world, run.action_positions()))
+            .then(|| previewed.open_scenario(&self.source.catalog, world, run.action_positions()))
     }
 
     /// The steps in which the controllers filled their caches. Playback starts after them.
@@ -88,9 +88,9 @@ impl Workspace {
 
     /// The scenario's schedule.
     pub fn schedule(&self) -> Schedule {
-        self.scenario_file
+        self.previewed
             .as_ref()
-            .map_or(Schedule::Fair, |scenario_file| scenario_file.scenario.schedule)
+            .map_or(Schedule::Fair, |previewed| previewed.scenario.schedule)
     }
 
     pub fn run(&self) -> Option<&DeletionSession> {
@@ -126,7 +126,7 @@ impl Workspace {
     }
 
     /// The state of an object at the shown step.
-    pub fn live(&self, id: ObjectId) -> ObjectStatus {
+    pub fn status(&self, id: ObjectId) -> ObjectStatus {
         match &self.run {
             Some(run) => status_in_run(run.world(), &self.source.catalog, run.log(), id),
             None => status(self.world(), &self.source.catalog, id),
@@ -142,10 +142,11 @@ impl Workspace {
     }
 
     /// Adds what playback has created to the source. This copies the catalog, so it is not done after every step.
-    /// Returns the source if it changed.
-    pub fn update_source(&mut self) -> Option<Rc<Source>> {
+    pub(super) fn update_source(&mut self) {
         let is_stale = self.is_source_stale();
-        let run = self.run.as_mut().filter(|_| is_stale)?;
+        let Some(run) = self.run.as_mut().filter(|_| is_stale) else {
+            return;
+        };
         let mut catalog = run
             .recorder
             .extended
@@ -153,14 +154,13 @@ impl Workspace {
             .unwrap_or_else(|| self.source.catalog.clone());
         catalog.extend_names(run.world().cluster());
         self.extend_source(catalog);
-        Some(self.source.clone())
     }
 
     /// Uses an extended catalog until the run ends.
     pub(super) fn extend_source(&mut self, catalog: Catalog) {
         let source = self.source.with_catalog(catalog);
-        let opened = std::mem::replace(&mut self.source, Rc::new(source));
-        self.original_source.get_or_insert(opened);
+        let original = std::mem::replace(&mut self.source, Rc::new(source));
+        self.original_source.get_or_insert(original);
         if let Some(run) = &mut self.run {
             run.recorder.source = self.source.clone();
         }

@@ -262,7 +262,7 @@ fn styles(
         let styling = Styling {
             catalog: &source.catalog,
             world,
-            state: &|id| stores.cluster.live(id),
+            state: &|id| stores.cluster.status(id),
             forecast: outcomes.filter(|_| playback.is_none()),
             playback,
             lang,

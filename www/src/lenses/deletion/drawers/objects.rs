@@ -120,7 +120,7 @@ pub fn Objects(props: &Props) -> Html {
             }
         });
         let live = if is_running {
-            stores.cluster.live(id)
+            stores.cluster.status(id)
         } else {
             ObjectStatus::Exists
         };

@@ -39,7 +39,7 @@ pub fn Details(props: &Props) -> Html {
             rejection.set(result.err().map(|rejection| rejection.reason.message(lang)));
         })
     };
-    let (live, is_editing) = (stores.cluster.live(id), playback.is_editing());
+    let (live, is_editing) = (stores.cluster.status(id), playback.is_editing());
     let can_change = if is_editing {
         !(catalog.is_absent(id) || catalog.is_implied(id) || catalog.is_created(id))
     } else {
