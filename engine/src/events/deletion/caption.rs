@@ -19,7 +19,7 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
         Consequence::Gone => tr!(lang, event_then_gone, kind = kind),
-        Consequence::Held(finalizer) => tr!(lang, event_then_held, finalizer = names.text(finalizer)),
+        Consequence::BlockedByFinalizer(finalizer) => tr!(lang, event_then_held, finalizer = names.text(finalizer)),
         Consequence::GracePeriod(seconds) => tr!(lang, event_then_grace_period, seconds = seconds),
         Consequence::Collected(policy) => tr!(
             lang,
@@ -28,7 +28,7 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
             foreground = (policy == Policy::Foreground)
         ),
         Consequence::Kept => tr!(lang, event_then_kept, kind = kind),
-        Consequence::Stripped => tr!(lang, event_then_stripped, kind = kind),
+        Consequence::OwnerReferencesRemoved => tr!(lang, event_then_stripped, kind = kind),
     };
     tr!(lang, event_sentences, first = first, second = second)
 }

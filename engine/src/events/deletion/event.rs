@@ -75,11 +75,11 @@ pub(super) enum Consequence {
     None,
     Unchanged,
     Gone,
-    Held(Name),
+    BlockedByFinalizer(Name),
     GracePeriod(i64),
     Collected(Policy),
     Kept,
-    Stripped,
+    OwnerReferencesRemoved,
     OwnerGone,
 }
 

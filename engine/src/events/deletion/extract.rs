@@ -17,7 +17,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
     let decided = step.effects.iter().find_map(|effect| match effect {
         Effect::Decided { decision, .. } => match decision {
             Decision::Keep => Some(Consequence::Kept),
-            Decision::StripReferences { .. } => Some(Consequence::Stripped),
+            Decision::StripReferences { .. } => Some(Consequence::OwnerReferencesRemoved),
             Decision::Delete(policy) => Some(Consequence::Collected(*policy)),
             _ => None,
         },
@@ -178,7 +178,7 @@ fn held_by(object: &Object) -> Consequence {
         Some(seconds @ 1..) => Consequence::GracePeriod(seconds),
         _ => finalizers(object)
             .next()
-            .map_or(Consequence::None, Consequence::Held),
+            .map_or(Consequence::None, Consequence::BlockedByFinalizer),
     }
 }
 
