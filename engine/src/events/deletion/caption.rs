@@ -19,7 +19,9 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
         Consequence::Gone => tr!(lang, event_then_gone, kind = kind),
-        Consequence::BlockedByFinalizer(finalizer) => tr!(lang, event_then_held, finalizer = names.text(finalizer)),
+        Consequence::BlockedByFinalizer(finalizer) => {
+            tr!(lang, event_then_held, finalizer = names.text(finalizer))
+        }
         Consequence::GracePeriod(seconds) => tr!(lang, event_then_grace_period, seconds = seconds),
         Consequence::Collected(policy) => tr!(
             lang,

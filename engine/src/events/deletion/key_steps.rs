@@ -19,7 +19,7 @@ pub struct KeySteps {
     edges: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it first did.
     involved: Map<Name, usize>,
-    /// Events that retries repeat, each with the position at which it was important.
+    /// Events already reported as key steps, with their positions, so that a retry does not report them again.
     shown: Map<(Name, Kind), usize>,
     changes: Vec<(usize, closing::Change, Name)>,
     pub(crate) affected: AffectedObjects,
@@ -154,7 +154,8 @@ impl KeySteps {
             Kind::Queued(QueueName::GraphChanges, QueueReason::Observed)
             | Kind::Dequeued(_)
             | Kind::VirtualNode("observed") => true,
-            // A worker can also find an observed object gone. Its lookup is a key step only for a virtual node.
+            // A worker's GET can also return NotFound for a non-virtual node. Report the removal only if the virtual
+            // delete event was a key step.
             Kind::VirtualNode("removed") => {
                 return !self.shown.contains_key(&(
                     event.subject.uid,

@@ -317,7 +317,7 @@ impl Steps<'_> {
         pill(drawing, key, rect, text, size, Style { ink, ..style })
     }
 
-    /// Lays a button over a card. A button's name must contain its visible text, which is too long in a card.
+    /// Lays a button over a card. The card itself is not the button, because its accessible name would have to include all of the card's text.
     pub(super) fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
         if self.layout.interactive {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);
