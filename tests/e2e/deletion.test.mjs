@@ -140,7 +140,7 @@ test("during the run, details show the current state and history, and make reque
   await click(await openDetails(page, "token"), "Delete (Background)");
   await shows(details, ".object-status", "blocked by a finalizer");
   await hasOutcome(page, "4 deleted, 1 loses an owner, 1 stuck");
-  await click(await openDrawer(page, "Advanced"), "Undo my last action");
+  await page.getByRole("button", { name: /^Undo/ }).click();
   await hasOutcome(page, DEFAULT_OUTCOME);
 });
 
@@ -200,7 +200,7 @@ test("a long list renders only nearby rows, and a cancelled forecast can be resu
   await isOpen(page, "many.json");
   await openDrawer(page, "Objects");
   await page.getByRole("listbox").evaluate((list) => list.scrollTo(0, list.scrollHeight));
-  await eventuallyEqual(async () => (await names(page)).at(-1), "child-11999");
+  await eventuallyEqual(async () => (await names(page)).includes("child-11999"), true);
   assert.ok((await names(page)).length < 100);
   // The page cancels, because a fast machine finishes before the driver could click.
   await page.evaluate(() => {

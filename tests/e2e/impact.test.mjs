@@ -24,9 +24,11 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await shows(summary, "h3", /377 objects in \d+ namespaces/);
   await shows(summary, ".suggestions button", /Namespace\s*db.*volume claims/);
   await assertAccessible(page);
-  await summary.getByRole("button", { name: /StatefulSet.*queue/ }).click();
-  await shows(page, ".data-loss", /Volumes destroyed 2.*db\/.*queue-0/);
-  await summary.waitFor({ state: "detached" });
+  await summary.getByRole("button", { name: /^Namespace/ }).click();
+  await shows(page, ".data-loss", "Volumes destroyed 4");
+  await page.locator('[data-subject="Pod db/redis-0"]').waitFor();
+  await previewDeletion(page, "kind:statefulset redis");
+  await shows(page, ".data-loss", /Volumes destroyed 2.*db\/.*redis-0/);
   await shows(await openDrawer(page, "Objects"), ".object-row:first-child", "Reclaim policy Delete destroys the data");
   await assertAccessible(page);
 

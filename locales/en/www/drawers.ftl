@@ -83,7 +83,6 @@ scenario_closed = No scenario is open.
 advanced_steps = Steps
 advanced_collector = Collector metrics
 advanced_not_started = Start a deletion to step through its timers and API calls.
-advanced_undo = Undo my last action
 advanced_calls = API calls in this step
 advanced_no_calls = This step makes no API calls.
 advanced_injected = injected fault

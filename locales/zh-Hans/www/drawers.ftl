@@ -71,7 +71,6 @@ scenario_closed = 没有打开的场景。
 advanced_steps = 步骤
 advanced_collector = 收集器指标
 advanced_not_started = 开始删除后，即可逐步查看定时器和 API 调用。
-advanced_undo = 撤销我的上一个操作
 advanced_calls = 此步骤的 API 调用
 advanced_no_calls = 此步骤没有 API 调用。
 advanced_injected = 注入的故障

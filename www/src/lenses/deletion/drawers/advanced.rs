@@ -1,5 +1,5 @@
 use super::metrics::CollectorMetrics;
-use super::parts::{button, limited_list, run};
+use super::parts::{limited_list, run};
 use crate::state::Frame;
 use crate::store::{Stores, use_playback, use_stores};
 use crate::text::{describe_action, format_clock, timer_event, why_possible};
@@ -87,9 +87,6 @@ fn Steps() -> Html {
                     {jump(tr!(lang, jump_into), tr!(lang, jump_into_about), "I", has_next && frame.attempt_next, command(|stores| stores.playback.step_into()))}
                     {jump(tr!(lang, jump_over), tr!(lang, jump_over_about), "V", has_next, command(|stores| stores.playback.step_over()))}
                 </ul>
-                if playback.can_undo_action {
-                    <p class="actions">{button(tr!(lang, advanced_undo), command(|stores| stores.playback.undo_action()))}</p>
-                }
                 {calls(lang, frame)}
             } else {
                 <p class="hint">{tr!(lang, advanced_not_started)}</p>

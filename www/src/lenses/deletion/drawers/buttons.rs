@@ -1,3 +1,4 @@
+use super::scenario::checks_badge;
 use super::{DrawerKind, DrawerProps};
 use crate::components::FateMark;
 use crate::hooks::use_lens_keys;
@@ -59,9 +60,10 @@ pub fn DrawerButtons(DrawerProps { open, on_open }: &DrawerProps) -> Html {
             }
             if let Some(scenario) = &forecast.scenario {
                 {button(DrawerKind::Scenario, tr!(lang, scenario_title), html! {
-                    if !scenario.expectations.is_empty() {
-                        {super::scenario::checks_badge(lang, scenario)}
-                    }
+                    <>
+                        <span class="badge scenario-title">{cluster.source.as_ref().map(|source| source.name.clone())}{" "}</span>
+                        if !scenario.expectations.is_empty() { {checks_badge(lang, scenario)} }
+                    </>
                 })}
             }
             {button(DrawerKind::Advanced, tr!(lang, playback_advanced), Html::default())}

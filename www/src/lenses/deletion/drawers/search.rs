@@ -123,3 +123,31 @@ impl Query {
         ranks.min().unwrap_or(2)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::search;
+    use crate::cluster::Sample;
+    use crate::state::opened_sample;
+
+    #[test]
+    fn rows_follow_owners_until_search_words_rank_them() {
+        let source = opened_sample(Sample::BASIC);
+        let cases = [
+            ("ns:shop", "api .token web .shared .web-1 ..web-1-a ..web-1-b"),
+            ("kind:rs kind:pods", "web-1 .web-1-a .web-1-b"),
+            ("ns:-", "shop"),
+            ("WEB-1-b", "web-1-b"),
+            ("deploy web", "web"),
+            ("shop/to", "token"),
+            ("u-shared", "shared"),
+            ("shop kind:secret kind:namespace", "shop token"),
+            ("web api", ""),
+        ];
+        for (query, expected) in cases {
+            let rows = search(&source, None, query).into_iter();
+            let names = rows.map(|row| ".".repeat(row.depth.into()) + source.catalog.name_of(row.id));
+            assert_eq!(names.collect::<Vec<_>>().join(" "), expected, "{query}");
+        }
+    }
+}
