@@ -60,7 +60,7 @@ test("a simulated fix updates the findings, and is part of the exports", async (
     await page.getByRole("button", { name }).first().click();
     return readFile(await (await download).path(), "utf8");
   };
-  const { actions } = JSON.parse(await saved("JSON"));
+  const { actions } = JSON.parse(await saved("Save scenario"));
   assert.deepEqual([actions[0].patch.name, actions[1].fault], ["held", { discoveryRecovers: {} }]);
   assert.match(await saved("Markdown"), /Risk:.*3 resolved, 19 remain.*discoveryRecovers.*Findings: 19/s);
 });
