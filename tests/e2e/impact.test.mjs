@@ -29,7 +29,8 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await page.locator('[data-subject="Pod db/redis-0"]').waitFor();
   await previewDeletion(page, "kind:statefulset redis");
   await shows(page, ".data-loss", /Volumes destroyed 2.*db\/.*redis-0/);
-  await shows(await openDrawer(page, "Objects"), ".object-row:first-child", "Reclaim policy Delete destroys the data");
+  await page.getByRole("button", { name: "List the affected objects" }).click();
+  await shows(page, ".object-row:first-child", "Reclaim policy Delete destroys the data");
   await assertAccessible(page);
 
   await chooseSource(page, "Kubernetes version");
@@ -60,7 +61,7 @@ test("objects that controllers create are counted, and are listed during the run
   await shows(page, ".object-history", "creates");
 
   // Another deletion ends the run, and the created objects leave with it.
-  await page.keyboard.press("Home");
+  await page.locator(".dock").getByRole("slider").fill("0");
   await previewDeletion(page, "kind:deployment ns:shop web");
   await (await openDrawer(page, "Objects")).getByRole("combobox").fill("");
   await shows(page, ".drawer-foot", "139 objects");

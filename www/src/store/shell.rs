@@ -85,7 +85,7 @@ impl ShellStore {
             revealed: false,
             problem: None,
             // A user who serves the page with `kubectl proxy` wants to read that cluster.
-            sheet: (host.is_page() && behind_proxy()).then_some(Sheet::Open),
+            sheet: (host.is_page() && behind_proxy()).then_some(Sheet::LiveCluster),
         };
         ShellStore {
             host: host.clone(),

@@ -1,4 +1,3 @@
-use super::DrawerKind;
 use super::outcome::requested_outcomes;
 use super::parts::{button, full_name, limited_list, object_link, run, sentence_list, styled_name};
 use super::totals::Totals;
@@ -19,7 +18,8 @@ const NAMED: usize = 12;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub source: Rc<Source>,
-    pub on_open: Callback<Option<DrawerKind>>,
+    /// Opens the unfiltered object list.
+    pub on_list: Callback<()>,
     pub on_details: Callback<ObjectId>,
 }
 
@@ -155,7 +155,7 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
                 {tr!(lang, forecast_scope)}
                 if unrelated > 0 { {" "}{tr!(lang, forecast_unrelated, count = unrelated)} }
             </p>
-            <p class="actions">{button(tr!(lang, forecast_list_objects), props.on_open.reform(|_| Some(DrawerKind::Objects)))}</p>
+            <p class="actions">{button(tr!(lang, forecast_list_objects), props.on_list.reform(drop))}</p>
             if !impact.if_finalized.is_empty() {
                 <h3>{tr!(lang, forecast_if_finalized)}</h3>
                 {limited_list(lang, "rows if-finalized", impact.if_finalized.len(), NAMED, &later)}

@@ -55,6 +55,13 @@ pub fn Drawers(props: &Props) -> Html {
             Some(DrawerKind::Findings)
         })
     };
+    let on_list = {
+        let query = query.setter();
+        on_open.reform(move |()| {
+            query.set(AttrValue::default());
+            Some(DrawerKind::Objects)
+        })
+    };
     let (class, title, body) = match kind {
         DrawerKind::Objects => {
             let setter = query.setter();
@@ -85,7 +92,7 @@ pub fn Drawers(props: &Props) -> Html {
         DrawerKind::Forecast => (
             "right wide forecast-drawer",
             tr!(lang, forecast_title).to_owned(),
-            html! { <Forecast {source} {on_open} {on_details} /> },
+            html! { <Forecast {source} {on_list} {on_details} /> },
         ),
         DrawerKind::Scenario => (
             "right scenario-drawer",
