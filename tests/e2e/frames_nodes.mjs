@@ -1,4 +1,4 @@
-// Measures how long the Nodes lens takes to simulate an hour of a zone's outage, and how responsive the page stays.
+// Measures how long the Nodes lens takes to simulate an hour in which a zone fails, and how responsive the page stays.
 // With `cargo xtask serve` running: `node tests/e2e/frames_nodes.mjs [NODES-PER-ZONE] [PODS-PER-NODE]`.
 import { APP_URL } from "./helpers/app.mjs";
 import { launch } from "./helpers/browser.mjs";

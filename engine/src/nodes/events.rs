@@ -174,7 +174,7 @@ impl NodeEvents {
                 });
             }
             NodeEffect::Queued { node, .. } => timeline
-                .add(step, "queued", &node_subject(step, node), Importance::First)
+                .add(step, "queued", &node_subject(step, node), Importance::Never)
                 .caption(|lang, name, count| tr!(lang, node_event_queued, name = name, count = count)),
             NodeEffect::MasterDisruptionEntered => {
                 let event = timeline.add(step, "allZonesDown", "", Importance::First);

@@ -13,6 +13,15 @@ const MAX_TILES: (usize, usize) = (100, 400);
 /// The least height of one count.
 pub(super) const COUNT_ROW: f64 = 24.0;
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Density {
+    /// For three or more stacked zones that would not fit otherwise.
+    Tight,
+    Compact,
+    /// Zones have room for labels, and for the reason for their rate.
+    Roomy,
+}
+
 pub(super) struct Layout {
     pub width: f64,
     pub height: f64,
@@ -21,8 +30,7 @@ pub(super) struct Layout {
     pub is_interactive: bool,
     /// Whether the drawing has no given height.
     pub is_figure: bool,
-    /// Whether zones have room for labels and for the reason for their rate.
-    pub is_roomy: bool,
+    pub density: Density,
     pub margin: f64,
     /// The space between a zone's border and its content.
     pub padding: f64,
@@ -62,6 +70,10 @@ impl Layout {
         )
     }
 
+    pub(super) fn is_roomy(&self) -> bool {
+        self.density == Density::Roomy
+    }
+
     /// The width of a zone's content.
     pub(super) fn inner_width(&self) -> f64 {
         self.body.width
@@ -88,39 +100,52 @@ impl Layout {
             .unwrap_or(1);
         let has_tiles = largest <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
         let detail = if has_tiles { detail } else { Detail::Named };
-        let legend = |has_pods| Legend::new(history, lang, detail, has_pods, text, inner);
+        let legend = |drawn| Legend::new(history, lang, detail, drawn, text, inner);
         let top = header::height(history, is_interactive, inner);
-        let bottom = legend(true).height + if is_interactive { 6.0 } else { 1.0 };
-        let available = viewport.height.map_or(0.0, |height| height - top - bottom);
+        let bottom = if is_interactive { 6.0 } else { 1.0 };
+        let available = viewport
+            .height
+            .map_or(0.0, |height| height - top - legend((true, true)).height - bottom);
         let offered = ((available + gap) / rows as f64 - gap).floor();
 
-        let arrange = |is_roomy: bool| {
-            let (padding, above, below) = if is_roomy {
-                (14.0, 88.0, 146.0)
-            } else {
-                (8.0, 54.0, 64.0)
+        let arrange = |density: Density| {
+            let (padding, above, below) = match density {
+                Density::Tight => (8.0, 47.0, 49.0),
+                Density::Compact => (8.0, 54.0, 64.0),
+                Density::Roomy => (14.0, 88.0, 146.0),
             };
             let body_width = zone_width - 2.0 * padding;
+            let tile = TileLayout::min_size(history, largest, body_width, viewport.height.is_none(), density);
             let needed = match has_tiles {
-                true => TileLayout::min_height(history, largest, body_width, viewport.height.is_none()),
+                true => TileLayout::min_height(largest, body_width, tile),
                 false => marks_of(history).count() as f64 * COUNT_ROW,
             };
             let body = Rect::new(padding, above, body_width, needed.max(offered - above - below));
-            (body, above + body.height + below)
+            (body, tile, above + body.height + below)
         };
-        let is_roomy = zone_width >= 290.0 && offered >= 410.0 && arrange(true).1 <= offered;
-        let (body, zone_height) = arrange(is_roomy);
+        let fits = |density| arrange(density).2 <= offered;
+        let density = if zone_width >= 290.0 && offered >= 410.0 && fits(Density::Roomy) {
+            Density::Roomy
+        } else if columns == 1 && rows >= 3 && !fits(Density::Compact) {
+            Density::Tight
+        } else {
+            Density::Compact
+        };
+        let (body, tile, zone_height) = arrange(density);
         let end = top + rows as f64 * (zone_height + gap) - gap;
-        let tiles = has_tiles.then(|| TileLayout::new(history, largest, body, text));
-        let mut legend = legend(tiles.as_ref().is_some_and(|tiles| tiles.pods.is_some()));
+        let tiles = has_tiles.then(|| TileLayout::new(history, largest, body, tile, text));
+        let drawn = tiles
+            .as_ref()
+            .map(|tiles| (!tiles.leases.is_empty(), tiles.pods.is_some()));
+        let mut legend = legend(drawn.unwrap_or_default());
         legend.origin = Point::new(margin + 2.0, end);
         Layout {
             width,
-            height: (end + bottom).max(viewport.height.unwrap_or(0.0)),
+            height: (end + legend.height + bottom).max(viewport.height.unwrap_or(0.0)),
             text,
             is_interactive,
             is_figure: viewport.height.is_none(),
-            is_roomy,
+            density,
             margin,
             padding: body.x,
             zone: Size {

@@ -38,14 +38,12 @@ impl Legend {
         history: &NodeHistory,
         lang: Lang,
         detail: Detail,
-        has_pods: bool,
+        (has_leases, has_pods): (bool, bool),
         size: f64,
         width: f64,
     ) -> Self {
-        let (has_leases, pods) = (
-            !history.leases.is_empty(),
-            if has_pods { &history.pods[..] } else { &[] },
-        );
+        let has_leases = has_leases && !history.leases.is_empty();
+        let pods = if has_pods { &history.pods[..] } else { &[] };
         let parts = [
             (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
             (

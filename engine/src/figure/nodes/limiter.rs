@@ -1,5 +1,6 @@
 //! A zone's taint queue, the gate whose token admits one node at a time, and the reason for its rate.
 
+use super::layout::Density;
 use super::scene::{BOLD, Scene, WARNING, circle};
 use super::{pods, tile, zone};
 use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate, whole_seconds};
@@ -16,10 +17,10 @@ struct Geometry {
 impl Geometry {
     fn of(scene: &Scene<'_>, zone: usize) -> Self {
         let (layout, origin) = (scene.layout, scene.layout.origin(zone));
-        let (above, height, radius, arrow) = if layout.is_roomy {
-            (34.0, 48.0, 29.0, 24.0)
-        } else {
-            (8.0, 32.0, 18.0, 16.0)
+        let (above, height, radius, arrow) = match layout.density {
+            Density::Tight => (5.0, 26.0, 14.0, 16.0),
+            Density::Compact => (8.0, 32.0, 18.0, 16.0),
+            Density::Roomy => (34.0, 48.0, 29.0, 24.0),
         };
         let (x, y) = (
             origin.x + layout.padding,
@@ -62,7 +63,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         PathSegment::Close,
     ];
     pen.path(&arrow, Some(Ink::Border), None);
-    if layout.is_roomy {
+    if layout.is_roomy() {
         pen.text(scene.text(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
     } else if queued == 0 {
         pen.text(scene.text(tr!(lang, node_queue_short_title), 9.0, middle + 4.5, Ink::Kind));
@@ -80,15 +81,16 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     } else {
         tr!(lang, node_rate_stopped).to_owned()
     };
-    let (width, size, y) = (
-        layout.inner_width(),
-        if layout.is_roomy { 17.0 } else { layout.text },
-        if layout.is_roomy { 29.0 } else { 17.0 },
-    );
+    let width = layout.inner_width();
+    let (size, y) = match layout.density {
+        Density::Tight => (layout.text, 13.5),
+        Density::Compact => (layout.text, 17.0),
+        Density::Roomy => (17.0, 29.0),
+    };
     let pen = drawing.group(format!("rate:{zone}"), lane.x, lane.y + lane.height + y);
     pen.describe("", title.clone());
     pen.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
-    if layout.is_roomy {
+    if layout.is_roomy() {
         let reason = reason(scene, &sample, rate, queued);
         pen.describe("", tr!(lang, nodes_described, name = title, marks = reason));
         pen.text(scene.text(&fit(&reason, layout.text * 0.94, width), 0.0, 20.0, Ink::Heading));
@@ -127,7 +129,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
         .iter()
         .map(|label| scene.pill_width(label) - 2.0)
         .fold(0.0, f64::max);
-    let (height, pitch) = (lane.height.min(36.0) - 8.0, width + 4.0);
+    let (height, pitch) = ((lane.height - 8.0).clamp(20.0, 28.0), width + 4.0);
     let mut shown = sample.queue.len().min(((lane.width - 6.0) / pitch) as usize);
     if shown < sample.queued {
         let counter = text_width(&format!("+{}", sample.queued), layout.text);
@@ -166,7 +168,7 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
 /// A ring that fills until the next token, which is then drawn inside it.
 fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64) {
     let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
-    let width = if scene.layout.is_roomy { 5.0 } else { 3.5 };
+    let width = if scene.layout.is_roomy() { 5.0 } else { 3.5 };
     circle(
         pen,
         centre,
@@ -180,19 +182,20 @@ fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64)
     let text = match wait {
         None => tr!(lang, node_gate_closed).to_owned(),
         Some(_) if level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
+        Some(seconds) if scene.layout.density == Density::Tight => seconds.to_string(),
         Some(seconds) => tr!(lang, node_seconds, seconds = seconds.to_string()),
     };
     pen.describe("", tr!(lang, node_gate_described, state = text));
     match wait {
-        None if !scene.layout.is_roomy => {
+        None if !scene.layout.is_roomy() => {
             pen.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
         }
-        Some(_) if level >= 0.999 && !scene.layout.is_roomy => {
+        Some(_) if level >= 0.999 && !scene.layout.is_roomy() => {
             circle(pen, centre, 7.0, Some(Ink::Accent), None)
         }
         _ => pen.text(
             Line {
-                bold: scene.layout.is_roomy,
+                bold: scene.layout.is_roomy(),
                 ..scene.text(&text, 0.0, 4.5, Ink::Text)
             }
             .centred(),

@@ -1,11 +1,14 @@
 //! The size of the nodes' tiles, and what fits in one.
 
+use super::layout::Density;
 use super::scene::BOLD;
 use crate::nodes::{NodeHistory, RosterNode};
 use crate::picture::{Point, Rect, Size, fit, text_width};
 
 /// With more Pods, they are drawn as part of their tiles, and do not travel.
 const MAX_POD_GROUPS: usize = 240;
+/// A lower tile has no room for a Lease.
+const MIN_LEASE_HEIGHT: f64 = 22.0;
 /// The least size of a Pod with its name and state.
 const NAMED_POD: (f64, f64) = (76.0, 60.0);
 
@@ -74,39 +77,57 @@ fn gap_for(nodes: usize) -> f64 {
     if nodes <= 12 { 6.0 } else { 3.0 }
 }
 
-/// The least size of a tile in a zone of `nodes` nodes.
-fn min_size(history: &NodeHistory, nodes: usize, width: f64, is_figure: bool) -> (f64, f64) {
-    let (leases, pods) = (lease_count(history) as f64, pod_places(history));
-    match nodes {
-        _ if history.roster.nodes.len() <= 4 && pods <= 6 && width >= 240.0 => {
-            let rows = pods.div_ceil(3) as f64;
-            (252.0_f64.min(width), 54.0 + 20.0 * leases + NAMED_POD.1 * rows)
-        }
-        ..=12 if is_figure => (48.0, 43.0 + 5.0 * leases),
-        ..=12 => (50.0, 39.0 + 5.0 * leases),
-        _ => (if is_figure { 22.0 } else { 28.0 }, 20.0 + 5.0 * leases.max(1.0)),
-    }
-}
-
 impl TileLayout {
+    /// The least width and height of a tile in a zone of `nodes` nodes.
+    pub(super) fn min_size(
+        history: &NodeHistory,
+        nodes: usize,
+        width: f64,
+        is_figure: bool,
+        density: Density,
+    ) -> (f64, f64) {
+        let (leases, pods) = (lease_count(history) as f64, pod_places(history));
+        match (nodes, is_figure, density) {
+            _ if history.roster.nodes.len() <= 4 && pods <= 6 && width >= 240.0 => {
+                let rows = pods.div_ceil(3) as f64;
+                (252.0_f64.min(width), 54.0 + 20.0 * leases + NAMED_POD.1 * rows)
+            }
+            (..=12, true, Density::Tight) => (39.0, 35.0 + 5.0 * leases),
+            (..=12, true, _) => (48.0, 43.0 + 5.0 * leases),
+            (..=12, false, _) => (50.0, 37.0 + 5.0 * leases),
+            (_, true, Density::Tight) => (14.0, 14.0),
+            _ => (if is_figure { 22.0 } else { 28.0 }, 20.0 + 5.0 * leases.max(1.0)),
+        }
+    }
+
     /// The least height for the tiles of a zone.
-    pub(super) fn min_height(history: &NodeHistory, nodes: usize, width: f64, is_figure: bool) -> f64 {
-        let (gap, (min_width, min_height)) = (gap_for(nodes), min_size(history, nodes, width, is_figure));
+    pub(super) fn min_height(nodes: usize, width: f64, (min_width, min_height): (f64, f64)) -> f64 {
+        let gap = gap_for(nodes);
         let columns = (((width + gap) / (min_width + gap)) as usize).max(1);
         nodes.div_ceil(columns) as f64 * (min_height + gap) - gap
     }
 
     /// Fills `body` with the tiles of the largest zone, which has `nodes` nodes.
-    pub(super) fn new(history: &NodeHistory, nodes: usize, body: Rect, text: f64) -> Self {
-        let (gap, (min_width, min_height)) =
-            (gap_for(nodes), min_size(history, nodes, body.width, text < 13.0));
+    pub(super) fn new(
+        history: &NodeHistory,
+        nodes: usize,
+        body: Rect,
+        (min_width, min_height): (f64, f64),
+        text: f64,
+    ) -> Self {
+        let gap = gap_for(nodes);
         let score = |Size { width, height }| {
             let fits = width + 0.01 >= min_width && height + 0.01 >= min_height;
             (width / 1.2).min(height) + if fits { 1000.0 } else { 0.0 }
         };
         let (columns, cell) = best_grid(nodes, body, gap, &score);
         let (width, height) = (cell.width.floor(), cell.height.min(1.3 * cell.width).floor());
-        let (leases, places) = (lease_count(history), pod_places(history));
+        let leases = if height < MIN_LEASE_HEIGHT {
+            0
+        } else {
+            lease_count(history)
+        };
+        let places = pod_places(history);
 
         let named_rows = places.div_ceil((((width - 20.0) / NAMED_POD.0) as usize).max(1));
         let named_height = 54.0 + 20.0 * leases as f64 + NAMED_POD.1 * named_rows as f64;
@@ -134,6 +155,9 @@ impl TileLayout {
             Detail::Card if width < 140.0 => (6.0, (13.0, 20.0), 28.0, 5.0, 8.0, 20.0),
             Detail::Card => (9.0, (15.0, 22.0), 31.0, 6.0, 9.0, 20.0),
             Detail::Small if height >= 40.0 => (4.0, (text, 16.0), 21.0, 3.0, 5.0, 3.0),
+            Detail::Small if height < MIN_LEASE_HEIGHT => {
+                (1.0, (text, height / 2.0 + 4.5), height, 0.0, 0.0, 0.0)
+            }
             Detail::Small => (3.0, (text, 14.5), 18.0, 3.0, 5.0, 2.0),
         };
         let inner = width - 2.0 * padding;

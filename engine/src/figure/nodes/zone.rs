@@ -1,6 +1,6 @@
 //! A zone: its name and state, the share of its nodes that are not ready, and the counts that replace many tiles.
 
-use super::layout::COUNT_ROW;
+use super::layout::{COUNT_ROW, Density};
 use super::scene::{BAD, BOLD, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours, marks_of};
 use super::{ZoneControl, limiter};
 use crate::nodes::{Mark, zone_state};
@@ -52,10 +52,10 @@ pub(super) fn count_key(zone: usize, mark: Mark) -> String {
 
 fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &str, colours: Colours) {
     let (layout, lang, origin) = (scene.layout, scene.lang, scene.layout.origin(zone));
-    let (size, height, top) = if layout.is_roomy {
-        (18.0, 30.0, 10.0)
-    } else {
-        (layout.text + 2.0, 26.0, 5.0)
+    let (size, height, top) = match layout.density {
+        Density::Tight => (layout.text + 2.0, 24.0, 4.0),
+        Density::Compact => (layout.text + 2.0, 26.0, 5.0),
+        Density::Roomy => (18.0, 30.0, 10.0),
     };
     let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
     let name = scene.history.roster.zones[zone].name(lang);
@@ -158,14 +158,14 @@ fn draw_share(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, colours: Co
         origin.x + layout.padding,
         origin.y + layout.body.y,
     );
-    let track = if layout.is_roomy {
+    let track = if layout.is_roomy() {
         pen.text(scene.text(&label, 0.0, -26.0, Ink::Heading));
         let x = (width * threshold).min(width - 16.0).max(label_width + 16.0);
         pen.text(scene.text(&percent, x, -26.0, Ink::Heading).centred());
         Rect::new(0.0, -19.0, width, 8.0)
     } else {
-        pen.text(scene.text(&label, 0.0, -8.0, Ink::Heading));
-        Rect::new(label_width, -15.0, (width - label_width).max(0.0), 6.0)
+        pen.text(scene.text(&label, 0.0, -6.0, Ink::Heading));
+        Rect::new(label_width, -13.5, (width - label_width).max(0.0), 6.0)
     };
     let ink = if colours == BAD || colours == WARNING {
         colours.0
