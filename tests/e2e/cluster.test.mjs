@@ -121,6 +121,7 @@ test("a path without an API is reported", async (t) => {
   const page = await openDeletion(browser, t, { url: cluster.url, expected: /status of 404/ });
   await readButton(page).click();
   await page.getByText("There is no Kubernetes API at this path").waitFor();
+  await page.getByRole("button", { name: "Dismiss" }).click();
   await chooseSource(page, "Read a live cluster");
   await page.getByLabel("API path prefix").fill("https://other.example/");
   await readButton(page).click();

@@ -35,7 +35,7 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
 
   await chooseSource(page, "Kubernetes version");
   await page.locator(".controller-picker summary").click();
-  await page.getByLabel("pvc-protection").uncheck();
+  await page.getByRole("checkbox", { name: "pvc-protection" }).uncheck();
   await shows(page, ".outcome-button", "2 stuck");
   await page.locator(".sheet").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Share", exact: true }).click();
