@@ -100,13 +100,18 @@ pub fn Prompt(props: &Props) -> Html {
         }
     };
     let onsubmit = {
-        let (command, replace, on_submit) =
-            (text.trim().to_owned(), replace.clone(), props.on_submit.clone());
+        let (input, replace, on_submit) = (input.clone(), replace.clone(), props.on_submit.clone());
         move |event: SubmitEvent| {
             event.prevent_default();
+            // On a busy page, the field can be ahead of the last render.
+            let Some(input) = input.cast::<HtmlInputElement>() else {
+                return;
+            };
+            let command = input.value().trim().to_owned();
+            input.set_value("");
             replace.emit(String::new());
             if !command.is_empty() {
-                on_submit.emit(command.clone());
+                on_submit.emit(command);
             }
         }
     };
