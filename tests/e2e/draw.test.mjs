@@ -138,7 +138,8 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await chooseSource(page, "New drawing");
   await button(page, "Another kind or name…").click();
   const form = page.getByRole("dialog", { name: "Add object" });
-  await form.getByLabel("Kind").fill("Database");
+  // The fields for a Pod come and go while the kind is typed.
+  await form.getByLabel("Kind").pressSequentially("PodGroup");
   await form.getByLabel("apiVersion").fill("v1");
   await form.getByLabel("Namespace").fill("data");
   await page.keyboard.press("Enter");
@@ -146,6 +147,6 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await assertAccessible(page);
   await form.getByLabel("apiVersion").fill("db.example.com/v1");
   await page.keyboard.press("Enter");
-  await itemOf(page, "Database database-1", "Add a dependent").click();
+  await itemOf(page, "PodGroup podgroup-1", "Add a dependent").click();
   await box(page, "ConfigMap data/config").waitFor();
 });

@@ -73,7 +73,7 @@ test("the workbench's prompt and glossary", async (t) => {
     await button("Copy link").click();
     const { hash } = new URL(await copied(page, /#v3\//));
     const download = page.waitForEvent("download");
-    await button("JSON").click();
+    await button("Save scenario").click();
     const { actions } = JSON.parse(await readFile(await (await download).path(), "utf8"));
     const verbs = actions.flatMap(({ at, ...action }) => Object.keys(action));
     assert.deepEqual(verbs, ["patch", "scale", "patch", "delete", "patch"]);
