@@ -25,7 +25,8 @@ async function openLens(t, context = {}) {
 
 const button = (lens, name) => lens.getByRole("button", { name, exact: true });
 const outcomeIs = (lens, text) => lens.locator('.outcome [data-complete="true"]:visible', { hasText: text }).waitFor();
-const texts = (lens, key) => lens.locator(`[data-key^="${key}"]`).allTextContents();
+const texts = async (lens, key) =>
+  (await lens.locator(`[data-key^="${key}"]`).allTextContents()).map((text) => text.trim());
 const time = async (lens) => Number(await lens.locator(".dock").getAttribute("data-time")) / 1e9;
 const jsonFile = (name, value) => ({ name, mimeType: "application/json", buffer: Buffer.from(JSON.stringify(value)) });
 
@@ -144,7 +145,7 @@ test("Settings changes faults, flags and the cluster, and compares two runs", as
   await lens.getByLabel("Nodes per zone").fill("150");
   await lens.getByLabel("Pods per node").fill("0");
   await button(lens, "Generate cluster").click();
-  await lens.locator('[data-key="count:0:ready"]', { hasText: "Ready150" }).waitFor();
+  await lens.locator('[data-key="count:0:ready"]', { hasText: "Ready 150" }).waitFor();
 
   await chooseExample(lens, "circuit breaker on");
   await outcomeIs(lens, "all nodes stay ready");
