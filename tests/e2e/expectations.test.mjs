@@ -21,7 +21,8 @@ const control = (page, id) => lens(page).locator(`[data-control="${id}"]`);
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const item = (page, name) => lens(page).locator('[role^="menuitem"]').filter({ hasText: name }).first();
 const simulated = (page) => lens(page).locator('.dock[data-complete="true"]').waitFor();
-const shows = (page, key, text) => eventuallyEqual(() => part(page, key).allTextContents(), [text]);
+const texts = async (locator) => (await locator.allTextContents()).map((text) => text.trim());
+const shows = (page, key, text) => eventuallyEqual(() => texts(part(page, key)), [text]);
 
 /** The desired, stored and cached Pods of each ReplicaSet in each run, such as "3 3 0, 3 6 0". */
 async function pods(page) {
@@ -92,8 +93,8 @@ async function assertRestored(t, page, { isFile = false } = {}) {
 
 test("the examples show the whole loop without scrolling", async (t) => {
   const page = await open(t);
-  await shows(page, "1:stored-count", "6 Pods3 too many");
-  await shows(page, "0:counter:0", "3creations");
+  await shows(page, "1:stored-count", "6 Pods 3 too many");
+  await shows(page, "0:counter:0", "3 creations");
   await lens(page).getByText("Outcome: 3 Pods created with expectations, 9 without").waitFor();
   const stage = await lens(page)
     .locator(".stage-picture")
@@ -110,11 +111,14 @@ test("the examples show the whole loop without scrolling", async (t) => {
 
   await choose(page, "Quota and slow start", "quota");
   await shows(page, "0:totals", "10 created, 5 rejected, 85 not sent");
-  await eventuallyEqual(() => lens(page).locator('[data-key^="0:batch:"]').allTextContents(), ["1", "2", "4", "8"]);
+  await eventuallyEqual(() => texts(lens(page).locator('[data-key^="0:batch:"]')), ["1", "2", "4", "8"]);
   await jump(page, "End");
-  await shows(page, "0:stored", "✓×100");
+  await shows(page, "0:stored", "✓ ×100");
   await button(page, "Charts").click();
-  await page.getByRole("cell", { name: /Created 0 of 90 Pods/ }).first().waitFor();
+  await page
+    .getByRole("cell", { name: /Created 0 of 90 Pods/ })
+    .first()
+    .waitFor();
   await assertAccessible(page);
 });
 
@@ -129,7 +133,7 @@ test("Next plays the requests, and Play reaches the next key steps", async (t) =
   const requests = new Set();
   await eventuallyEqual(async () => {
     await page.clock.runFor(250);
-    for (const text of await lens(page).locator('[data-key^="0:request:"]').allTextContents()) requests.add(text);
+    for (const text of await texts(lens(page).locator('[data-key^="0:request:"]'))) requests.add(text);
     return [...requests];
   }, ["POST", "POST ×2", "POST ×4", "POST ×8"]);
 });

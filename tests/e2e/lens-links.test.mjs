@@ -78,7 +78,7 @@ async function advance(page) {
   assert.ok(Number(step) > 0 && Number(step) < Number(steps), `${step} of ${steps}`);
 }
 
-async function drop(page, name, text, title = name) {
+async function drop(page, name, text, title = name, arrived = undefined) {
   await page.evaluate(
     ([name, text]) => {
       const dataTransfer = new DataTransfer();
@@ -87,7 +87,7 @@ async function drop(page, name, text, title = name) {
     },
     [name, text.replace(/^title: .*/m, `title: ${title}`)],
   );
-  await page.locator(".top .source > button", { hasText: title }).waitFor();
+  await (arrived ?? page.locator(".top .source > button", { hasText: title })).waitFor();
 }
 
 /** Reloads, and returns what the browser had stored before the app started again. */
@@ -142,8 +142,15 @@ for (const [lens, choose] of [
   [
     "expectations",
     async (page) => {
-      const option = page.locator('.expectations-lens option[value^="cluster"]').first();
-      await option.locator("xpath=ancestor::select").selectOption(await option.getAttribute("value"));
+      await button(page, "Examples").click();
+      await page
+        .getByRole("menuitemradio", { name: /^shop\/api-/ })
+        .first()
+        .click();
+      // An idle cluster has no key steps between the start and the end.
+      await button(page, "Settings").click();
+      await page.getByRole("checkbox", { name: "All steps" }).check();
+      await page.keyboard.press("Escape");
     },
   ],
 ]) {
@@ -154,12 +161,11 @@ for (const [lens, choose] of [
         key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value,
       ),
     );
-    await drop(page, "mine.json", dump);
+    // Expectations keeps showing its example.
+    await drop(page, "mine.json", dump, "mine.json", page.locator('.top[data-objects="139"]'));
     const before = (await moment(page)).text;
     await choose(page);
     await eventuallyEqual(async () => (await moment(page)).text === before, false);
-    // An idle cluster has no key steps between the start and the end.
-    if (lens === "expectations") await page.getByRole("checkbox", { name: "All steps" }).check();
     await advance(page);
     const content = decode(await assertRestored(t, page));
     assert.ok(content.includes("mine.json") && !content.includes(SECRET));

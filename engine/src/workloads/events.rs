@@ -236,7 +236,7 @@ fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
         _ if !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
         (Change::Deleted, _) => ("removed", Importance::Last),
-        _ if terminates => ("terminating", Importance::Last),
+        _ if terminates => ("terminating", Importance::FirstAndLast),
         (_, [false, true]) => ("adopted", Importance::Last),
         (_, [true, false]) => ("released", Importance::Last),
         _ => return,

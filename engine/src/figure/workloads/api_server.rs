@@ -11,7 +11,7 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, title) = (layout.api_server, tr!(lang, ex_lane_api));
     let y = area.y + layout.header / 2.0 + 1.0;
-    canvas.card("api-server", area, Ink::Sunk, None);
+    canvas.card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
     canvas.title("api-server", title, area.x + layout.padding, y);
     if let Some(quota) = scene.quota {
         let text = tr!(lang, ex_figure_quota, count = quota);

@@ -12,7 +12,7 @@ const SYNC_ROWS: f64 = 6.0;
 pub(super) fn panel(canvas: &mut Canvas<'_>) {
     let (layout, lang) = (canvas.layout, canvas.lang);
     let (area, cache, size) = (layout.controller, layout.cache, layout.text);
-    canvas.card("controller", area, Ink::Sunk, None);
+    canvas.card("controller", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
     let y = area.y + layout.header / 2.0 + 1.0;
     canvas.title(
         "controller",
@@ -114,7 +114,7 @@ fn expectations(canvas: &mut Canvas<'_>) {
     };
     let (verdict, y) = (
         verdict_label(lang, counters.verdict).1,
-        (0.22 * area.height).min(22.0).max(13.5),
+        (0.22 * area.height).clamp(13.5, 22.0),
     );
     let badge = pill_width(&verdict, small);
     let title = named(

@@ -116,7 +116,12 @@ fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, look
         let y = middle(layout.rows[row]);
         let slot = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
         let Some((look, copy)) = looks[row].zip(pod.copies[row]) else {
-            circle(slot, 0.0, radius, None, Stroke::new(Ink::Border, 1.0).dashed(3.0));
+            // A Pod can be missing from the API server only because it was removed.
+            let ink = [Ink::Deleted, Ink::Border][row];
+            circle(slot, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
+            if row == 0 {
+                slot.text(centred_on("×", 0.0, 0.0, radius.max(13.0), ink).centred());
+            }
             continue;
         };
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));

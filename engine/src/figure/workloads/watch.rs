@@ -178,7 +178,7 @@ fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, 
     pen.describe(
         "",
         if is_short {
-            format!("{label} ({text})")
+            format!("{text}, {label}")
         } else {
             label.to_owned()
         },
