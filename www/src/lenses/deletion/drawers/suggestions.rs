@@ -6,6 +6,9 @@ use kubeloupe_core::object::{Facts, Name};
 
 const CLAIM: &str = "PersistentVolumeClaim";
 
+/// Whether a target is outside the `kube-*` namespaces, then its numbers of claims and objects.
+type Score = (bool, usize, usize);
+
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Suggestion {
     pub target: ObjectId,
@@ -40,7 +43,7 @@ pub fn suggest(source: &Source) -> Vec<Suggestion> {
         *claims += usize::from(is_claim(id));
         *kinds.entry(object.kind).or_insert(0) += 1;
     }
-    let mut best: [Option<((bool, usize, usize), Suggestion)>; 4] = [None; 4];
+    let mut best: [Option<(Score, Suggestion)>; 4] = [None; 4];
     for target in catalog.objects().filter(|&id| !catalog.is_created(id)) {
         let entry = catalog.get(target);
         let Some(object) = entry.object.as_ref().filter(|object| !object.meta.is_deleting()) else {
