@@ -12,10 +12,6 @@ mod www {
     pub mod graph;
     pub mod state;
     pub mod text;
-    pub mod ui {
-        mod speed;
-        pub use speed::Speed;
-    }
 }
 #[allow(unused)]
 mod messages {
@@ -23,11 +19,12 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
+use kubeloupe_core::job::{Pace, complete};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::seeds;
-use state::{Inputs, Reading, SavedState, Shared, Workspace, unpack_text};
-use www::{cluster, graph, state, text, ui};
+use state::{DumpParser, Inputs, SavedState, SharedCluster, Workspace, unpack_text};
+use www::{cluster, graph, state, text};
 
 /// The number of steps that each phase of a simulation may take.
 const STEPS: u32 = 200;
@@ -43,51 +40,40 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
         assert_eq!((again.minor, again.lens()), (saved.minor, saved.lens()));
     }
     if let Some(shared) = &saved.cluster {
-        follow(shared);
+        replay_link(shared);
     }
 });
 
-fn follow(shared: &Shared) -> Option<()> {
-    let mut workspace = open(shared)?;
+/// Plays the cluster of a link, with the first steps that its sender chose.
+fn replay_link(shared: &SharedCluster) -> Option<()> {
+    let (mut workspace, saved) = (open_workspace(shared)?, &shared.saved_position);
     workspace.warm_up(STEPS).then_some(())?;
-    if shared.script.is_some() {
-        workspace.play_script();
+    if shared.scenario_file.is_some() {
+        workspace.start_scenario();
     } else {
-        workspace
-            .watch(&workspace.asked_in(shared), shared.place.cascade)
-            .ok()?;
+        let targets = workspace.targets_of(shared);
+        workspace.start_deletion(&targets, saved.cascade).ok()?;
     }
-    for (position, step) in shared.place.chosen.iter().take(5) {
-        let rewound = workspace.play(|player| {
-            player.run_ahead(shared.place.schedule, STEPS)?;
-            player.seek(*position)?;
-            player.truncate()?;
-            player.seek(*position)
-        });
-        rewound?.ok()?;
-        workspace.choose(step).ok()?;
+    for (position, step) in saved.chosen.iter().take(5) {
+        workspace.play(|run| run.run_ahead(saved.schedule, STEPS))?.ok()?;
+        workspace.replay(*position, step).ok()?;
     }
     Some(())
 }
 
-fn open(shared: &Shared) -> Option<Workspace> {
-    if let Some(script) = &shared.script {
-        let mut rehearsal = script.clone().rehearse(Lang::En).ok()?;
-        return rehearsal
-            .advance(STEPS.into())
-            .then(|| rehearsal.finish().into_session());
+fn open_workspace(shared: &SharedCluster) -> Option<Workspace> {
+    if let Some(file) = &shared.scenario_file {
+        let mut preview = file.clone().preview(Lang::En).ok()?;
+        let has_ended = preview.advance(STEPS.into());
+        return has_ended.then(|| Workspace::from_scenario(preview.finish()));
     }
     let minor = shared.minor().unwrap_or(Config::default().minor);
-    let mut arranging = Reading::new(Inputs::of_shared(shared), minor, Lang::En)
-        .finish()
-        .ok()?
-        .arrange();
-    loop {
-        match arranging.advance() {
-            Ok(workspace) => return Some(*workspace),
-            Err(next) => arranging = next,
-        }
-    }
+    let (parser, pace) = (
+        DumpParser::new(Inputs::of_shared(shared), minor, Lang::En),
+        &mut Pace::default(),
+    );
+    let dump = complete(parser.finish_in_slices(pace)).ok()?;
+    Some(complete(dump.into_workspace(pace)))
 }
 
 fn links() -> Vec<Vec<u8>> {

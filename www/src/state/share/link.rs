@@ -27,7 +27,7 @@ const PREFIX: &str = "#v3/";
 /// The cluster in a link, with the state of the Deletion lens.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SharedCluster {
-    /// The objects and the planned deletion as a scenario. Null if `script` is set.
+    /// The objects and the planned deletion as a scenario. Null if `scenario_file` is set.
     pub scenario: Value,
     /// The scenario file that is played.
     pub scenario_file: Option<ScenarioSource>,
