@@ -7,6 +7,7 @@ import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { dock, download, idle, next } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const SECRET = "hunter2";
@@ -22,7 +23,6 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 async function open(t, hash) {
   const page = await openApp(browser, t, {
     hash,
-    viewport: { width: 1440, height: 900 },
     reducedMotion: "reduce",
     permissions: ["clipboard-read", "clipboard-write"],
   });
@@ -30,7 +30,7 @@ async function open(t, hash) {
   return page;
 }
 
-/** The lens, its version, and its position or answer. */
+/** The lens, its version, and its position and caption. */
 const moment = (page) =>
   page.evaluate(() => {
     const find = (selector) => document.querySelector(`[data-main]:not([hidden]) ${selector}`);
@@ -63,19 +63,11 @@ async function assertRestored(t, page) {
   return hash;
 }
 
-/** Moves to a position that is neither the start nor the end. */
+/** Moves to the first key step. */
 async function advance(page) {
-  await page.locator('.dock[data-complete="true"]:visible').waitFor();
-  await page.evaluate(() => document.activeElement.blur());
-  await page.keyboard.press("Home");
-  await page.locator('.dock[data-step="0"]:visible').waitFor();
-  for (let count = 0; count < 3; count += 1) {
-    const { step } = await moment(page);
-    await page.keyboard.press("ArrowRight");
-    await page.locator(`.dock:not([data-step="${step}"]):visible`).waitFor();
-  }
-  const { step, steps } = await moment(page);
-  assert.ok(Number(step) > 0 && Number(step) < Number(steps), `${step} of ${steps}`);
+  await idle(page);
+  if ((await moment(page)).lens !== "#/deletion") await dock(page, '[data-complete="true"]').waitFor();
+  await next(page);
 }
 
 async function drop(page, name, text, title = name, arrived = undefined) {
@@ -87,7 +79,7 @@ async function drop(page, name, text, title = name, arrived = undefined) {
     },
     [name, text.replace(/^title: .*/m, `title: ${title}`)],
   );
-  await (arrived ?? page.locator(".top .source > button", { hasText: title })).waitFor();
+  await page.locator(`.top[data-source*="${title}"]`).waitFor();
 }
 
 /** Reloads, and returns what the browser had stored before the app started again. */
@@ -108,10 +100,6 @@ for (const lens of ["deletion", "nodes", "expectations", "hash"]) {
       await page.getByLabel("Compare with").selectOption({ label: "Deployment shop/web-1e9" });
       await page.locator(".hash-answer", { hasText: "no rollout" }).waitFor();
     } else {
-      if (lens === "deletion") {
-        await page.keyboard.press("w");
-        await page.getByRole("button", { name: "Pause" }).click();
-      }
       await advance(page);
     }
     const hash = await assertRestored(t, page);
@@ -127,32 +115,12 @@ test("a reload keeps the steps taken after a link was opened, and a new link win
   assert.equal((await moment(page)).version, "1.33");
   assert.ok((await assertRestored(t, page)).length < 170);
   await page.goto(new URL(`?again${link("finalizer")}`, page.url()).href);
-  await page.locator(".top .source > button", { hasText: /finalizer/i }).waitFor();
+  await page.locator('.top[data-source*="finalizer" i]').waitFor();
 });
 
-for (const [lens, choose] of [
-  [
-    "nodes",
-    async (page) => {
-      await page.locator(".nodes-sample").waitFor({ state: "detached" });
-      await page.locator('[data-control="fail:0"]').click();
-      await page.locator('[data-control="recover:0"]').waitFor();
-    },
-  ],
-  [
-    "expectations",
-    async (page) => {
-      await button(page, "Examples").click();
-      await page
-        .getByRole("menuitemradio", { name: /^shop\/api-/ })
-        .first()
-        .click();
-      // An idle cluster has no key steps between the start and the end.
-      await button(page, "Settings").click();
-      await page.getByRole("checkbox", { name: "All steps" }).check();
-      await page.keyboard.press("Escape");
-    },
-  ],
+for (const [lens, example] of [
+  ["nodes", /open cluster/],
+  ["expectations", /^shop\//],
 ]) {
   test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
     const page = await open(t, `#/${lens}`);
@@ -161,11 +129,12 @@ for (const [lens, choose] of [
         key === "image" ? SECRET : key === "tolerationSeconds" ? 77 : value,
       ),
     );
-    // Expectations keeps showing its example.
-    await drop(page, "mine.json", dump, "mine.json", page.locator('.top[data-objects="139"]'));
-    const before = (await moment(page)).text;
-    await choose(page);
-    await eventuallyEqual(async () => (await moment(page)).text === before, false);
+    await page.locator('a[href="#/deletion"]').click();
+    await drop(page, "mine.json", dump);
+    await page.locator(`a[href="#/${lens}"]`).click();
+    await button(page, "Examples").click();
+    await page.getByRole("menu").getByText(example).first().click();
+    await page.locator('.top[data-source*="mine.json"]').waitFor();
     await advance(page);
     const content = decode(await assertRestored(t, page));
     assert.ok(content.includes("mine.json") && !content.includes(SECRET));
@@ -208,8 +177,8 @@ test("hash: the user's templates are shared only after an opt-in, and are not st
   assert.ok((await button(page, "Copy link").isDisabled()) && (await button(page, "Save scenario").isDisabled()));
   await page.getByLabel("Include all open pod templates").check();
   await assertAccessible(page);
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save scenario").click()]);
-  assert.equal(JSON.parse(readFileSync(await download.path())).objects[0].metadata.name, "web");
+  const { bytes } = await download(page, button(page, "Save scenario"));
+  assert.equal(JSON.parse(bytes).objects[0].metadata.name, "web");
   const fresh = await open(t, await copyLink(page));
   await eventuallyEqual(() => moment(fresh), await moment(page));
   assert.ok(!(await reloadStorage(page)).includes(SECRET));

@@ -47,8 +47,16 @@ test("after the first visit the app works without a network, below any path, and
   const [files] = Object.values(cached);
   assert.equal(Object.keys(cached).length, 1);
   assert.ok(files.length > 10 && files.every((file) => file.startsWith(url)), files.join("\n"));
-  for (const part of [/kubeloupe-www-[0-9a-f]+_bg\.wasm$/, /kubeloupe-yaml-[0-9a-f]+_bg\.wasm$/, /boot-[0-9a-f]+\.js$/, /workspace-[0-9a-f]+\.css$/]) {
-    assert.ok(files.some((file) => part.test(file)), `${part}`);
+  for (const part of [
+    /kubeloupe-www-[0-9a-f]+_bg\.wasm$/,
+    /kubeloupe-yaml-[0-9a-f]+_bg\.wasm$/,
+    /boot-[0-9a-f]+\.js$/,
+    /workspace-[0-9a-f]+\.css$/,
+  ]) {
+    assert.ok(
+      files.some((file) => part.test(file)),
+      `${part}`,
+    );
   }
   state.down = true;
   await context.setOffline(true);
@@ -66,7 +74,12 @@ test("after the first visit the app works without a network, below any path, and
   const linked = await context.newPage();
   await linked.goto(`${url}index.html#/expectations`);
   await linked.locator(`.lenses [aria-current="page"][href="#/expectations"]`).waitFor();
-  const response = await page.evaluate(() => fetch("api/v1/pods").then(() => "answered", () => "failed"));
+  const response = await page.evaluate(() =>
+    fetch("api/v1/pods").then(
+      () => "answered",
+      () => "failed",
+    ),
+  );
   assert.equal(response, "failed");
   await linked.goto(`${url}?from=mail#/hash`);
   await linked.locator(`.lenses [aria-current="page"][href="#/hash"]`).waitFor();
@@ -127,7 +140,8 @@ test("an update appears at the next visit, and does not disturb an open page", a
 test("the development server removes an offline cache of the same address", async (t) => {
   const text = (name) => readFileSync(new URL(`../../www/offline/${name}`, import.meta.url), "utf8");
   const { url, state } = await startSite(t);
-  state.alter = (path, original) => (path === "offline.js" ? `const VERSION = "old";\nconst FILES = ["./"];\n${text("worker.js")}` : original);
+  state.alter = (path, original) =>
+    path === "offline.js" ? `const VERSION = "old";\nconst FILES = ["./"];\n${text("worker.js")}` : original;
   const context = await browser.newContext({ serviceWorkers: "allow" });
   t.after(() => context.close());
   const page = await context.newPage();
@@ -143,7 +157,8 @@ test("the development server removes an offline cache of the same address", asyn
     return path === "offline.js" ? text("none.js") : html;
   };
   await page.reload();
-  const leftovers = async () => (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length;
+  const leftovers = async () =>
+    (await navigator.serviceWorker.getRegistrations()).length + (await caches.keys()).length;
   // The worker reloads the page when it is done, which can interrupt a read.
   await eventuallyEqual(() => page.evaluate(leftovers).catch(String), 0);
   await idle(page);

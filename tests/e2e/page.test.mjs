@@ -4,7 +4,17 @@ import { APP_URL, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { chooseMore, chooseSource, dock, idle, openPasted, openScenario, sourceName, sourceShown, version } from "./helpers/shell.mjs";
+import {
+  chooseMore,
+  chooseSource,
+  dock,
+  idle,
+  openPasted,
+  openScenario,
+  sourceName,
+  sourceShown,
+  version,
+} from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 

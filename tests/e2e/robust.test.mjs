@@ -7,7 +7,19 @@ import { APP_URL, openApp, WORKBENCH } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { chooseMore, chooseSource, dock, dockState, download, idle, next, objectCount, openFiles, sourceName, sourceShown } from "./helpers/shell.mjs";
+import {
+  chooseMore,
+  chooseSource,
+  dock,
+  dockState,
+  download,
+  idle,
+  next,
+  objectCount,
+  openFiles,
+  sourceName,
+  sourceShown,
+} from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const CONTEXT = { reducedMotion: "reduce", serviceWorkers: "block", locale: "en-GB" };

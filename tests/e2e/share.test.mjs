@@ -53,7 +53,10 @@ test("the picture, graph, report, scenario and trace can be saved", async (t) =>
   assert.ok(png.readUInt32BE(16) > 800, "the image has twice the picture's resolution");
   assert.match(String(await save("Mermaid")), /^flowchart BT\n.*"✕ Deployment web"/s);
   const report = String(await save("Markdown"));
-  assert.match(report, /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\n- Volumes destroyed: 0\n/);
+  assert.match(
+    report,
+    /^## Deleting Deployment shop\/web \(Kubernetes 1\.37, --cascade=foreground\)\n\n- Volumes destroyed: 0\n/,
+  );
   await button(page.locator("dd", { has: button(page, "Markdown") }), "Copy").click();
   assert.equal(await copied(page, /^## Deleting/), report);
   const { kubeloupe, objects, actions } = JSON.parse(await save("Save scenario"));

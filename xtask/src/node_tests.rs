@@ -25,8 +25,9 @@ const APP_COMPAT: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
 /// digests with the native build and with earlier releases.
-const SMOKE: [&str; 6] = [
+const SMOKE: [&str; 7] = [
     "tests/compat/package.test.mjs",
+    "tests/e2e/offline.test.mjs",
     "tests/e2e/robust.test.mjs",
     "web/npm/test/digest.test.mjs",
     "web/npm/test/examples.test.mjs",

@@ -3,14 +3,12 @@ share_link_lead = The link opens the same simulation at the current step.
 share_copy_link = Copy link
 share_private = The link contains object metadata and the fields and annotations that controllers read. It contains no Secret data or environment values. Nothing is uploaded.
 share_image = Image
-share_needs_graph = Open the owner graph first
 share_graph = Graph as text
 share_report = Report
 share_scenario = Scenario
 share_manifests = Manifests
 share_scenario_about = For this view, or kubeloupe run
 share_trace = Trace of all steps
-share_needs_playback = Start playback first
 share_no_image = Open the owner graph before saving an image.
 
 link_too_long = This cluster is too large for a link. Save it as a scenario and send the file.

@@ -6,7 +6,6 @@ share_built_in = The link contains the name of a built-in example, your settings
 share_unfiltered = This link is not filtered. It contains the whole scenario file and every file that it references, including any Secret data and environment values.
 share_include_templates = Include all open pod templates, with their environment values, in the link and the scenario file
 share_store_private = Keep scenario files and pod templates in this tab's storage, so that a reload restores them
-share_lens_scenario = Open the saved file in this view, or run it with kubeloupe run
 link_loading = The view is still loading. Try again when it has finished.
 reload_private = Your scenario file or pod templates were not restored, because they can contain secrets. Open them again. To keep them next time, turn on tab storage under Share.
 reload_too_large = Your cluster or file was too large to restore after the reload. Open it again.

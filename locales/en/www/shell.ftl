@@ -1,8 +1,6 @@
 app_tagline = A simulator for Kubernetes controllers
-app_skip = Skip to main content
 app_views = Views
 app_more_options = More options
-app_open_other = Open another cluster
 app_objects = { $count ->
     [one] { $count } object
    *[other] { $count } objects
@@ -12,9 +10,6 @@ app_theme = Theme
 app_theme_system = System
 app_theme_light = Light
 app_theme_dark = Dark
-app_collapse = Collapse { $panel }
-app_expand = Expand { $panel }
-app_resize = Resize { $panel }
 app_close = Close
 app_cancel = Cancel
 app_dismiss = Dismiss

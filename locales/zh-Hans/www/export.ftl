@@ -3,14 +3,12 @@ share_link_lead = 链接会打开相同的模拟，并定位到当前步骤。
 share_copy_link = 复制链接
 share_private = 链接包含对象的元数据以及控制器读取的字段和注解，不含 Secret 数据和环境变量值。不会上传任何内容。
 share_image = 图片
-share_needs_graph = 请先打开属主图
 share_graph = 文本形式的图
 share_report = 报告
 share_scenario = 场景
 share_manifests = 清单
 share_scenario_about = 可在此视图或 kubeloupe run 中打开
 share_trace = 所有步骤的跟踪记录
-share_needs_playback = 请先开始播放
 share_no_image = 请先打开属主图，再保存图片。
 
 link_too_long = 此集群太大，无法放入链接。请保存为场景并发送文件。

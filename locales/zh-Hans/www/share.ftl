@@ -6,7 +6,6 @@ share_built_in = 链接包含内置示例的名称以及你的设置和操作。
 share_unfiltered = 此链接未经过滤。它包含完整的场景文件及其引用的所有文件，包括其中的 Secret 数据和环境变量值。
 share_include_templates = 在链接和场景文件中包含所有已打开的 Pod 模板（含环境变量值）
 share_store_private = 将场景文件和 Pod 模板保存在此标签页的存储中，以便刷新后恢复
-share_lens_scenario = 保存的文件可在此视图中打开，或用 kubeloupe run 运行
 link_loading = 视图仍在加载。请在加载完成后重试。
 reload_private = 你的场景文件或 Pod 模板可能含有敏感信息，因此未被恢复。请重新打开。如需下次保留，请在“分享”中启用标签页存储。
 reload_too_large = 集群或文件过大，刷新后无法恢复。请重新打开。

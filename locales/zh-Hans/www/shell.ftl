@@ -1,17 +1,12 @@
 app_tagline = Kubernetes 控制器模拟器
-app_skip = 跳到主要内容
 app_views = 视图
 app_more_options = 更多选项
-app_open_other = 打开另一个集群
 app_objects = { $count } 个对象
 app_other_language = English
 app_theme = 主题
 app_theme_system = 跟随系统
 app_theme_light = 浅色
 app_theme_dark = 深色
-app_collapse = 折叠{ $panel }
-app_expand = 展开{ $panel }
-app_resize = 调整{ $panel }的大小
 app_close = 关闭
 app_cancel = 取消
 app_dismiss = 关闭提示

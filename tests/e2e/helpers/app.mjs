@@ -37,6 +37,9 @@ export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/
 
 /** Waits until the clipboard matches `pattern`, and returns its text. */
 export async function copied(page, pattern) {
-  await eventuallyEqual(async () => new RegExp(pattern.source, "m").test(await page.evaluate(() => navigator.clipboard.readText())), true);
+  await eventuallyEqual(
+    async () => new RegExp(pattern.source, "m").test(await page.evaluate(() => navigator.clipboard.readText())),
+    true,
+  );
   return page.evaluate(() => navigator.clipboard.readText());
 }

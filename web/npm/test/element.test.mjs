@@ -1,10 +1,11 @@
-// The element in pages of other people, in a real browser.
+// The element's full player in a host page.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { frozen } from "../../../tests/compat/helpers/fixtures.mjs";
 import { assertAccessible } from "../../../tests/e2e/helpers/axe.mjs";
 import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
+import { chooseMore, sourceShown } from "../../../tests/e2e/helpers/shell.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
 const browser = await startBrowser(after);
@@ -31,15 +32,22 @@ const page = (body, head = "") => `<!doctype html>
 
 const SCRIPT = `import { configure } from "/kubeloupe/define.js";
 window.configure = configure;
-window.heard = [];
+window.events = [];
 for (const type of ["step", "verdict", "error"]) {
-  document.addEventListener(type, (event) => heard.push({ id: event.target.id, type, detail: event.detail }), true);
+  document.addEventListener(type, (event) => events.push({ id: event.target.id, type, detail: event.detail }), true);
 }`;
 
 /** Opens a page whose body is `body`; the test fails if the page throws, or logs an error that is not `expected`. */
 async function open(t, body, { files = {}, expected, ...context } = {}) {
-  const site = await serveSite(t, { "/": page(body), "/page.js": SCRIPT, "/page.css": "kube-loupe { margin: 1em 0 }", ...files });
-  const opened = await (await browser.newContext({ viewport: { width: 1200, height: 800 }, ...context })).newPage();
+  const site = await serveSite(t, {
+    "/": page(body),
+    "/page.js": SCRIPT,
+    "/page.css": "kube-loupe { margin: 1em 0 }",
+    ...files,
+  });
+  const opened = await (
+    await browser.newContext({ viewport: { width: 1200, height: 800 }, reducedMotion: "reduce", ...context })
+  ).newPage();
   const faults = [];
   opened.on("pageerror", ({ message }) => expected?.test(message) || faults.push(message));
   opened.on("console", (message) => {
@@ -49,7 +57,7 @@ async function open(t, body, { files = {}, expected, ...context } = {}) {
   });
   opened.on("request", (request) => {
     if (!request.url().startsWith(site.url)) {
-      faults.push(`asked for ${request.url()}`);
+      faults.push(`requested ${request.url()}`);
     }
   });
   t.after(async () => {
@@ -60,41 +68,40 @@ async function open(t, body, { files = {}, expected, ...context } = {}) {
   return { page: opened, site };
 }
 
-/** Waits until something was heard of an element, and returns its detail. */
-async function heard(page, id, type) {
+/** Waits for an element's event, and returns its detail. */
+async function eventDetail(page, id, type) {
   const found = await page.waitForFunction(
-    ([id, type]) => globalThis.heard?.find((one) => one.id === id && one.type === type),
+    ([id, type]) => globalThis.events?.find((one) => one.id === id && one.type === type),
     [id, type],
   );
   return (await found.jsonValue()).detail;
 }
 
-test("an element shows a sample with its answer, and its events and methods work", async (t) => {
+test("an element shows a sample with its forecast, and its events and methods work", async (t) => {
   const { page } = await open(t, '<kube-loupe id="one" scenario="shop"><p>Fallback</p></kube-loupe>');
-  const verdict = await heard(page, "one", "verdict");
+  const verdict = await eventDetail(page, "one", "verdict");
   assert.equal(verdict.cascade, "foreground");
   assert.equal(verdict.counts.deleted, 7);
   assert.deepEqual([verdict.summary.deleted, verdict.ifFinalized], [6, []]);
   assert.equal(verdict.objects.find(({ ref }) => ref === "Deployment shop/web").fate, "deleted");
   await page.evaluate(() => document.querySelector("#one").play());
-  const step = await heard(page, "one", "step");
+  const step = await eventDetail(page, "one", "step");
   assert.ok(step.steps > 100 && step.complete, JSON.stringify(step));
   await page.evaluate(() => {
     document.querySelector("#one").pause();
     document.querySelector("#one").seek(20);
     document.querySelector("#one").step(-2);
   });
-  await page.waitForFunction(() => globalThis.heard.at(-1).detail.step === 18);
+  await page.waitForFunction(() => globalThis.events.at(-1).detail.step === 18);
   assert.equal(await page.locator("#one > p", { hasText: "Fallback" }).isVisible(), false);
 });
 
-test("what stands in the element is opened: YAML with its indentation, under a strict policy", async (t) => {
+test("an indented YAML child script opens under a strict policy", async (t) => {
   const { page, site } = await open(
     t,
     `<kube-loupe id="one" lang="zh" theme="dark"><script type="application/yaml" title="pair.yaml">${PAIR}</script></kube-loupe>`,
   );
-  await page.locator(".source b", { hasText: "pair.yaml" }).waitFor();
-  // The sample that needs no YAML goes without its parser: see below.
+  await sourceShown(page, "pair.yaml");
   const modules = site.requests.filter((path) => path.endsWith(".wasm"));
   assert.deepEqual(modules, ["/kubeloupe/wasm/player_bg.wasm", "/kubeloupe/wasm/yaml_bg.wasm"]);
   assert.equal(await page.locator(".loupe-frame").getAttribute("lang"), "zh-Hans");
@@ -111,24 +118,26 @@ test("a file is fetched, and a step is shown by its number or by a link", async 
     '<kube-loupe id="one" src="pair.yaml"></kube-loupe><kube-loupe id="two" scenario="shop" step="12"></kube-loupe>',
     { files },
   );
-  await page.locator("#one .source b", { hasText: "pair.yaml" }).waitFor();
+  await sourceShown(page.locator("#one"), "pair.yaml");
   await page.locator("#two").scrollIntoViewIfNeeded();
-  await page.waitForFunction(() => globalThis.heard?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 12));
+  await page.waitForFunction(() =>
+    globalThis.events?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 12),
+  );
 });
 
 test("the step attribute opens a v1 link from release 0.1.0 in the same state", async (t) => {
   const { hash, state } = frozen("app.json").links.branched;
   const { page } = await open(t, `<kube-loupe step="${hash}"></kube-loupe>`);
-  await page.locator(`.transport[data-step="${state.position.step}"][data-digest="${state.position.digest}"]`).waitFor();
+  await page.locator(`.dock[data-step="${state.position.step}"][data-digest="${state.position.digest}"]`).waitFor();
 });
 
 test("the step attribute opens a v2 link", async (t) => {
   const { hash, state } = frozen("app.json").links.plain;
   const { page } = await open(t, `<kube-loupe step="${hash.replace("#v1/", "#v2/")}"></kube-loupe>`);
-  await page.locator(`.transport[data-digest="${state.position.digest}"]`).waitFor();
+  await page.locator(`.dock[data-digest="${state.position.digest}"]`).waitFor();
 });
 
-test("a scenario is played, whether it stands inside, is fetched, or comes with the package", async (t) => {
+test("a scenario is played, from a child script or by its built-in name", async (t) => {
   const inside = `<script type="application/yaml">
     kubeloupe: v1
     title: one owner, one dependent
@@ -142,16 +151,21 @@ test("a scenario is played, whether it stands inside, is fetched, or comes with 
     t,
     `<kube-loupe id="one">${inside}</kube-loupe><kube-loupe id="two" scenario="finalizer" step="3"></kube-loupe>`,
   );
-  await page.locator("#one .script h2", { hasText: "one owner, one dependent" }).waitFor();
-  const { objects } = await heard(page, "one", "verdict");
-  assert.deepEqual(objects.map(({ fate }) => fate), ["deleted"]);
-  assert.equal(await page.locator("#one .script .outcome").innerText(), "1 of 1 check passed");
+  await sourceShown(page.locator("#one"), "one owner, one dependent");
+  const { objects } = await eventDetail(page, "one", "verdict");
+  assert.deepEqual(
+    objects.map(({ fate }) => fate),
+    ["deleted"],
+  );
+  await page.locator("#one .toolbar .check-passed", { hasText: "1/1" }).waitFor();
   await page.locator("#two").scrollIntoViewIfNeeded();
-  await page.waitForFunction(() => globalThis.heard?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 3));
-  assert.match(await page.locator("#two .script .acts").innerText(), /PATCH configmaps\/ledger/);
+  await page.waitForFunction(() =>
+    globalThis.events?.some(({ id, type, detail }) => id === "two" && type === "step" && detail.step === 3),
+  );
+  await page.locator("#two .picture", { hasText: "ledger" }).waitFor();
 });
 
-test("what is wrong is said in an event and in the element", async (t) => {
+test("an error is reported in an event and in the element", async (t) => {
   const { page } = await open(
     t,
     `<kube-loupe id="gone" src="gone.yaml"></kube-loupe>
@@ -162,11 +176,14 @@ test("what is wrong is said in an event and in the element", async (t) => {
   for (const id of ["gone", "none", "broken"]) {
     await page.locator(`#${id}`).scrollIntoViewIfNeeded();
   }
-  assert.match((await heard(page, "gone", "error")).message, /gone\.yaml returned HTTP 404/);
-  assert.match((await heard(page, "none", "error")).message, /nonsense.*shop.*stuck/);
-  assert.match((await heard(page, "broken", "error")).message, /kube-loupe\.yaml/);
+  assert.match((await eventDetail(page, "gone", "error")).message, /gone\.yaml returned HTTP 404/);
+  assert.match((await eventDetail(page, "none", "error")).message, /nonsense.*shop.*stuck/);
+  assert.match((await eventDetail(page, "broken", "error")).message, /kube-loupe\.yaml/);
   for (const id of ["gone", "none", "broken"]) {
-    assert.equal(await page.locator(`#${id} [role=alert]`).innerText(), `kube-loupe: ${(await heard(page, id, "error")).message}`);
+    assert.equal(
+      await page.locator(`#${id} [role=alert]`).innerText(),
+      `kube-loupe: ${(await eventDetail(page, id, "error")).message}`,
+    );
   }
 });
 
@@ -178,39 +195,49 @@ test("elements share one module, and load nothing before they come into view", a
   );
   await page.waitForFunction(() => customElements.get("kube-loupe"));
   await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))));
-  assert.deepEqual(site.requests.filter((path) => path.endsWith(".wasm")), []);
+  assert.deepEqual(
+    site.requests.filter((path) => path.endsWith(".wasm")),
+    [],
+  );
   await page.locator("#two").scrollIntoViewIfNeeded();
-  await heard(page, "one", "verdict");
-  await heard(page, "two", "verdict");
-  assert.deepEqual(site.requests.filter((path) => path.endsWith(".wasm")), ["/kubeloupe/wasm/player_bg.wasm"]);
+  await eventDetail(page, "one", "verdict");
+  await eventDetail(page, "two", "verdict");
+  assert.deepEqual(
+    site.requests.filter((path) => path.endsWith(".wasm")),
+    ["/kubeloupe/wasm/player_bg.wasm"],
+  );
 });
 
 test("an element takes keys only while it has the focus, and leaves the page's address alone", async (t) => {
   const { page } = await open(t, '<button id="other">other</button><kube-loupe id="one" scenario="shop"></kube-loupe>');
-  await heard(page, "one", "verdict");
+  await eventDetail(page, "one", "verdict");
   await page.locator("#other").focus();
   await page.keyboard.press("?");
   assert.equal(await page.locator("[role=dialog]").count(), 0);
-  await page.locator(".stage").focus();
+  await page.locator(".dock .primary").focus();
   await page.keyboard.press("?");
   await page.locator("[role=dialog]").waitFor();
   await page.keyboard.press("Escape");
   await page.locator("[role=dialog]").waitFor({ state: "detached" });
   await page.evaluate(() => document.querySelector("#one").setAttribute("lens", "nodes"));
   await page.locator(".nodes-lens").waitFor();
+  await chooseMore(page, "Template hash");
+  await page.locator(".hash-lens").waitFor();
   assert.equal(new URL(page.url()).hash, "");
 });
 
-test("fewer controls, other colours, a narrow column: nothing is left out that was asked for", async (t) => {
+test("controls=steps fits a narrow column and takes the page's colours", async (t) => {
   const { page } = await open(
     t,
     '<div class="column"><kube-loupe id="one" scenario="shop" controls="steps"></kube-loupe></div>',
     { files: { "/page.css": ".column { width: 380px } kube-loupe { height: 420px; --accent: #b00060 }" } },
   );
-  await heard(page, "one", "verdict");
-  assert.equal(await page.locator(".top").isVisible(), false);
-  assert.equal(await page.locator(".transport").isVisible(), true);
-  const accent = await page.locator(".app").evaluate((app) => getComputedStyle(app).getPropertyValue("--accent").trim());
+  await eventDetail(page, "one", "verdict");
+  assert.equal(await page.locator(":is(.top, .toolbar) button:visible, .prompt:visible").count(), 0);
+  assert.equal(await page.locator(".dock").isVisible(), true);
+  const accent = await page
+    .locator(".app")
+    .evaluate((app) => getComputedStyle(app).getPropertyValue("--accent").trim());
   assert.equal(accent, "#b00060");
   const overflow = await page.locator(".app").evaluate((app) => app.scrollWidth - app.clientWidth);
   assert.equal(overflow, 0);
@@ -221,26 +248,27 @@ test("without scripts and on paper the fallback is shown", async (t) => {
   const { page: still } = await open(t, body, { javaScriptEnabled: false });
   assert.equal(await still.locator("#one > p").isVisible(), true);
   const { page } = await open(t, body);
-  await heard(page, "one", "verdict");
+  await eventDetail(page, "one", "verdict");
   assert.equal(await page.locator("#one > p").isVisible(), false);
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator("#one > p").isVisible(), true);
 });
 
-test("axe finds nothing in an element", async (t) => {
+test("an element and its menu are accessible", async (t) => {
   const { page } = await open(t, '<kube-loupe id="one" scenario="stuck"></kube-loupe>');
-  await heard(page, "one", "verdict");
+  await eventDetail(page, "one", "verdict");
+  await page.getByRole("button", { name: "More options" }).click();
   await assertAccessible(page);
 });
 
-/** Lets the program itself trap, as no page can: one of its methods is called on what is no object of it. */
+/** Makes the WebAssembly module trap, by calling a method with an invalid pointer. */
 const trap = (page) =>
   page.evaluate(async () => {
     const { Player } = await import("/kubeloupe/player.js");
     setTimeout(() => Player.prototype.pause.call({ __wbg_ptr: 0xffff_fff0 }));
   });
 
-test("after a failure of the program each element says so, saves what was open, and starts again with it", async (t) => {
+test("after a crash, each element can save and restore its content", async (t) => {
   const { page } = await open(
     t,
     `<p><button id="own" type="button">0</button></p>
@@ -248,43 +276,46 @@ test("after a failure of the program each element says so, saves what was open, 
      <kube-loupe id="two" lang="zh" theme="dark"><script type="application/yaml" title="pair.yaml">${PAIR}</script></kube-loupe>`,
     { expected: /memory access|unreachable|out of bounds/i },
   );
-  await heard(page, "one", "verdict");
+  await eventDetail(page, "one", "verdict");
   await page.locator("#two").scrollIntoViewIfNeeded();
-  await page.locator("#two .source b", { hasText: "pair.yaml" }).waitFor();
+  await sourceShown(page.locator("#two"), "pair.yaml");
   await trap(page);
   const box = (id) => page.locator(`#${id} .loupe-crash`);
   await box("one").waitFor();
   await box("two").getByText("kubeloupe 因内部错误而停止").waitFor();
-  const { message } = await heard(page, "one", "error");
+  const { message } = await eventDetail(page, "one", "error");
   assert.match(message, /memory|unreachable/);
   assert.match(await box("one").getByLabel("Error report").inputValue(), /delete Deployment web with Foreground/);
-  const [download] = await Promise.all([page.waitForEvent("download"), box("one").getByRole("button", { name: "Save scenario" }).click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    box("one").getByRole("button", { name: "Save scenario" }).click(),
+  ]);
   const scenario = JSON.parse(readFileSync(await download.path()));
   assert.equal(scenario.objects.length, 139);
   await assertAccessible(page);
-  // The page around is as it was.
-  await page.evaluate(() => own.addEventListener("click", () => (own.textContent = Number(own.textContent) + 1)));
+  // The host page still works.
+  await page.locator("#own").evaluate((own) => own.addEventListener("click", () => own.replaceChildren("1")));
   await page.locator("#own").click();
   assert.equal(await page.locator("#own").innerText(), "1");
 
-  await page.evaluate(() => (heard.length = 0));
+  await page.evaluate(() => globalThis.events.splice(0));
   await box("one").getByRole("button", { name: "Restart and restore" }).click();
-  await heard(page, "one", "verdict");
-  assert.match(await page.locator("#one .pill").innerText(), /Deployment\s*shop\/\s*web/);
+  await eventDetail(page, "one", "verdict");
+  await page.locator("#one .dock-caption", { hasText: "Deployment web" }).waitFor();
   await page.evaluate(() => document.querySelector("#one").play());
-  await heard(page, "one", "step");
-  // The other one waits for its own reader, and it works beside the first.
+  await eventDetail(page, "one", "step");
+  // The other element restarts separately.
   assert.equal(await box("two").count(), 1);
   await box("two").getByRole("button", { name: "重启并恢复" }).click();
-  await page.locator("#two .loupe-frame[lang=zh-Hans] .objects .row", { hasText: "web" }).first().waitFor();
+  await page.locator("#two .loupe-frame[lang=zh-Hans] .picture", { hasText: "web-1" }).waitFor();
   assert.equal(await page.locator(".loupe-crash").count(), 0);
-  // It may fail again.
+  // A second crash is handled too.
   await trap(page);
   await box("one").waitFor();
   await box("two").waitFor();
 });
 
-test("two hundred elements that come and go leave nothing behind", async (t) => {
+test("adding and removing 200 elements leaks no memory", async (t) => {
   const files = { "/pair.yaml": PAIR.replaceAll(/^ {4}/gm, "") };
   const { page } = await open(t, '<div id="place"></div>', { files });
   await page.waitForFunction(() => customElements.get("kube-loupe"));
@@ -297,12 +328,12 @@ test("two hundred elements that come and go leave nothing behind", async (t) => 
         element.setAttribute("src", "/pair.yaml");
         place.append(element);
         await element.begin();
-        while (element.shadowRoot.querySelector(".source b")?.textContent !== "pair.yaml") {
+        while (element.shadowRoot.querySelector(".top")?.dataset.source !== "pair.yaml") {
           await new Promise((painted) => requestAnimationFrame(painted));
         }
         element.remove();
         await new Promise((done) => setTimeout(done));
-        globalThis.heard.length = 0;
+        globalThis.events.length = 0;
       }
       const { memoryBytes } = await import("/kubeloupe/player.js");
       return memoryBytes();

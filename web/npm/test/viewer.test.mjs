@@ -201,14 +201,16 @@ test("in every view, precomputed frames equal a live run, and the player continu
 
     await element.evaluate((one) => one.seek(3));
     await click(element, "Try it yourself");
-    await element.locator(`.lenses [aria-current][href="#/${file.lens}"]`).waitFor();
+    await element.locator(`.${file.lens}-lens .picture text`).first().waitFor();
+    assert.equal(await element.locator(":is(.top, .toolbar) button:visible").count(), 0);
+    assert.equal(await element.locator(".prompt:visible").count(), file.lens === "hash" ? 0 : 1);
     const { position, seconds, caption } = file.frames[3];
     const time = Math.round(seconds * 1e9);
     const moment = {
       // The player does not count the steps of the controllers' startup, so the caption identifies the step.
-      deletion: `.time:has([data-time="${time}"]):has-text("${caption}")`,
+      deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
       nodes: `.dock[data-time="${time}"]`,
-      expectations: `.transport[data-step="${position}"][data-time="${time}"]`,
+      expectations: `.dock[data-step="${position}"][data-time="${time}"]`,
       hash: '.hash-answer:has-text("Deployment shop/web")',
     };
     await element.locator(`${moment[file.lens]}:visible`).waitFor();
@@ -221,21 +223,22 @@ test("attributes, methods and events drive the player in every view", async (t) 
   const files = { "/nodes.json": sample("nodes/one-node.json"), "/hash.yaml": sample(SAMPLES["template-hash"]) };
   const metadata = { name: "node-1", uid: "1", labels: { "topology.kubernetes.io/zone": "only" } };
   files["/dump.json"] = JSON.stringify({ apiVersion: "v1", kind: "Node", metadata });
-  const { element } = await open(t, { files, width: 390 });
-  for (const [attributes, selector] of [
-    [{ scenario: "foreground" }, ".canvas"],
-    [{ scenario: "half-zone" }, '[data-key^="zone:"]'],
-    [{ scenario: "outage", lens: "nodes" }, '[data-key^="zone:"]'],
-    [{ src: "nodes.json", lens: "nodes" }, '[data-key^="zone:"]'],
-    [{ scenario: "lost-add" }, ".expectations-lens .picture"],
-    [{ src: "dump.json", lens: "nodes" }, '[data-subject="only"]'],
-    [{ src: "hash.yaml", lens: "hash" }, ".hash-answer"],
+  const { element } = await open(t, { files, width: 390, reducedMotion: "reduce" });
+  for (const [attributes, lens, text] of [
+    [{ scenario: "foreground" }, "deletion", "web-notes"],
+    [{ scenario: "half-zone" }, "nodes", "zone-"],
+    [{ scenario: "outage", lens: "nodes" }, "nodes", "zone-"],
+    [{ src: "nodes.json", lens: "nodes" }, "nodes", "zone-"],
+    [{ scenario: "lost-add" }, "expectations", "Cache"],
+    [{ src: "dump.json", lens: "nodes" }, "nodes", "only"],
+    [{ src: "hash.yaml", lens: "hash" }, "hash", "web-"],
   ]) {
     await replace(element, { controls: "steps", step: "3", ...attributes });
     await eventuallyEqual(reported(element, "step"), 3);
-    await element.locator(selector).last().waitFor();
-    const [picture, host] = [await element.locator(selector).last().boundingBox(), await element.boundingBox()];
-    assert.ok(picture.width > 300 && picture.y + picture.height < host.y + host.height, JSON.stringify(attributes));
+    await element.locator(`.${lens}-lens .picture`, { hasText: text }).waitFor();
+    assert.equal(await element.locator(".prompt:visible, [data-control]:visible").count(), 0);
+    const [stage, host] = [await element.locator(".stage-picture:visible").boundingBox(), await element.boundingBox()];
+    assert.ok(stage.width > 300 && stage.y + stage.height < host.y + host.height, JSON.stringify(attributes));
     await element.evaluate((one) => [one.seek(4), one.step(-3)]);
     await eventuallyEqual(reported(element, "step"), 1);
     if (attributes.lens === "hash") continue;
@@ -246,14 +249,31 @@ test("attributes, methods and events drive the player in every view", async (t) 
   }
 });
 
-test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom the graph", async (t) => {
-  const first = '<kube-loupe scenario="foreground" controls="steps"></kube-loupe>';
-  const { page, element, layoutShift } = await open(t, { first, width: 390, hasTouch: true, reducedMotion: "reduce" });
-  const graph = element.locator(".canvas svg text").first();
-  await graph.waitFor();
+/** Too many objects for the stage's picture, so that they are drawn on the canvas. */
+const LARGE_DELETION = {
+  kubeloupe: "v1",
+  objects: Array.from({ length: 250 }, (_, index) => ({
+    apiVersion: "v1",
+    kind: "ConfigMap",
+    metadata: {
+      name: `cm-${index}`,
+      namespace: "a",
+      uid: `u-${index}`,
+      ownerReferences: index === 0 ? [] : [{ apiVersion: "v1", kind: "ConfigMap", name: "cm-0", uid: "u-0" }],
+    },
+  })),
+  actions: [{ delete: { kind: "ConfigMap", namespace: "a", name: "cm-0" } }],
+};
+
+test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom a large graph", async (t) => {
+  const first = '<kube-loupe scenario="half-large-zone" controls="prompt"></kube-loupe>';
+  const files = { "/large.json": JSON.stringify(LARGE_DELETION) };
+  const context = { width: 390, hasTouch: true, reducedMotion: "reduce" };
+  const { page, element, layoutShift } = await open(t, { first, files, ...context });
+  const stage = element.locator(".nodes-lens .stage-picture[tabindex]");
+  await stage.waitFor();
   assert.ok((await layoutShift()) < 0.01);
-  const scale = () => graph.evaluate((text) => text.getScreenCTM().a);
-  const [x, y] = [195, (await element.boundingBox()).y + 300];
+  const [x, y] = [195, (await element.boundingBox()).y + 150];
   const client = await page.context().newCDPSession(page);
   const touch = async (pointsAt) => {
     for (let moved = 0; moved <= 60; moved += 10) {
@@ -269,29 +289,37 @@ test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom 
       await page.evaluate(() => scrollTo(0, 0));
     }
   };
-  const fitted = await scale();
   await page.mouse.move(x, y);
   await assertPageScrolls();
-  assert.equal(await scale(), fitted);
-  await touch((moved) => [-1, 1].map((side, id) => ({ id, x: x + side * (100 + moved), y })));
-  await eventuallyEqual(async () => (await scale()) > fitted * 1.2, true);
-  await page.keyboard.down("Control");
-  await page.mouse.wheel(0, 100);
-  await page.keyboard.up("Control");
-  await eventuallyEqual(async () => (await scale()) < fitted, true);
-
-  await replace(element, { scenario: "half-zone" });
-  await element.locator('[data-key^="zone:"]').first().waitFor();
-  await assertPageScrolls();
-  await element.locator('[data-key^="rate:"]').first().click({ force: true });
+  // After a click in the player, the wheel scrolls a picture that does not fit.
+  await element.locator(".dock-clock:visible").click();
+  await page.mouse.move(x, y);
   await page.mouse.wheel(0, 200);
-  await eventuallyEqual(() => element.locator(".nodes-lens .stage-picture").evaluate((stage) => stage.scrollTop > 100), true);
+  await eventuallyEqual(() => stage.evaluate((stage) => stage.scrollTop > 0), true);
+
+  await replace(element, { src: "large.json", controls: "prompt" });
+  await element.locator("canvas").waitFor();
+  await page.evaluate(() => scrollTo(0, 0));
+  const image = () => element.locator("canvas").evaluate((canvas) => canvas.toDataURL());
+  await assertPageScrolls();
+  const pinch = () => touch((moved) => [-1, 1].map((side, id) => ({ id, x: x + side * (100 + moved), y })));
+  const controlWheel = async () => {
+    await page.keyboard.down("Control");
+    await page.mouse.wheel(0, 100);
+    await page.keyboard.up("Control");
+  };
+  for (const zoom of [pinch, controlWheel]) {
+    const before = await image();
+    await zoom();
+    await eventuallyEqual(async () => (await image()) === before, false);
+  }
+  assert.equal(await page.evaluate(() => scrollY), 0);
 });
 
 test("a lesson is embedded in the site's language and theme", async (t) => {
   const first = '<div lang="zh"><kube-loupe lesson="finalizers"></kube-loupe></div>';
   const { page, element, layoutShift } = await open(t, { first });
-  await element.locator('[data-theme="light"] > [data-screen="lesson"] svg.figure').waitFor();
+  await element.locator('[data-theme="light"] > [data-screen="lesson"] .picture').waitFor();
   assert.ok((await layoutShift()) < 0.01);
   await click(element, "下一步");
   assert.equal(new URL(page.url()).hash, "");
@@ -311,8 +339,8 @@ test("a lesson file has its natural height, takes keys only when focused, and op
   await lesson.locator(".prompt").waitFor();
   assert.ok((await element.boundingBox()).height >= (await lesson.boundingBox()).height);
   await click(element, "Open in the workbench");
-  await element.locator("#picture .node").first().waitFor();
-  assert.ok((await element.locator("#picture .canvas").boundingBox()).height > 200);
+  await element.locator(".deletion-lens [data-control]").first().waitFor();
+  assert.ok((await element.locator(".deletion-lens .stage-picture").boundingBox()).height > 200);
   await click(element, "Back to the lesson");
   await lesson.locator(".prompt").waitFor();
   assert.deepEqual(await page.evaluate(() => [location.hash, localStorage.length]), ["", 0]);

@@ -32,7 +32,7 @@ fn shortcuts(shell: &ShellState, is_page: bool) -> Vec<(&'static str, &'static s
         (has_steps, "← →", tr!(lang, help_step)),
         (has_steps, "Home End", tr!(lang, help_ends)),
         (shell.shows(Lens::Hash), "← →", tr!(lang, help_version)),
-        (shell.shows(Lens::Hash), "1–6 0", tr!(lang, hash_help_drawers)),
+        (shell.shows(Lens::Hash), "1–6 0", tr!(lang, help_hash_tabs)),
         (has_playback, "↑ ↓ ← →", tr!(lang, help_picture)),
         (has_playback, "Enter", tr!(lang, help_activate)),
         (is_deletion, "+ − 0", tr!(lang, help_zoom)),

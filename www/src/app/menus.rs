@@ -12,6 +12,14 @@ use yew::prelude::*;
 pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &DrawingState) -> Html {
     let (lang, is_page) = (stores.shell.language(), stores.host().is_page());
     let notes = cluster.source.as_ref().map_or(0, |source| source.notes.len());
+    let mut version = format!("1.{}", cluster.minor);
+    if cluster
+        .source
+        .as_ref()
+        .is_some_and(|source| source.inferred_version.is_some())
+    {
+        version = format!("{version} · {}", tr!(lang, version_inferred));
+    }
     let sheet = |label, note: String, sheet| sheet_item(stores, label, note, sheet);
     // Only the Deletion lens can show every cluster.
     let open = |action: Rc<dyn Fn(&Stores)>| {
@@ -49,7 +57,7 @@ pub(super) fn source_items(stores: &Stores, cluster: &ClusterState, drawing: &Dr
             if notes > 0 {
                 {sheet(tr!(lang, notes_title), notes.to_string(), Sheet::Notes)}
             }
-            {sheet(tr!(lang, source_version), format!("1.{}", cluster.minor), Sheet::Version)}
+            {sheet(tr!(lang, source_version), version, Sheet::Version)}
         </>
     }
 }

@@ -1,6 +1,6 @@
 use super::menus::{preference_items, source_items, view_items};
 use crate::state::{LEARN_ROUTE, Lens, Screen, Sheet};
-use crate::store::{DrawingStorage, Stores, use_cluster, use_drawing, use_shell, use_stores};
+use crate::store::{DrawingState, DrawingStorage, Stores, use_cluster, use_drawing, use_shell, use_stores};
 use crate::ui::{Icon, MenuButton, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
@@ -49,7 +49,7 @@ pub fn TopBar(props: &Props) -> Html {
                     if is_workbench {
                         <MenuButton class="source" label={source_name.clone()}>{sources}</MenuButton>
                         if drawing.current.is_some() && props.source_name.is_none() {
-                            {storage_status(drawing.storage, lang)}
+                            {storage_status(&drawing, lang)}
                         }
                     } else {
                         <a href={format!("#/{}", shell.lens.slug())}>{tr!(lang, learn_workbench)}</a>
@@ -107,11 +107,12 @@ fn lens_tab(stores: &Stores, lens: Lens, is_current: bool) -> Html {
 }
 
 /// Where the open drawing is stored.
-fn storage_status(storage: DrawingStorage, lang: Lang) -> Html {
-    let (class, text) = match storage {
+fn storage_status(drawing: &DrawingState, lang: Lang) -> Html {
+    let (class, text) = match drawing.storage {
         DrawingStorage::Browser => ("saved", tr!(lang, source_stored_browser)),
         DrawingStorage::Tab => ("unsaved", tr!(lang, source_stored_tab)),
-        DrawingStorage::Memory => ("unsaved", tr!(lang, source_stored_nowhere)),
+        DrawingStorage::Memory if drawing.at_risk => ("unsaved", tr!(lang, source_stored_nowhere)),
+        DrawingStorage::Memory => return Html::default(),
     };
     html! { <span class={classes!("storage", class)} role="status">{text}</span> }
 }

@@ -3,6 +3,7 @@
 use super::chart::*;
 use super::*;
 use gloo_timers::future::TimeoutFuture;
+use kubeloupe_core::object::Time;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -52,16 +53,17 @@ fn spy<T: 'static>() -> (Rc<RefCell<Vec<T>>>, Callback<T>) {
     )
 }
 
-fn step_bar(position: usize, playing: bool, on_command: &Callback<StepCommand>) -> Html {
-    html! { <StepBar {position} length={3} complete=true {playing} speed={Speed::at(8)} clock="1 s" {on_command} /> }
+fn dock(position: usize, playing: bool, on_command: &Callback<StepCommand>) -> Html {
+    html! { <Dock {position} length={3} complete=true {playing} time={Time::START} caption={Html::default()} playhead={Playhead::default()} {on_command} /> }
 }
 
 #[wasm_bindgen_test]
-async fn step_bar_cannot_pass_the_end_and_replays_from_the_start() {
+async fn dock_cannot_pass_the_end_and_replays_from_the_start() {
     let (calls, on_command) = spy();
-    let page = Page::new(step_bar(3, false, &on_command)).await;
-    for label in ["Step", "To the end", "Step back", "Play"] {
-        page.get(&format!("button[aria-label='{label}']")).click();
+    let page = Page::new(dock(3, false, &on_command)).await;
+    // Next, Back, Play.
+    for index in [3, 1, 2] {
+        page.get(&format!(".dock-buttons > :nth-child({index})")).click();
     }
     assert_eq!(
         calls.take(),
@@ -70,16 +72,17 @@ async fn step_bar_cannot_pass_the_end_and_replays_from_the_start() {
 }
 
 #[wasm_bindgen_test]
-async fn step_bar_ticks_until_the_end() {
+async fn dock_ticks_until_the_end() {
     let (calls, on_command) = spy();
-    let mut page = Page::new(step_bar(0, true, &on_command)).await;
+    let mut page = Page::new(dock(0, true, &on_command)).await;
     while calls.borrow().is_empty() {
         TimeoutFuture::new(10).await;
     }
     assert_eq!(calls.take()[0], StepCommand::Tick(1));
-    page.update(step_bar(3, true, &on_command)).await;
-    TimeoutFuture::new(150).await;
-    assert_eq!(calls.take().last(), Some(&StepCommand::Play(false)));
+    page.update(dock(3, true, &on_command)).await;
+    while calls.borrow().last() != Some(&StepCommand::Play(false)) {
+        TimeoutFuture::new(10).await;
+    }
 }
 
 #[wasm_bindgen_test]

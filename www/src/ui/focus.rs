@@ -26,7 +26,8 @@ pub(super) fn use_borrowed_focus(node: &NodeRef, selector: &'static str) {
     use_effect_with(node.clone(), move |node| {
         let root = node.cast::<Element>();
         let previous = root.as_ref().and_then(focused).map(lasting_element);
-        if let Some(root) = &root {
+        // An element must not take the focus from the page around it.
+        if let Some(root) = root.as_ref().filter(|_| previous.is_some()) {
             focus(
                 &root
                     .query_selector(selector)

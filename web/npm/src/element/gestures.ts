@@ -8,12 +8,12 @@ export function withPassivePanels(css: string): string {
 }
 
 /**
- * Leaves the wheel and one finger to the page. Ctrl+wheel and two fingers reach the graph, and panels scroll only
+ * Leaves the wheel and one finger to the page. Ctrl+wheel and two fingers reach a large graph, and panels scroll only
  * between a click or key press in the player and the loss of focus.
  */
 export function shareGestures(frame: HTMLElement): void {
   const options = { capture: true, passive: true };
-  const isOnGraph = ({ target }: Event) => target instanceof Element && target.closest(".canvas") !== null;
+  const isOnGraph = ({ target }: Event) => target instanceof HTMLCanvasElement;
   let fingers = 0;
   let timer: number | undefined;
 
