@@ -118,9 +118,9 @@ test("a reload keeps the steps taken after a link was opened, and a new link win
   await page.locator('.top[data-source*="finalizer" i]').waitFor();
 });
 
-for (const [lens, example] of [
-  ["nodes", /open cluster/],
-  ["expectations", /^shop\//],
+for (const [lens, example, control] of [
+  ["nodes", /open cluster/, "fail:0"],
+  ["expectations", /^shop\//, "0:more:0"],
 ]) {
   test(`${lens}: a link carries the open cluster without its pod templates`, async (t) => {
     const page = await open(t, `#/${lens}`);
@@ -135,6 +135,9 @@ for (const [lens, example] of [
     await button(page, "Examples").click();
     await page.getByRole("menu").getByText(example).first().click();
     await page.locator('.top[data-source*="mine.json"]').waitFor();
+    // An idle cluster has no key steps.
+    await page.locator(`.${lens}-lens [data-control="${control}"]`).click();
+    await page.locator(`.${lens}-lens .dock[data-complete="true"]`).waitFor();
     await advance(page);
     const content = decode(await assertRestored(t, page));
     assert.ok(content.includes("mine.json") && !content.includes(SECRET));

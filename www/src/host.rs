@@ -86,19 +86,15 @@ impl Host {
     }
 
     /// The target whose key, drop and paste events belong to the app.
-    pub fn listened(&self) -> Option<EventTarget> {
+    pub fn event_target(&self) -> Option<EventTarget> {
         match &self.0 {
             Some(element) => Some(element.root.clone().unchecked_into()),
             None => web_sys::window().map(JsCast::unchecked_into),
         }
     }
 
-    pub fn find(&self, selector: &str) -> Option<Element> {
-        self.root()?.query_selector(selector).ok()?
-    }
-
     /// The focused element, if it is in the app.
-    pub fn active(&self) -> Option<Element> {
+    pub fn focused(&self) -> Option<Element> {
         match &self.0 {
             Some(element) => element
                 .root

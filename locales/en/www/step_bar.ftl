@@ -1,15 +1,7 @@
-step_bar_start = Rewind
-step_bar_back = Step back
 step_bar_play = Play
 step_bar_pause = Pause
-step_bar_next = Step
-step_bar_end = To the end
 step_bar_position = Step
-step_bar_time = Simulated time
 step_bar_count = step { $position } of { $length }
-step_bar_speed = Speed
-step_bar_rate = { $rate } steps/s
-step_bar_fastest = Fastest
 dock_back = Back
 dock_next = Next
 dock_label = Playback

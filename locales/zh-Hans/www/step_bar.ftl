@@ -1,15 +1,7 @@
-step_bar_start = 回到开头
-step_bar_back = 后退一步
 step_bar_play = 播放
 step_bar_pause = 暂停
-step_bar_next = 前进一步
-step_bar_end = 跳到结尾
 step_bar_position = 步骤
-step_bar_time = 模拟时间
 step_bar_count = 第 { $position } 步，共 { $length } 步
-step_bar_speed = 速度
-step_bar_rate = { $rate } 步/秒
-step_bar_fastest = 最快
 dock_back = 上一步
 dock_next = 下一步
 dock_label = 播放控制

@@ -17,8 +17,8 @@ pub fn use_drop(pasted_name: &'static str) -> bool {
     {
         let over = over.clone();
         use_effect_with(pasted_name, move |&pasted_name| {
-            let listened = stores.host().listened();
-            let listeners = listened.map(|listened| listen(&listened, &stores, &over, pasted_name));
+            let target = stores.host().event_target();
+            let listeners = target.map(|target| listen(&target, &stores, &over, pasted_name));
             move || drop(listeners)
         });
     }
@@ -26,22 +26,22 @@ pub fn use_drop(pasted_name: &'static str) -> bool {
 }
 
 fn listen(
-    listened: &EventTarget,
+    target: &EventTarget,
     stores: &Stores,
     over: &UseStateHandle<bool>,
     pasted_name: &'static str,
 ) -> [EventListener; 4] {
     let options = EventListenerOptions::enable_prevent_default;
     // For a page, this is the window, which is not a node and contains everything.
-    let ground: Option<Node> = listened.dyn_ref().cloned();
+    let ground: Option<Node> = target.dyn_ref().cloned();
     let (entering, leaving, dropping) = (over.setter(), over.setter(), over.setter());
     let (dropped, pasted) = (stores.clone(), stores.clone());
     [
-        EventListener::new_with_options(listened, "dragover", options(), move |event| {
+        EventListener::new_with_options(target, "dragover", options(), move |event| {
             event.prevent_default();
             entering.set(true);
         }),
-        EventListener::new(listened, "dragleave", move |event| {
+        EventListener::new(target, "dragleave", move |event| {
             let entered = event
                 .dyn_ref::<DragEvent>()
                 .and_then(|event| event.related_target());
@@ -54,7 +54,7 @@ fn listen(
                 leaving.set(false);
             }
         }),
-        EventListener::new_with_options(listened, "drop", options(), move |event| {
+        EventListener::new_with_options(target, "drop", options(), move |event| {
             event.prevent_default();
             dropping.set(false);
             let transfer = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
@@ -62,7 +62,7 @@ fn listen(
             let (stores, held) = (dropped.clone(), Dropped::of(&transfer));
             spawn_local(async move { stores.receive(held.select().await.gather().await) });
         }),
-        EventListener::new(listened, "paste", move |event| {
+        EventListener::new(target, "paste", move |event| {
             let in_field = event
                 .target()
                 .and_then(|target| target.dyn_into::<Element>().ok())

@@ -28,10 +28,10 @@ fn use_window_keys<F: Fn(&KeyboardEvent) -> bool + 'static>(listening: bool, pre
     *latest.borrow_mut() = Some(press);
     let stores = use_stores();
     use_effect_with(listening, move |&listening| {
-        let listened = stores.host().listened().filter(|_| listening);
-        let listener = listened.map(|listened| {
+        let target = stores.host().event_target().filter(|_| listening);
+        let listener = target.map(|target| {
             EventListener::new_with_options(
-                &listened,
+                &target,
                 "keydown",
                 EventListenerOptions::enable_prevent_default(),
                 move |event| {

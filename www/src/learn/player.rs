@@ -68,10 +68,10 @@ pub fn LessonPlayer(Props { open, hidden }: &Props) -> Html {
     );
     {
         // A page turn can remove the focused control. An element must not take the focus from its page, though.
-        let had_focus = is_page || stores.host().active().is_some();
+        let had_focus = is_page || stores.host().focused().is_some();
         let (root, host) = (root.clone(), stores.host().clone());
         use_effect(move || {
-            if had_focus && host.active().is_none_or(|active| active.tag_name() == "BODY") {
+            if had_focus && host.focused().is_none_or(|active| active.tag_name() == "BODY") {
                 root.cast::<HtmlElement>().map(|root| root.focus());
             }
         });

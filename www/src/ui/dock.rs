@@ -1,7 +1,7 @@
 //! The bar below the stage: the caption, the playback controls and the timeline.
 
 use super::stage::{Playhead, Progress};
-use super::{StepCommand, prefers_reduced_motion, use_lang};
+use super::{prefers_reduced_motion, use_lang};
 use gloo_timers::callback::Interval;
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::text::format_time;
@@ -16,6 +16,22 @@ const REST_MS: u32 = 900;
 const REDUCED_MOTION_REST_MS: u32 = 2200;
 /// More marks than this would merge into a line.
 const MAX_MARKS: usize = 60;
+
+/// A request to move on a timeline.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StepCommand {
+    Start,
+    /// To the previous key step.
+    Back,
+    /// To the next key step.
+    Next,
+    End,
+    Seek(usize),
+    /// Playback advances by this many key steps.
+    Tick(usize),
+    /// Starts or stops playback.
+    Play(bool),
+}
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {

@@ -17,17 +17,22 @@ pub fn use_deletion_keys(hidden: bool, editor: Editor) {
     // `use_lens_keys` leaves out keys with Ctrl.
     use_effect_with((hidden, for_history), |(hidden, editor)| {
         let editor = editor.clone();
-        let listener = editor.stores.host().listened().filter(|_| !hidden).map(|target| {
-            let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&target, "keydown", options, move |event| {
-                match event.dyn_ref().and_then(history_key) {
-                    Some(History::Undo) => editor.undo(),
-                    Some(History::Redo) => editor.redo(),
-                    None => return,
-                }
-                event.prevent_default();
-            })
-        });
+        let listener = editor
+            .stores
+            .host()
+            .event_target()
+            .filter(|_| !hidden)
+            .map(|target| {
+                let options = EventListenerOptions::enable_prevent_default();
+                EventListener::new_with_options(&target, "keydown", options, move |event| {
+                    match event.dyn_ref().and_then(history_key) {
+                        Some(History::Undo) => editor.undo(),
+                        Some(History::Redo) => editor.redo(),
+                        None => return,
+                    }
+                    event.prevent_default();
+                })
+            });
         move || drop(listener)
     });
 }

@@ -117,7 +117,6 @@ impl PlaybackStore {
             StepCommand::Start => (0, None),
             StepCommand::End => (usize::MAX, None),
             StepCommand::Seek(target) => (target, None),
-            StepCommand::Speed(_) => return,
         };
         self.set_playing(false);
         self.show(target, stepped_from);

@@ -54,7 +54,7 @@ impl NodesState {
             StepCommand::Next | StepCommand::Tick(_) => self.step_forward(),
             StepCommand::Seek(position) => self.seek(Time(TICK.0.saturating_mul(position as i64))),
             StepCommand::Play(true) if cursor >= until => self.seek(Time::START),
-            StepCommand::Play(_) | StepCommand::Speed(_) => {}
+            StepCommand::Play(_) => {}
         }
     }
 
