@@ -4,7 +4,7 @@ import { after, test } from "node:test";
 import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
-import { box, choose, DESKTOP, edges, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
+import { box, choose, DESKTOP, dock, edges, expectBox, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { chooseSource, idle } from "./helpers/shell.mjs";
 
@@ -29,6 +29,7 @@ async function drawObjects(page, press) {
   await press(itemOf(page, "Deployment api", "Add a dependent of another kind…"));
   await press(menuItem(page, "ConfigMap"));
   await itemOf(page, "ConfigMap config", "Remove owner Deployment api").waitFor();
+  assert.equal(await menuItem(page, "Background").count(), 0, "a new object's menu offers no deletion");
 }
 
 async function expectDrawing(page) {
@@ -86,6 +87,7 @@ test("five objects take at most 12 pointer actions from the home page", async (t
     await choose(page, POD, "Remove finalizer example.com/hold");
     await finish(page);
     await expectBox(page, WEB, /deleted/i);
+    assert.doesNotMatch(await dock(page).innerText(), /Findings/);
     await button(page, "Start over").click();
     await expectBox(page, POD, /example\.com\/hold/);
   });
@@ -137,6 +139,7 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await idle(page);
   await chooseSource(page, "New drawing");
   await button(page, "Another kind or name…").click();
+  assert.equal(await page.locator(".top .storage").count(), 0, "there is nothing to save yet");
   const form = page.getByRole("dialog", { name: "Add object" });
   // The fields for a Pod come and go while the kind is typed.
   await form.getByLabel("Kind").pressSequentially("PodGroup");
@@ -149,4 +152,23 @@ test("the form adds a custom kind in a new namespace, and reports what is refuse
   await page.keyboard.press("Enter");
   await itemOf(page, "PodGroup podgroup-1", "Add a dependent").click();
   await box(page, "ConfigMap data/config").waitFor();
+});
+
+test("a dependent beside its owner moves below it when playback starts", async (t) => {
+  const page = await openApp(browser, t, { ...DESKTOP, hash: "" });
+  await page.locator(".home").getByRole("button", { name: /^Draw/ }).click();
+  await page.locator(".invitation").getByRole("button", { name: "Deployment" }).click();
+  await itemOf(page, "Deployment web", "Rename").waitFor();
+  await button(page, "Add object").click();
+  await menuItem(page, "ConfigMap").click();
+  await itemOf(page, "ConfigMap config", "Add an owner…").click();
+  await box(page, WEB).click();
+  await eventuallyEqual(() => edges(page).count(), 1);
+  const isBelow = async () => {
+    const [owner, dependent] = await Promise.all([WEB, CONFIG].map((subject) => box(page, subject).boundingBox()));
+    return dependent.y > owner.y + owner.height;
+  };
+  assert.equal(await isBelow(), false);
+  await choose(page, WEB, "Orphan");
+  await eventuallyEqual(isBelow, true);
 });

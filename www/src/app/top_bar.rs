@@ -35,6 +35,10 @@ pub fn TopBar(props: &Props) -> Html {
         let stores = stores.clone();
         Callback::from(move |_: MouseEvent| action(&stores))
     };
+    let is_edited = drawing
+        .saved
+        .iter()
+        .any(|saved| Some(saved.id) == drawing.current);
     let sources = source_items(&stores, &cluster, &drawing);
     let content = if is_page {
         html! {
@@ -48,7 +52,7 @@ pub fn TopBar(props: &Props) -> Html {
                     }
                     if is_workbench {
                         <MenuButton class="source" label={source_name.clone()}>{sources}</MenuButton>
-                        if drawing.current.is_some() && props.source_name.is_none() {
+                        if is_edited && props.source_name.is_none() {
                             {storage_status(&drawing, lang)}
                         }
                     } else {

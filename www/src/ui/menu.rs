@@ -16,6 +16,9 @@ pub struct Props {
     /// A place in the stage, beside which the menu opens. Without one, it opens below its parent.
     #[prop_or_default]
     pub anchor: Option<Rect>,
+    /// Moves the menu around its anchor so that it covers few of the picture's controls.
+    #[prop_or_default]
+    pub avoids_controls: bool,
     /// Called on Escape, when the focus leaves, and after an item is chosen.
     pub on_close: Callback<()>,
     /// [`MenuItem`]s, `<hr>` separators and `<p class="menu-heading">` headings.
@@ -25,11 +28,11 @@ pub struct Props {
 #[component]
 pub fn Menu(props: &Props) -> Html {
     let root = use_node_ref();
-    let (node, anchor) = (root.clone(), props.anchor);
+    let (node, anchor, avoids_controls) = (root.clone(), props.anchor, props.avoids_controls);
     use_effect(move || {
         node.cast::<HtmlElement>()
             .zip(anchor)
-            .and_then(|(menu, anchor)| place(&menu, anchor));
+            .and_then(|(menu, anchor)| place(&menu, anchor, avoids_controls));
     });
     use_borrowed_focus(&root, ITEM);
     let (node, escape) = (root.clone(), close_on_escape(&props.on_close));
@@ -68,21 +71,45 @@ pub fn Menu(props: &Props) -> Html {
 }
 
 /// Puts the menu to the right of the anchor, or to its left, and keeps it inside the stage.
-fn place(menu: &HtmlElement, anchor: Rect) -> Option<()> {
-    let (area, own) = (
-        menu.offset_parent()?.get_bounding_client_rect(),
-        menu.get_bounding_client_rect(),
-    );
-    let right = anchor.x + anchor.width + GAP;
-    let x = if right + own.width() + GAP <= area.width() {
-        right
-    } else {
-        anchor.x - GAP - own.width()
+fn place(menu: &HtmlElement, anchor: Rect, avoids_controls: bool) -> Option<()> {
+    let stage = menu.offset_parent()?;
+    let (area, own) = (stage.get_bounding_client_rect(), menu.get_bounding_client_rect());
+    let (width, height) = (own.width(), own.height());
+    let inside = |x: f64, y: f64| {
+        let x = x.min(area.width() - width - GAP).max(GAP);
+        Rect::new(x, y.min(area.height() - height - GAP).max(0.0), width, height)
     };
-    let y = anchor.y.min(area.height() - own.height() - GAP);
+    let (left, right) = (anchor.x - GAP - width, anchor.x + anchor.width + GAP);
+    let fits_right = right + width + GAP <= area.width();
+    let mut best = inside(if fits_right { right } else { left }, anchor.y);
+    if avoids_controls {
+        let list = stage.query_selector_all("[data-control]").ok()?;
+        let controls: Vec<_> = (0..list.length())
+            .filter_map(|index| Some(list.get(index)?.dyn_ref::<Element>()?.get_bounding_client_rect()))
+            .map(|rect| {
+                Rect::new(
+                    rect.x() - area.x(),
+                    rect.y() - area.y(),
+                    rect.width(),
+                    rect.height(),
+                )
+            })
+            .collect();
+        let cost = |rect: Rect| {
+            let covered = controls.iter().filter(|control| control.intersects(&rect));
+            (anchor.intersects(&rect), covered.count())
+        };
+        for y in [anchor.y, anchor.y + anchor.height + GAP] {
+            for x in [right, left, anchor.x, anchor.x + anchor.width - width] {
+                if cost(inside(x, y)) < cost(best) {
+                    best = inside(x, y);
+                }
+            }
+        }
+    }
     let style = menu.style();
-    style.set_property("--x", &format!("{}px", x.max(GAP))).ok()?;
-    style.set_property("--y", &format!("{}px", y.max(0.0))).ok()
+    style.set_property("--x", &format!("{}px", best.x)).ok()?;
+    style.set_property("--y", &format!("{}px", best.y)).ok()
 }
 
 fn move_focus(menu: &Element, key: &str) -> Option<()> {

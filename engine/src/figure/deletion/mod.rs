@@ -146,9 +146,9 @@ impl DeletionPicture {
         result
     }
 
-    /// Forgets the places of the boxes, so that the next drawing has a new layout.
+    /// Gives the next drawing a new layout if a dependent is not below its owner.
     pub fn tidy(&mut self) {
-        self.layout = LayoutCache::default();
+        self.layout.discard_if_misplaced();
     }
 
     /// Whether the object or owner with this UID has a box.

@@ -36,8 +36,9 @@ pub fn DeletionDock(props: &Props) -> Html {
         None => hint(lang, props.content, cluster.source.as_deref(), &forecast).into(),
         Some(frame) => {
             let mut narration = narrate(frame, lang, playback.shows_all_steps());
-            if let Some(revised) = forecast.revised.as_ref().filter(|_| frame.is_end()) {
-                narration.add(&revised.summary(lang));
+            let revised = forecast.revised.as_ref().filter(|_| frame.is_end());
+            if let Some(result) = revised.and_then(|revised| revised.caption(lang)) {
+                narration.add(&result);
             }
             // More links would crowd the short caption of a key step.
             let max_rules = if playback.shows_all_steps() { usize::MAX } else { 1 };

@@ -136,6 +136,10 @@ impl Presenter {
                 .pending
                 .or((new_scope || new_marks).then_some(Motion::Jump(Transition::CHANGE))),
         };
+        // Boxes stay in place while the user draws, so a new dependent can be beside its owner.
+        if self.position == 0 && position > 0 {
+            self.painter.tidy();
+        }
         (self.layout, self.position, self.revision, self.pending) = (layout, position, revision, motion);
         if !matches!(self.picture.content, Content::Objects | Content::Canvas) {
             self.picture.clip = None;

@@ -25,26 +25,31 @@ pub struct RevisedForecast {
 impl RevisedForecast {
     /// The result in one or two sentences.
     pub fn summary(&self, lang: Lang) -> String {
-        let destroyed = self
-            .outcomes
-            .impact
-            .caused()
-            .filter(|verdict| verdict.destroys_data())
-            .count();
         let findings = tr!(
             lang,
             findings_after_changes,
             resolved = self.resolved,
             count = self.findings.list().len()
         );
-        if destroyed == 0 {
-            findings
-        } else {
-            format!(
-                "{findings} {}",
-                tr!(lang, findings_after_data_loss, count = destroyed)
-            )
+        match self.data_loss(lang) {
+            Some(data_loss) => format!("{findings} {data_loss}"),
+            None => findings,
         }
+    }
+
+    /// The summary, which mentions findings only if there are or were any.
+    pub fn caption(&self, lang: Lang) -> Option<String> {
+        if self.resolved == 0 && self.findings.list().is_empty() {
+            self.data_loss(lang)
+        } else {
+            Some(self.summary(lang))
+        }
+    }
+
+    fn data_loss(&self, lang: Lang) -> Option<String> {
+        let verdicts = self.outcomes.impact.caused();
+        let destroyed = verdicts.filter(|verdict| verdict.destroys_data()).count();
+        (destroyed > 0).then(|| tr!(lang, findings_after_data_loss, count = destroyed))
     }
 }
 

@@ -9,7 +9,7 @@ mod tiles;
 
 pub(super) use collector::{CollectorLayout, CollectorParts};
 
-use super::model::{Edge, Entity, Model};
+use super::model::{Edge, Entity, Model, Relation};
 use crate::figure::Viewport;
 use crate::picture::Rect;
 use std::cell::RefCell;
@@ -166,6 +166,14 @@ fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
 pub(super) struct LayoutCache(RefCell<Option<Rc<Layout>>>);
 
 impl LayoutCache {
+    pub(super) fn discard_if_misplaced(&mut self) {
+        self.0.get_mut().take_if(|layout| {
+            let top = |entity: usize| layout.graph.places.get(entity).map(|place| place.rect.y);
+            let mut references = layout.edges.iter().filter(|edge| edge.relation == Relation::Owns);
+            references.any(|edge| top(edge.to) <= top(edge.from))
+        });
+    }
+
     pub(super) fn get(&self, model: &Model, parts: CollectorParts, viewport: Viewport) -> Rc<Layout> {
         let cached = self.0.take();
         let layout =

@@ -3,7 +3,7 @@ use super::{DrawerKind, DrawerProps};
 use crate::components::FateMark;
 use crate::hooks::use_lens_keys;
 use crate::state::{Lens, mark_of};
-use crate::store::{use_cluster, use_forecast, use_playback, use_shell, use_stores};
+use crate::store::{use_cluster, use_drawing, use_forecast, use_playback, use_shell, use_stores};
 use crate::ui::{DrawerButton, use_lang};
 use yew::prelude::*;
 
@@ -46,10 +46,14 @@ pub fn DrawerButtons(DrawerProps { open, on_open }: &DrawerProps) -> Html {
         .source
         .as_ref()
         .map_or(0, |source| source.catalog.object_count());
+    // In a drawing, the count would include Namespaces that the user did not draw.
+    let objects = use_drawing()
+        .current
+        .map_or_else(|| count(objects), |_| Html::default());
     let findings = forecast.findings().map_or(&[][..], |findings| findings.list());
     html! {
         <>
-            {button(DrawerKind::Objects, tr!(lang, objects_title), count(objects))}
+            {button(DrawerKind::Objects, tr!(lang, objects_title), objects)}
             if has_findings {
                 {button(DrawerKind::Findings, tr!(lang, findings_title), html! {
                     <>

@@ -15,6 +15,8 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Popup {
     Menu(ObjectId, Rect),
+    /// The shorter menu that opens by itself for a new object.
+    Added(ObjectId, Rect),
     /// The kinds of a new dependent.
     Kinds(ObjectId, Rect),
     Rename(ObjectId, Rect),
@@ -224,7 +226,7 @@ impl Editor {
             .added
             .take_if(|name| name == source.catalog.name_of(id))?;
         self.focus(id);
-        self.open(Popup::Menu(id, anchor));
+        self.open(Popup::Added(id, anchor));
         Some(())
     }
 

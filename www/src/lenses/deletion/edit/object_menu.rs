@@ -25,6 +25,8 @@ pub struct Props {
     pub source: Rc<Source>,
     pub id: ObjectId,
     pub anchor: Rect,
+    /// The menu of a new object offers no deletion, and keeps clear of the other boxes.
+    pub is_new: bool,
     pub on_details: Callback<()>,
 }
 
@@ -42,6 +44,7 @@ pub fn ObjectMenu(props: &Props) -> Html {
         ref source,
         id,
         anchor,
+        is_new,
         ..
     } = props;
     let (lang, forecast, editing) = (use_lang(), use_forecast(), use_playback().is_editing());
@@ -50,7 +53,8 @@ pub fn ObjectMenu(props: &Props) -> Html {
         .cluster
         .with_world(|world| metadata(world, source, id, editing))
         .flatten();
-    let policies = use_policy_forecasts(metadata.is_some().then_some(id));
+    let offers_deletion = metadata.is_some() && !is_new;
+    let policies = use_policy_forecasts(offers_deletion.then_some(id));
     let item = |label: String, note: Html, action: UserAction| {
         let detail = stores
             .kubectl_for(&action)
@@ -74,14 +78,14 @@ pub fn ObjectMenu(props: &Props) -> Html {
     let kind = dependent_kind(source.catalog.kind_of(id));
     html! {
         <div class="object-menu">
-            <Menu label={object_title(source, id)} {anchor} on_close={editor.on_close()}>
+            <Menu label={object_title(source, id)} {anchor} avoids_controls={is_new} on_close={editor.on_close()}>
                 if replays {
                     <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete_again)}</p>
                     for cascade in POLICIES {
                         <MenuItem label={policy_name(lang, cascade)} note={note(lang, &forecast.policies[cascade as usize])} on_select={replay(cascade)} />
                     }
                     <hr />
-                } else if metadata.is_some() {
+                } else if offers_deletion {
                     <p class="menu-heading" aria-hidden="true">{tr!(lang, menu_delete, object = object_title(source, id))}</p>
                     for cascade in POLICIES {
                         {item(policy_name(lang, cascade).to_owned(), note(lang, &policies[cascade as usize]), UserAction::Delete(id, cascade))}

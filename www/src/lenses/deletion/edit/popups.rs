@@ -24,6 +24,7 @@ pub fn Popups(Props { editor, on_details }: &Props) -> Html {
     match popup {
         // The object was created by a run that has ended.
         Popup::Menu(ObjectId(id), _)
+        | Popup::Added(ObjectId(id), _)
         | Popup::Kinds(ObjectId(id), _)
         | Popup::Rename(ObjectId(id), _)
         | Popup::ChooseOwner(ObjectId(id))
@@ -32,8 +33,9 @@ pub fn Popups(Props { editor, on_details }: &Props) -> Html {
         {
             Html::default()
         }
-        Popup::Menu(id, anchor) => {
-            html! { <ObjectMenu key={id.0} {editor} {source} {id} {anchor} {on_details} /> }
+        Popup::Menu(id, anchor) | Popup::Added(id, anchor) => {
+            let is_new = matches!(popup, Popup::Added(..));
+            html! { <ObjectMenu key={id.0} {editor} {source} {id} {anchor} {is_new} {on_details} /> }
         }
         Popup::Kinds(id, anchor) => {
             let label = tr!(lang, editor_dependent_of, object = object_title(&source, id));
