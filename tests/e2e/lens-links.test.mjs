@@ -70,7 +70,7 @@ async function advance(page) {
   await next(page);
 }
 
-async function drop(page, name, text, title = name, arrived = undefined) {
+async function drop(page, name, text, title = name) {
   await page.evaluate(
     ([name, text]) => {
       const dataTransfer = new DataTransfer();

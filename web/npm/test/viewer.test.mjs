@@ -184,7 +184,7 @@ test("a frame file's content is only data, and bad sources are reported with the
 
 test("in every view, precomputed frames equal a live run, and the player continues from the frame", async (t) => {
   const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, sample(path)]));
-  const { page, element } = await open(t, { files });
+  const { page, element } = await open(t, { files, reducedMotion: "reduce" });
   await page.route("**/player_bg.wasm", async (route) => {
     await element.getByRole("progressbar").waitFor();
     await route.continue();
@@ -211,7 +211,7 @@ test("in every view, precomputed frames equal a live run, and the player continu
       deletion: `.dock[data-time="${time}"]:has-text("${caption}")`,
       nodes: `.dock[data-time="${time}"]`,
       expectations: `.dock[data-step="${position}"][data-time="${time}"]`,
-      hash: '.hash-answer:has-text("Deployment shop/web")',
+      hash: '.hash-lens:has(.hash-workload option:checked:has-text("Deployment shop/web"))',
     };
     await element.locator(`${moment[file.lens]}:visible`).waitFor();
     await click(element, "Back to the figure");
@@ -227,8 +227,8 @@ test("attributes, methods and events drive the player in every view", async (t) 
   for (const [attributes, lens, text] of [
     [{ scenario: "foreground" }, "deletion", "web-notes"],
     [{ scenario: "half-zone" }, "nodes", "zone-"],
-    [{ scenario: "outage", lens: "nodes" }, "nodes", "zone-"],
-    [{ src: "nodes.json", lens: "nodes" }, "nodes", "zone-"],
+    [{ scenario: "outage", lens: "nodes" }, "nodes", "not ready"],
+    [{ src: "nodes.json", lens: "nodes" }, "nodes", "not ready"],
     [{ scenario: "lost-add" }, "expectations", "Cache"],
     [{ src: "dump.json", lens: "nodes" }, "nodes", "only"],
     [{ src: "hash.yaml", lens: "hash" }, "hash", "web-"],
@@ -319,7 +319,7 @@ test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom 
 test("a lesson is embedded in the site's language and theme", async (t) => {
   const first = '<div lang="zh"><kube-loupe lesson="finalizers"></kube-loupe></div>';
   const { page, element, layoutShift } = await open(t, { first });
-  await element.locator('[data-theme="light"] > [data-screen="lesson"] .picture').waitFor();
+  await element.locator('[data-theme="light"] > [data-screen="lesson"] .lesson .picture').waitFor();
   assert.ok((await layoutShift()) < 0.01);
   await click(element, "下一步");
   assert.equal(new URL(page.url()).hash, "");
