@@ -199,5 +199,14 @@ test("zones stack on a phone, in Chinese and in the dark, and respond to touch",
   await lens.locator('[data-control="zone:0"]').tap();
   await lens.getByRole("menuitem", { name: "宕机" }).tap();
   await lens.locator('[data-control="recover:0"]').waitFor();
+  await eventuallyEqual(() => lens.getAttribute("data-faults"), "1");
   await assertAccessible(page);
+
+  // The replacements crowd zone-c, and the Pods are still drawn.
+  await lens.locator('[data-control="fail:1"]').tap();
+  await outcomeIs(lens, "36");
+  await eventuallyEqual(() => lens.locator('[data-key^="pod:"]').count(), 54);
+  await button(lens, "重新开始").tap();
+  await outcomeIs(lens, "18");
+  await button(lens, "重新开始").waitFor({ state: "detached" });
 });

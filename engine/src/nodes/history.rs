@@ -2,7 +2,7 @@
 
 use super::{NodeStateFlags, Roster};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
-use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::object::{Duration, Name, Time};
 use std::rc::Rc;
 
 /// The samples that a [`NodeRecorder`](super::NodeRecorder) has taken.
@@ -19,6 +19,9 @@ pub struct NodeHistory {
     /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a
     /// large cluster.
     pub(crate) leases: Vec<[Track<Time>; 2]>,
+    /// A quiescent run skips to its end. For each node that still renews its Lease, this is the first skipped renewal.
+    pub(super) skipped_renewals: Vec<Option<Time>>,
+    pub(super) renew_interval: Duration,
     /// Empty in a large cluster.
     pub(crate) pods: Vec<PodHistory>,
     pub(crate) cache: Track<CacheSample>,
@@ -109,6 +112,8 @@ pub(crate) enum PodSample {
     Pending,
     Ready,
     NotReady,
+    Succeeded,
+    Failed,
     /// The Pod's toleration runs from `since`, and it is evicted at `due`.
     Tolerating {
         since: Time,
@@ -144,9 +149,18 @@ impl NodeHistory {
 
     /// When the node's Lease was last renewed. `None` in a large cluster.
     pub fn lease_renewal(&self, node: usize, time: Time) -> Option<Time> {
-        self.leases.get(node)?[0]
-            .at(self.moment_at(time).position)
-            .copied()
+        self.renewal(node, &self.leases.get(node)?[0], self.moment_at(time))
+    }
+
+    /// The last renewal of one copy of a node's Lease. A copy that is up to date when the run skips to its end stays so.
+    pub(crate) fn renewal(&self, node: usize, copy: &Track<Time>, moment: Moment) -> Option<Time> {
+        let (sampled, interval) = (*copy.at(moment.position)?, self.renew_interval);
+        Some(match self.skipped_renewals[node] {
+            Some(first) if first <= moment.time && first - sampled <= interval => {
+                Time(moment.time.0 - (moment.time - first).0 % interval.0.max(1))
+            }
+            _ => sampled,
+        })
     }
 
     /// The names of a node's Pods, each with the time of its scheduled eviction. Empty in a large cluster.

@@ -54,6 +54,8 @@ impl PodTracker {
             samples[index] = match timers.get(&PodId::of(pod)) {
                 _ if pod.meta.is_deleting() => PodSample::Terminating,
                 Some(&(since, due)) => PodSample::Tolerating { since, due },
+                None if facts.phase == PodPhase::Succeeded => PodSample::Succeeded,
+                None if facts.phase == PodPhase::Failed => PodSample::Failed,
                 None if ready_since(pod, Name::READY).is_some() => PodSample::Ready,
                 None if facts.phase == PodPhase::Pending => PodSample::Pending,
                 None => PodSample::NotReady,

@@ -7,7 +7,7 @@ use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Set;
 use kubeloupe_core::nodes::{NodeAction, NodeEffect, NodeLifecycle, Nodes};
 use kubeloupe_core::object::{Facts, Name, ObjectKey, Time};
-use kubeloupe_core::sim::{Action, Config, Effect, InformerId, Watcher, World};
+use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, World};
 use kubeloupe_core::versions::Switch;
 use std::rc::Rc;
 
@@ -63,6 +63,9 @@ impl Recorder for NodeRecorder {
             time,
         };
         self.events.record(step);
+        if matches!(step.action, Action::Fault(Fault::Sleep(_))) {
+            self.record_skipped_renewals(step.world);
+        }
         if matches!(step.action, Action::Fault(_) | Action::Client(_)) {
             self.outdated = Outdated::everything();
         }
@@ -107,6 +110,8 @@ impl NodeRecorder {
                 zones: vec![Track::default(); zones],
                 nodes: vec![Track::default(); nodes],
                 leases: vec![Default::default(); leases],
+                skipped_renewals: vec![None; leases],
+                renew_interval: config.nodes.renew_interval,
                 pods: Vec::new(),
                 cache: Track::default(),
                 marks: 0,
@@ -264,6 +269,16 @@ impl NodeRecorder {
             history.zones[index].set(self.moment.position, zone.clone());
         }
         layers
+    }
+
+    fn record_skipped_renewals(&mut self, world: &World) {
+        let (history, kubelets) = (&mut self.history, world.nodes().and_then(Nodes::kubelets));
+        for (first, node) in history.skipped_renewals.iter_mut().zip(&history.roster.nodes) {
+            *first = kubelets
+                .and_then(|kubelets| kubelets.get(node.id))
+                .filter(|kubelet| kubelet.renews && !kubelet.down && kubelet.next <= world.now())
+                .map(|kubelet| kubelet.next);
+        }
     }
 
     /// Like the controller, this counts a renewal when `renewTime` advances, and dates it by its own clock.

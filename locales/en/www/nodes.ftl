@@ -10,6 +10,14 @@ nodes_preset_all_zones = All zones fail
 nodes_preset_stale_breaker = Stale Leases, circuit breaker on
 nodes_preset_stale_no_breaker = Stale Leases, circuit breaker off
 nodes_use_cluster = Use the open cluster
+nodes_start_over = Start over
+nodes_dump_end = { $count ->
+    [1] 1 Pod was evicted.
+   *[other] { $count } Pods were evicted.
+    } { $replaces ->
+    [yes] Only ReplicaSets replace Pods, because this view does not run a dump's other workload controllers.
+   *[no] This view does not run a dump's workload controllers, so no Pod is replaced. You can turn on ReplicaSets in Settings.
+    }
 nodes_sample = Sample
 nodes_sample_about = These nodes are generated. They are not those of the open cluster.
 nodes_settings = Settings

@@ -67,6 +67,8 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
         let (state, ink) = match sample {
             PodSample::Ready => ("Ready".to_owned(), Ink::Kept),
             PodSample::Pending => ("Pending".to_owned(), Ink::Heading),
+            PodSample::Succeeded => ("Succeeded".to_owned(), Ink::Heading),
+            PodSample::Failed => ("Failed".to_owned(), Ink::Stuck),
             PodSample::NotReady => (tr!(scene.lang, node_pod_not_ready).to_owned(), Ink::Stuck),
             PodSample::Tolerating { due, .. } => (
                 countdown(scene, due, grid.cell.width < 8.0 * layout.text),
@@ -134,7 +136,11 @@ fn ring(
             ];
             pen.path(if radius < 6.0 { &[] } else { &cross }, None, Some(stroke));
         }
-        PodSample::Pending | PodSample::Ready | PodSample::NotReady => {
+        PodSample::Pending
+        | PodSample::Ready
+        | PodSample::NotReady
+        | PodSample::Succeeded
+        | PodSample::Failed => {
             circle(
                 pen,
                 centre,

@@ -177,7 +177,7 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: us
     ];
     for ((&track, renewals), (label, ink)) in layout.leases.iter().zip(&scene.history.leases[node]).zip(rows)
     {
-        let age = moment.time - renewals.at(moment.position).copied().unwrap_or_default();
+        let age = moment.time - scene.history.renewal(node, renewals, moment).unwrap_or_default();
         bar(pen, track, age.0 as f64 / grace.0.max(1) as f64, (ink, Ink::Bg));
         if layout.detail == Detail::Named {
             let (age, grace) = (whole_seconds(age).to_string(), whole_seconds(grace).to_string());

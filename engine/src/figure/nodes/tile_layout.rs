@@ -9,6 +9,8 @@ use crate::picture::{Point, Rect, Size, fit, text_width};
 const MAX_POD_GROUPS: usize = 240;
 /// A lower tile has no room for a Lease.
 const MIN_LEASE_HEIGHT: f64 = 22.0;
+/// Pods that would be smaller at the start are not drawn.
+const MIN_POD_RADIUS: f64 = 3.0;
 /// The least size of a Pod with its name and state.
 const NAMED_POD: (f64, f64) = (76.0, 60.0);
 
@@ -229,7 +231,15 @@ impl PodGrid {
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
             / 2.0;
-        (places > 0 && radius >= 3.0).then(|| PodGrid {
+        // Replacements can crowd a node. Pods that have room at the start then shrink instead of disappearing.
+        let initial = history.pods.iter().filter(|pod| !pod.is_new);
+        let initial = initial.filter_map(|pod| Some(pod.place?.1 + 1)).max();
+        let has_room = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
+        let min_radius = match initial.is_some_and(has_room) {
+            true => MIN_POD_RADIUS / 2.0,
+            false => MIN_POD_RADIUS,
+        };
+        (places > 0 && radius >= min_radius).then(|| PodGrid {
             radius,
             cell,
             has_groups: history.pods.len() <= MAX_POD_GROUPS,

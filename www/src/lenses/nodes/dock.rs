@@ -1,6 +1,6 @@
-use super::StateProps;
 use super::prompt::NodesPrompt;
 use super::state::Msg;
+use super::{StateProps, text};
 use crate::hooks::use_remote;
 use crate::state::Lens;
 use crate::store::Timeline;
@@ -37,7 +37,9 @@ pub fn NodesDock(props: &Props) -> Html {
         .map(|time| state.position_of(time))
         .collect();
     let caption = match report {
-        Some(report) if time <= report.history.end() || report.is_complete => report.caption(time, lang),
+        Some(report) if time <= report.history.end() || report.is_complete => {
+            text::caption(lang, state, report)
+        }
         _ => String::new(),
     };
     html! {

@@ -1,9 +1,10 @@
 //! Chooses the messages for faults and outcomes.
 
 use super::state::{FaultKind, FaultPlan, FaultTarget, LoadedScenario, NodesState, ScriptedAction};
+use crate::state::LensSource;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Action;
-use kubeloupe_engine::nodes::{NodeHistory, Roster};
+use kubeloupe_engine::nodes::{NodeHistory, NodeReport, Roster};
 use kubeloupe_engine::text::{format_duration, format_time};
 use kubeloupe_formats::text::{Lang, describe_request};
 
@@ -63,6 +64,21 @@ pub fn scripted(lang: Lang, loaded: &LoadedScenario, action: ScriptedAction) -> 
             Action::Client(request) => describe_request(&cluster.names, &cluster.kinds, request),
             _ => tr!(lang, nodes_fault_other).to_owned(),
         },
+    }
+}
+
+/// The caption of the shown time. For the open cluster, the last one says why evicted Pods are not replaced.
+pub fn caption(lang: Lang, state: &NodesState, report: &NodeReport) -> String {
+    let count: usize = report.history.totals().map(|zone| zone.evicted).sum();
+    let is_end = report.is_complete && state.cursor() >= state.until();
+    match is_end && count > 0 && state.source == LensSource::Cluster {
+        true => tr!(
+            lang,
+            nodes_dump_end,
+            count = count,
+            replaces = state.replaces_pods()
+        ),
+        false => report.caption(state.cursor(), lang),
     }
 }
 

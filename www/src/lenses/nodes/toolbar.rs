@@ -52,6 +52,9 @@ pub fn Toolbar(props: &Props) -> Html {
             if options.compares {
                 <Segments label={tr!(lang, nodes_side_label)} choices={side_labels(lang, state)} chosen={options.side} on_choose={send.reform(Msg::Show)} />
             }
+            if options.faults.is_some() || !options.requests.is_empty() {
+                <button type="button" class="ghost nodes-start-over" onclick={send.reform(|_| Msg::StartOver)}>{tr!(lang, nodes_start_over)}</button>
+            }
             <p class="outcome spoiler">{for (0..=usize::from(options.compares)).map(|side| outcome(lang, state, side))}</p>
         </div>
     }

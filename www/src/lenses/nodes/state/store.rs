@@ -52,13 +52,15 @@ pub enum Msg {
     Generate(Topology),
     UseCluster,
     Replaces(bool),
-    /// Adds a fault at the shown time.
+    /// Adds a fault at the shown time. It replaces a preset's faults if they are unchanged and none has started.
     Inject(FaultKind, FaultTarget),
     AddFault(FaultPlan),
     RemoveFault(usize),
     /// Adds the scenario actions of a kubectl command at the shown time.
     Request(Vec<Value>),
     RemoveRequest(usize),
+    /// Restores the scenario's faults and duration, and discards the user's commands.
+    StartOver,
     /// Sets the duration in seconds.
     Until(i64),
     /// Changes the settings of the run that is shown.
@@ -247,6 +249,9 @@ impl NodesState {
             Msg::Inject(..) | Msg::AddFault(_) | Msg::RemoveFault(_) if self.loaded.is_none() => {}
             Msg::Inject(kind, target) => {
                 let at = self.extend_run();
+                if self.faults().iter().all(|fault| fault.at > at) {
+                    self.options.faults.get_or_insert_default();
+                }
                 self.update(Msg::AddFault(FaultPlan { at, kind, target }));
             }
             Msg::AddFault(fault) => {
@@ -261,6 +266,10 @@ impl NodesState {
                 }
             }
             Msg::RemoveRequest(index) => remove(&mut self.options.requests, index),
+            Msg::StartOver => {
+                (self.options.faults, self.options.requests, self.options.until) = Default::default();
+                self.step(StepCommand::Start);
+            }
             Msg::Until(seconds) => self.options.until = Some(seconds),
             Msg::Set(settings) => {
                 self.options.changes[self.options.side] = Changes::between(self.base_settings(), settings);

@@ -173,3 +173,29 @@ items:
         assert_eq!((state.totals()[2], replacements), (1, usize::from(replaces)));
     }
 }
+
+#[test]
+fn healthy_nodes_renew_their_leases_after_the_run_is_quiescent() {
+    let state = opened(DUMP, false);
+    let history = &state.shown().history;
+    let renewal = |name: &str, seconds| {
+        let node = history.roster.nodes.iter().position(|node| node.name == name);
+        history.lease_renewal(node.unwrap(), at(seconds)).unwrap()
+    };
+    for seconds in 100..=900 {
+        // The kubelet keeps the 10 s rhythm of its simulated heartbeats.
+        let expected = renewal("well", 90 + seconds % 10).0 + at(seconds / 10 * 10 - 90).0;
+        assert_eq!(renewal("well", seconds), Time(expected), "at {seconds} s");
+        assert!(renewal("well", seconds) > at(seconds - 10));
+    }
+    assert_eq!(renewal("mute", 900), at(-60));
+}
+
+#[test]
+fn the_last_caption_says_why_the_pods_of_a_dump_are_not_replaced() {
+    let caption = |state: &NodesState| crate::lenses::nodes::text::caption(Lang::En, state, state.shown());
+    let state = opened(DUMP, false);
+    assert!(!caption(&state).contains("workload controllers"));
+    let last = caption(&state.after(Msg::Seek(state.until())));
+    assert!(last.starts_with("2 Pods were evicted. This view does not run a dump's workload controllers"));
+}

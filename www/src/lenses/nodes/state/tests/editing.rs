@@ -98,6 +98,25 @@ fn a_fault_at_the_end_extends_the_run_and_next_waits_for_it() {
 }
 
 #[test]
+fn an_early_fault_replaces_those_of_a_preset_until_the_user_starts_over() {
+    let (state, fail) = (preset("three-zones"), |zone| {
+        Msg::Inject(FaultKind::Down, FaultTarget::Zone(zone))
+    });
+    let early = state.then(fail(0));
+    assert_eq!((early.faults().len(), early.totals()), (1, [6, 6, 18]));
+    assert_eq!(early.after(fail(1)).faults().len(), 2);
+    assert_eq!(state.after(Msg::Seek(at(1))).after(fail(0)).faults().len(), 3);
+    let restarted = early
+        .after(Msg::Seek(at(400)))
+        .after(fail(1))
+        .after(Msg::StartOver);
+    assert_eq!(
+        (restarted.cursor(), &restarted.options),
+        (Time::START, &state.options)
+    );
+}
+
+#[test]
 fn a_recovery_reports_only_what_it_changes() {
     let state = preset("three-zones").then(add(200, FaultKind::Recovers, FaultTarget::Zone(2)));
     assert_eq!(
