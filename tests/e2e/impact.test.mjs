@@ -25,7 +25,7 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await shows(summary, ".suggestions button", /Namespace\s*db.*volume claims/);
   await assertAccessible(page);
   await summary.getByRole("button", { name: /^Namespace/ }).click();
-  await shows(page, ".data-loss", "Volumes destroyed 4");
+  await shows(page, ".data-loss", /Volumes destroyed 4 \((db\/[\w-]+(, |\))){4}/);
   await page.locator('[data-subject="Pod db/redis-0"]').waitFor();
   await previewDeletion(page, "kind:statefulset redis");
   await shows(page, ".data-loss", /Volumes destroyed 2.*db\/.*redis-0/);

@@ -7,6 +7,7 @@ policy_background_about = The owner is deleted first, then its dependents. This 
 policy_foreground_about = The owner stays in Terminating until its blocking dependents are deleted.
 policy_orphan_about = Dependents are kept, and their references to the owner are removed.
 policy_api_default_about = The request sets no propagationPolicy, so the API server uses the default for the kind.
+policy_container_about = A Namespace or CRD is removed after its content is deleted, under every policy. The policy applies only to objects that name it as their owner.
 policy_target_gone = { $count ->
     [one] target gone at { $time }
    *[other] targets gone at { $time }

@@ -7,6 +7,7 @@ policy_background_about = Background：先删除属主，再删除其依赖对�
 policy_foreground_about = Foreground：属主保持 Terminating 状态，直到阻塞它的依赖对象被删除。
 policy_orphan_about = Orphan：保留依赖对象，并移除它们对该属主的引用。
 policy_api_default_about = 请求不设置 propagationPolicy，API 服务器使用该类型的默认策略。
+policy_container_about = 无论采用哪种策略，命名空间或 CRD 都在其内容被删除之后才会移除。策略只影响以它为属主的对象。
 policy_target_gone = { $count } 个目标在 { $time }时消失
 policy_never_ends = 无法完成
 policy_rejected = 被拒绝

@@ -18,6 +18,9 @@ forecast_scope = 计数仅涵盖删除目标及受其影响的对象。
 forecast_unrelated = 另有 { $count } 个对象即使不执行删除也会被删除、变更或卡住，未计入其中。
 forecast_list_objects = 列出受影响的对象
 forecast_released = 这些卷失去申领，但数据会保留。
+data_loss_named = { $count }（{ $names }）
+data_loss_abbreviated = { $count }（{ $names } 及另外 { $more } 个）
+data_loss_later = { $now }，Operator 移除 finalizer 后另有 { $later } 个
 forecast_warning_count = { $count } 条警告：
 
 objects_search = 搜索或过滤：kind:pod ns:shop fate:stuck

@@ -39,11 +39,27 @@ pub fn Forecast(props: &Props) -> Html {
             </span>
         }
     };
+    let is_container = |&id: &ObjectId| {
+        let identity = &catalog.get(id).identity;
+        matches!(
+            (catalog.text(identity.api_version), catalog.kind_of(id)),
+            ("v1", "Namespace") | ("apiextensions.k8s.io/v1", "CustomResourceDefinition")
+        )
+    };
+    let containers = forecast.targets.iter().filter(|id| is_container(id)).count();
+    let only_containers = containers == forecast.targets.len();
+    let description = |cascade| {
+        if only_containers {
+            tr!(lang, policy_container_about)
+        } else {
+            policy_description(lang, cascade)
+        }
+    };
     let cards = Cascade::ALL.map(|cascade| {
         let outcomes = forecast.policies[cascade as usize].as_deref();
         Segment {
             content: policy_card(lang, cascade, outcomes, forecast.cancelled),
-            about: policy_description(lang, cascade).into(),
+            about: description(cascade).into(),
         }
     });
     let on_choose = {
@@ -55,7 +71,10 @@ pub fn Forecast(props: &Props) -> Html {
             if !forecast.targets.is_empty() {
                 <p class="targets">{tr!(lang, forecast_targets)}for &id in forecast.targets.iter() { {target(id)} }</p>
                 <Segments class="policy-cards" label={tr!(lang, policy_title)} choices={cards.to_vec()} chosen={forecast.cascade as usize} {on_choose} />
-                <p>{policy_description(lang, forecast.cascade)}</p>
+                <p>{description(forecast.cascade)}</p>
+                if containers > 0 && !only_containers {
+                    <p>{tr!(lang, policy_container_about)}</p>
+                }
             }
             if let Some(outcomes) = requested_outcomes(&forecast) {
                 if forecast.targets.is_empty() || forecast.revised.is_some() {
