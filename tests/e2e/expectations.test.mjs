@@ -140,7 +140,9 @@ test("Next plays the requests, and Play reaches the next key steps", async (t) =
 
 test("an event can be dropped in flight, and a short link keeps the actions", async (t) => {
   const page = await open(t);
-  await act(page, "0:event:0", "Drop the next ADDED event");
+  await control(page, "0:event:2").click();
+  await item(page, /Drop the next event: ADDED for web-/).waitFor();
+  await item(page, "Drop the next ADDED event").click();
   await shows(page, "0:loss", "drops next add");
   await nextUntil(page, lens(page).locator('[data-key^="0:event:"][aria-label$="lost"]'));
   await control(page, "0:controller").press("Enter");
@@ -187,6 +189,8 @@ test("on a phone the runs are stacked, and touch opens the menus", async (t) => 
   const page = await open(t, { viewport: { width: 360, height: 740 }, colorScheme: "dark", hasTouch: true });
   const [first, second] = await Promise.all([0, 1].map((run) => part(page, `${run}:api-server`).boundingBox()));
   assert.ok(first.x === second.x && second.y > first.y && first.x + first.width <= 360);
+  await nextUntil(page, dock(page).getByText("Without expectations:"));
+  await eventuallyEqual(async () => (await part(page, "1:api-server").boundingBox()).y < 370, true);
   await control(page, "0:watch").tap();
   await item(page, "Relist Pods").tap();
   await chooseMore(page, "中文");

@@ -5,7 +5,7 @@ use crate::events::{Importance, Timeline, subject_of};
 use crate::recorder::RecordedStep;
 use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
-use kubeloupe_core::object::{Facts, Name, SyncError};
+use kubeloupe_core::object::{Facts, Name, Object, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadWhat, controller_of};
 
@@ -20,14 +20,7 @@ pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &R
                 decision(timeline, step, effect, syncs);
                 observation(timeline, step, effect);
             }
-            Effect::Dropped { object, .. } => timeline
-                .add(
-                    step,
-                    "eventLost",
-                    &subject_of(step.world.cluster(), object),
-                    Importance::First,
-                )
-                .caption(|lang, name, _| tr!(lang, ex_event_lost, name = name)),
+            Effect::Dropped { object, .. } => loss(timeline, step, object),
             _ => written(timeline, step, effect),
         }
     }
@@ -69,6 +62,25 @@ fn fault(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
         }
         Fault::Quota { pods: Some(pods), .. } => tr!(lang, ex_event_quota, count = pods),
         _ => tr!(lang, ex_event_fault, fault = id, kind = kind),
+    });
+}
+
+fn loss(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
+    // An informer reports any event for an uncached object as an add.
+    let mut cached = step.world.workloads().cache().pods.iter();
+    let is_creation = step.world.config().expectations
+        && matches!(object.facts, Facts::Pod(_))
+        && controller_of(object).is_some()
+        && !object.meta.is_deleting()
+        && !cached.any(|pod| pod.meta.name == object.meta.name);
+    let subject = subject_of(step.world.cluster(), object);
+    let event = timeline.add(step, "eventLost", &subject, Importance::First);
+    event.caption(move |lang, name, _| {
+        if is_creation {
+            tr!(lang, ex_event_lost_add, name = name)
+        } else {
+            tr!(lang, ex_event_lost, name = name)
+        }
     });
 }
 

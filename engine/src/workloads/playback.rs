@@ -34,8 +34,9 @@ pub fn timeline_position(session: &Session<Recording>, index: usize, own: usize)
     session.find(|at| session.run_position(index, at) >= own)
 }
 
-/// Describes the step that led to `position`, at which the first run shows `scene`.
-pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> String {
+/// Describes the step that led to `position`, at which the first run shows `scene`. Also returns the index of the run
+/// that the text is about.
+pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> (usize, String) {
     let event = |index: usize, is_key: bool| {
         let own = session.run_position(index, position);
         let timeline = &session.runs().get(index)?.recorder.timeline;
@@ -48,15 +49,15 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
             timeline.any_caption(own, lang)
         }?;
         Some(match index {
-            0 => text,
-            _ => tr!(lang, ex_event_without, event = text),
+            0 => (0, text),
+            _ => (index, tr!(lang, ex_event_without, event = text)),
         })
     };
     let mut choices = [(0, true), (1, true), (0, false), (1, false)].into_iter();
     match choices.find_map(|(index, is_key)| event(index, is_key)) {
-        Some(text) => text,
-        None if position == 0 => tr!(lang, ex_event_start).into(),
-        None => status(scene, lang),
+        Some(found) => found,
+        None if position == 0 => (0, tr!(lang, ex_event_start).into()),
+        None => (0, status(scene, lang)),
     }
 }
 

@@ -158,9 +158,26 @@ impl Scene {
         scene
     }
 
+    /// The type of the next watch event to arrive, and the name of its Pod.
+    pub fn next_event(&self) -> Option<(&'static str, &str)> {
+        let (event, _) = self.pending().next()?;
+        let pod = self.pods.iter().find(|pod| pod.uid == event.uid)?;
+        Some((event.type_name(), &pod.name))
+    }
+
     /// The pending events, with their times of arrival.
     pub(crate) fn pending(&self) -> impl Iterator<Item = (&PodEvent, Time)> {
         self.events.iter().filter_map(|event| Some((event, event.due?)))
+    }
+}
+
+impl PodEvent {
+    pub(crate) fn type_name(&self) -> &'static str {
+        match self.kind {
+            PodState::Added => "ADDED",
+            PodState::Removed => "DELETED",
+            _ => "MODIFIED",
+        }
     }
 }
 

@@ -24,6 +24,7 @@ ex_event_waits = A sync counts the Pods: { $cached } cached, { $desired } desire
 ex_event_stale = The sync is requeued, because the cache is behind the controller's own writes.
 ex_event_expired = The previous expectations were over 5 minutes old, so this sync trusts the cache again.
 ex_event_lost = A watch event for { $name } is lost, so the cache misses this change.
+ex_event_lost_add = A watch event is lost, so the cache lacks { $name }. If a MODIFIED event follows, it adds the Pod and counts as its creation.
 ex_event_observed = { $change ->
     [creation] The watch events arrive, and the controller handles them one by one. Unobserved creations drop to { $count }.
    *[deletion] The watch events arrive, and the controller handles them one by one. Unobserved deletions drop to { $count }.

@@ -65,6 +65,7 @@ ex_recreate = Recreate Pod
 ex_recreate_help = Deletes it, then creates one with the same name and no owner
 ex_unlabel = Remove labels
 ex_lose_next = Drop the next event
+ex_lose_named = Drop the next event: { $kind } for { $name }
 ex_lose_next_help = The first Pod event to arrive is lost, even if it is already in flight
 ex_lose_add = Drop the next ADDED event
 ex_lose_deletion = Drop the next deletion's events

@@ -24,6 +24,7 @@ ex_event_waits = 同步时缓存中有 { $cached } 个 Pod，期望 { $desired }
 ex_event_stale = 缓存落后于控制器自身的写入，同步重新入队。
 ex_event_expired = 之前的预期已超过 5 分钟，因此本次同步重新信任缓存。
 ex_event_lost = { $name } 的一个监视事件丢失，缓存错过了这次变更。
+ex_event_lost_add = 一个监视事件丢失，缓存中缺少 { $name }。如果随后有 MODIFIED 事件，它会把该 Pod 加入缓存，并算作观察到其创建。
 ex_event_observed = { $change ->
     [creation] 监视事件到达，控制器逐个处理。未观察到的创建数降为 { $count }。
    *[deletion] 监视事件到达，控制器逐个处理。未观察到的删除数降为 { $count }。

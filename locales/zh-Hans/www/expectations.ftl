@@ -65,6 +65,7 @@ ex_recreate = 重建 Pod
 ex_recreate_help = 删除该 Pod，再创建一个同名且没有属主的 Pod
 ex_unlabel = 移除标签
 ex_lose_next = 丢弃下一个事件
+ex_lose_named = 丢弃下一个事件：{ $name } 的 { $kind }
 ex_lose_next_help = 最先到达的 Pod 事件将丢失，即使它已在途中
 ex_lose_add = 丢弃下一个 ADDED 事件
 ex_lose_deletion = 丢弃下一次删除的事件

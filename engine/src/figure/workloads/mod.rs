@@ -39,6 +39,11 @@ pub struct ExpectationsPicture {
 }
 
 impl ExpectationsPicture {
+    /// Whether compared runs are drawn one below the other, at equal heights.
+    pub fn is_stacked(viewport: Viewport) -> bool {
+        viewport.width < SIDE_BY_SIDE
+    }
+
     /// Draws one scene for each run.
     pub fn draw(&self, scenes: &[Scene]) -> Drawing {
         let ExpectationsPicture { viewport, lang, .. } = *self;
@@ -56,10 +61,10 @@ impl ExpectationsPicture {
             20.0
         };
         let footer = if interactive { 10.0 } else { 0.0 };
-        let columns = if viewport.width >= SIDE_BY_SIDE {
-            scenes.len().max(1)
-        } else {
+        let columns = if Self::is_stacked(viewport) {
             1
+        } else {
+            scenes.len().max(1)
         };
         let width = ((viewport.width - 2.0 * margin + GAP) / columns as f64 - GAP).floor();
         let height = viewport.height.unwrap_or(0.0) - heading - footer;

@@ -20,7 +20,7 @@ pub(super) fn label(canvas: &mut Canvas<'_>) {
         tr!(
             lang,
             ex_figure_arrival,
-            kind = type_name(event.kind),
+            kind = event.type_name(),
             time = countdown(lang, due - scene.time)
         )
     });
@@ -89,7 +89,7 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
                 y,
             );
             let word = match event.due {
-                Some(_) => type_name(event.kind),
+                Some(_) => event.type_name(),
                 None => tr!(lang, ex_figure_lost),
             };
 
@@ -128,9 +128,7 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
     let pitch = (layout.watch.width / 3.0).min(140.0);
     for (index, ((lane, period), event, count)) in groups.into_iter().enumerate().rev() {
         let (x, y) = (column_x(canvas, pitch, lane), event_y(canvas, event));
-        let word = event
-            .due
-            .map_or(tr!(lang, ex_figure_lost), |_| type_name(event.kind));
+        let word = event.due.map_or(tr!(lang, ex_figure_lost), |_| event.type_name());
         let (label, [from, to]) = (
             format!("{word} ×{count}"),
             ["stored", "cached"].map(|row| canvas.key(row)),
@@ -159,7 +157,7 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// A lost event stays just before the end of the track.
+/// A lost event stays just before the end of the track, but makes room for a later event of its Pod.
 fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.track_end());
     let progress = match event.due {
@@ -169,7 +167,17 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
         Some(_) => 1.0,
         None => 0.85,
     };
-    start + CHIP / 2.0 + progress.max(0.0) * (end - start - CHIP)
+    let y = start + CHIP / 2.0 + progress.max(0.0) * (end - start - CHIP);
+    if event.due.is_some() {
+        return y;
+    }
+    let later = canvas.scene.pending().filter(|(other, _)| other.uid == event.uid);
+    let mut places = later.map(|(other, _)| event_y(canvas, other));
+    match places.find(|other| (other - y).abs() < CHIP) {
+        Some(other) if end - other >= (other - start).min(1.5 * CHIP) => other + CHIP,
+        Some(other) => other - CHIP,
+        None => y,
+    }
 }
 
 fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
@@ -192,14 +200,6 @@ fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, 
     let area = Rect::new(-width / 2.0, -CHIP / 2.0, width, CHIP);
     pen.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
     pen.text(centred_on(text, 0.0, 0.0, size, ink).centred());
-}
-
-fn type_name(kind: PodState) -> &'static str {
-    match kind {
-        PodState::Added => "ADDED",
-        PodState::Removed => "DELETED",
-        _ => "MODIFIED",
-    }
 }
 
 fn symbol(event: &PodEvent) -> &'static str {

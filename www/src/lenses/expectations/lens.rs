@@ -12,13 +12,14 @@ use crate::lenses::LensProps;
 use crate::state::{Lens, LensSource};
 use crate::store::{Timeline, use_cluster};
 use crate::ui::chart::Charts;
-use crate::ui::{Activation, Dock, Drawer, DrawerButton, Stage, StepCommand, use_lang, use_playhead};
+use crate::ui::{Activation, Dock, Drawer, DrawerButton, Stage, StepCommand, Terms, use_lang, use_playhead};
 use kubeloupe_engine::figure::{ExpectationsPicture, Viewport};
 use kubeloupe_engine::picture::{Clip, Transition};
 use kubeloupe_engine::text::format_clock;
 use kubeloupe_engine::workloads::{caption, key_positions, outcome};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]
@@ -57,6 +58,16 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
     );
     use_source_name(Lens::Expectations, source_name(&comparison, lang));
     let clip = use_clip(&comparison.motion, *viewport, lang);
+    let (root, (run, caption)) = (use_node_ref(), caption_text(&comparison, lang));
+    let is_stacked = session.runs().len() > 1 && viewport.is_some_and(ExpectationsPicture::is_stacked);
+    use_effect_with(
+        (root.clone(), is_stacked, run, position),
+        |(root, is_stacked, run, _)| {
+            if *is_stacked {
+                scroll_to_run(root, *run);
+            }
+        },
+    );
     let steps = (state.revision.get(), length, complete);
     let marks = use_memo(steps, |_| Vec::from_iter(key_positions(session)));
     let charts = use_memo(
@@ -115,7 +126,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
         _ => Default::default(),
     };
     html! {
-        <@{main} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
+        <@{main} ref={root} data-main="" class="workspace expectations-lens" {hidden} lang={lang.tag()} data-scenario={comparison.file.name.clone()}>
             <div class="toolbar">
                 {examples_menu(&handle, &sets, show.reform(|()| Some(Overlay::Settings)), lang)}
                 {drawer_button(Overlay::Settings, tr!(lang, ex_settings))}
@@ -133,7 +144,7 @@ pub fn ExpectationsLens(&LensProps { hidden }: &LensProps) -> Html {
             </Stage>
             <Dock
                 {position} {length} {complete} {playing} {time} {on_command} {playhead} marks={(*marks).clone()}
-                caption={html! { <p>{caption_text(&comparison, lang)}</p> }}
+                caption={html! { <p><Terms {lang} text={caption} /></p> }}
             >
                 {prompt}
             </Dock>
@@ -171,6 +182,17 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
     Some(shown.insert((motion.clone(), picture, clip.into())).2.clone())
 }
 
+/// Shows one of two stacked runs, unless it already fills most of the stage.
+fn scroll_to_run(root: &NodeRef, run: usize) -> Option<()> {
+    let stage = root.cast::<Element>()?.query_selector(".stage-picture").ok()??;
+    let half = stage.scroll_height() / 2;
+    let shown = usize::from(stage.scroll_top() + stage.client_height() / 2 > half);
+    if shown != run {
+        stage.set_scroll_top(if run == 0 { 0 } else { half });
+    }
+    Some(())
+}
+
 fn keys(playing: bool, on_command: Callback<StepCommand>) -> Callback<KeyboardEvent, bool> {
     Callback::from(move |event: KeyboardEvent| {
         on_command.emit(match event.key().as_str() {
@@ -193,12 +215,12 @@ fn source_name(comparison: &Comparison, lang: Lang) -> Option<String> {
     }
 }
 
-/// A source that has just been opened is introduced instead of its current step.
-fn caption_text(comparison: &Comparison, lang: Lang) -> String {
+/// The index of a run and the caption about it. A source that has just been opened is introduced instead.
+fn caption_text(comparison: &Comparison, lang: Lang) -> (usize, String) {
     let (position, scenes) = comparison.motion.end();
     match &comparison.source {
-        LensSource::Preset(slug) if comparison.is_new => tr!(lang, ex_preset_summary, slug = slug),
-        LensSource::Cluster if comparison.is_new => tr!(lang, ex_cluster_summary).into(),
+        LensSource::Preset(slug) if comparison.is_new => (0, tr!(lang, ex_preset_summary, slug = slug)),
+        LensSource::Cluster if comparison.is_new => (0, tr!(lang, ex_cluster_summary).into()),
         _ => caption(&comparison.session, *position, &scenes[0], lang),
     }
 }

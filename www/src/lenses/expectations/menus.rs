@@ -155,11 +155,11 @@ impl Items<'_> {
 
     fn watch(&mut self) -> String {
         let (lang, losses) = (self.lang, &self.scene.losses);
-        self.action(
-            UserAction::LoseNext,
-            tr!(lang, ex_lose_next),
-            tr!(lang, ex_lose_next_help),
-        );
+        let label = match self.scene.next_event() {
+            Some((kind, name)) => tr!(lang, ex_lose_named, kind = kind, name = name),
+            None => tr!(lang, ex_lose_next).into(),
+        };
+        self.action(UserAction::LoseNext, &label, tr!(lang, ex_lose_next_help));
         if !losses.contains(&EventLoss::Add) {
             self.action(UserAction::LoseAdd, tr!(lang, ex_lose_add), "");
         }

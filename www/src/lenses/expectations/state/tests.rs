@@ -290,7 +290,7 @@ fn key_steps_are_few_and_include_the_run_without_expectations() {
     assert!(keys.iter().any(|&key| lens.sample(1, key).stored == 6));
     for position in 0..=lens.session.length() {
         lens.seek(position, false).unwrap();
-        assert_ne!(caption(&lens.session, position, &lens.scenes()[0], En), "");
+        assert_ne!(caption(&lens.session, position, &lens.scenes()[0], En).1, "");
     }
 }
 
