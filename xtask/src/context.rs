@@ -7,4 +7,6 @@ pub(crate) struct Context<'a> {
     pub(crate) test_names: Vec<&'a str>,
     /// The build that `node` and `e2e` test.
     pub(crate) profile: Profile,
+    /// Whether the `cargo` stage is selected, so that its build can also be the lint run.
+    pub(crate) runs_native_tests: bool,
 }

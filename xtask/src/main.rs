@@ -17,6 +17,7 @@ mod fingerprint;
 mod fuzz;
 mod limits;
 mod modules;
+mod native;
 mod node_tests;
 mod npm;
 mod page;

@@ -39,6 +39,7 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> O
     let context = Context {
         workspace,
         test_names,
+        runs_native_tests: stages.contains(&Stage::Native),
         profile: if stages.contains(&Stage::Dist) {
             Profile::Optimised
         } else {

@@ -6,7 +6,7 @@ use crate::{
     Outcome, api,
     chromium::Chromium,
     context::Context,
-    dist, node_tests, npm,
+    dist, native, node_tests, npm,
     process::{self, cargo},
     recipes,
     tally::Tally,
@@ -122,9 +122,8 @@ impl Stage {
     /// Finds or installs the tools that the stage shares with other stages.
     pub(crate) fn install_tools(self, workspace: &Workspace) -> Outcome {
         match self {
-            Self::Format | Self::Doc | Self::Native => Ok(()),
+            Self::Format | Self::Lint | Self::Doc | Self::Native => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package()),
-            Self::Lint => tools::rust_targets(&[WASM]),
             Self::NoStd => tools::rust_targets(&[NO_STD]),
             Self::Api => npm::install_packages(workspace),
             Self::Dist => {
@@ -153,11 +152,8 @@ impl Stage {
                     .args(["ci", "--error-on-warnings"])
                     .current_dir(workspace.root()),
             ),
-            Self::Lint => lint(workspace),
-            Self::Native => {
-                let mut tests = cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
-                process::run_observed(tests.args(&context.test_names), |line| tally.observe(line))
-            }
+            Self::Lint => native::lint(context),
+            Self::Native => native::test(context, tally),
             Self::Doc => process::run(
                 cargo(workspace, &["doc", "--workspace", "--lib", "--no-deps"])
                     .env("RUSTDOCFLAGS", "-D warnings"),
@@ -169,16 +165,11 @@ impl Stage {
             Self::Api => api::check(workspace),
             Self::Dist => dist::check(workspace),
             Self::Wasm => wasm_tests::run(context, tally),
-            Self::Trunk => trunk::check(workspace),
+            Self::Trunk => native::lint_bindgen(workspace).and_then(|()| trunk::check(workspace)),
             Self::Node => node_tests::package(context, tally),
             Self::Browser => node_tests::app(context, tally),
             Self::Smoke => node_tests::smoke(context, tally),
             Self::Recipes => recipes::run(workspace, &[]),
         }
     }
-}
-
-fn lint(workspace: &Workspace) -> Outcome {
-    let clippy = ["clippy", "--workspace", "--all-targets", "--all-features"];
-    process::run(cargo(workspace, &clippy).args(["--", "-D", "warnings"]))
 }

@@ -53,7 +53,8 @@ pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
         workspace,
         "wasm-bindgen-cli",
         &version,
-        &["--bin", "wasm-bindgen", "--bin", name],
+        // The default feature is TLS, which a local WebDriver does not use.
+        &["--no-default-features", "--bin", "wasm-bindgen", "--bin", name],
     )?;
     find(workspace, name, &version)
         .ok_or_else(|| format!("wasm-bindgen-cli {version} is installed, but {name} does not start"))
