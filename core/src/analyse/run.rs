@@ -37,10 +37,17 @@ pub struct ForecastRun {
     requested_at: Option<Time>,
     /// The targets that were already terminating, and that their delete request did not change.
     unchanged: Vec<ObjectKey>,
-    /// `Some(true)` once the world is quiescent, and `Some(false)` if the run stopped before that.
-    done: Option<bool>,
+    /// `None` while the run continues.
+    end: Option<RunEnd>,
     /// The number of parts of the world that [`ForecastRun::unshare`] has copied since the last step.
-    copies: u8,
+    copied_parts: u8,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum RunEnd {
+    Quiescent,
+    /// The run reached a limit, or could not take its next step.
+    Stopped,
 }
 
 /// The limits at which a forecast stops early.
@@ -119,8 +126,8 @@ impl ForecastRun {
             started_at: world.now(),
             requested_at: None,
             unchanged: Vec::new(),
-            done: None,
-            copies: 0,
+            end: None,
+            copied_parts: 0,
             question,
             world,
         }
@@ -147,7 +154,7 @@ impl ForecastRun {
     /// Takes up to `steps` steps of [`ForecastRun::settle`], and returns whether that is done.
     pub fn settle_for(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
-            if self.requested_at.is_some() || self.done.is_some() || self.world.is_settled() {
+            if self.requested_at.is_some() || self.end.is_some() || self.world.is_settled() {
                 return true;
             }
             self.next_step();
@@ -158,11 +165,11 @@ impl ForecastRun {
     /// Prepares a clone of a large run for its first step by copying one part of the world. Returns whether there was
     /// anything to copy. Callers that work in slices call it until it returns false, so that no step copies everything.
     pub fn unshare(&mut self) -> bool {
-        let is_idle = self.done.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
+        let is_idle = self.end.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
         // The limit guarantees progress to a caller that clones the run between slices.
-        let copies = !is_idle && self.copies < 16 && self.world.unshare();
-        self.copies += u8::from(copies);
-        copies
+        let has_copied = !is_idle && self.copied_parts < 16 && self.world.unshare();
+        self.copied_parts += u8::from(has_copied);
+        has_copied
     }
 
     /// Returns a clone of the run with another question. The delete requests must not have been sent yet.
@@ -187,7 +194,7 @@ impl ForecastRun {
 
     /// Lets a finished run continue, and returns its world to be changed.
     pub(super) fn resume(&mut self) -> &mut World {
-        self.done = None;
+        self.end = None;
         &mut self.world
     }
 
@@ -221,8 +228,8 @@ impl ForecastRun {
         let kinds = &self.world.cluster().kinds;
         Arc::make_mut(&mut self.log).record(kinds, fx.as_slice(), self.world.now());
         self.steps += 1;
-        self.done = None;
-        self.copies = 0;
+        self.end = None;
+        self.copied_parts = 0;
         Some(fx.take())
     }
 
@@ -248,11 +255,11 @@ impl ForecastRun {
     fn next_step(&mut self) {
         let waited = self.world.now() - self.requested_at.unwrap_or(self.started_at);
         if self.steps >= self.limits.steps || waited > self.limits.until - Time::START {
-            self.done = Some(false);
+            self.end = Some(RunEnd::Stopped);
             return;
         }
         match self.world.next(Schedule::Fair) {
-            None => self.done = Some(true),
+            None => self.end = Some(RunEnd::Quiescent),
             Some(action) => {
                 let idle = (action == Action::Advance)
                     .then(|| self.world.idle_until())
@@ -260,7 +267,7 @@ impl ForecastRun {
                 let action = idle.map_or(action, |until| Action::Fault(Fault::Sleep(until)));
                 self.world.gc_mut().skip_no_ops(true);
                 if self.apply(&action).is_none() {
-                    self.done = Some(false);
+                    self.end = Some(RunEnd::Stopped);
                 }
                 self.world.gc_mut().skip_no_ops(false);
             }
@@ -270,7 +277,7 @@ impl ForecastRun {
     /// Takes up to `steps` steps. Returns whether the run is over.
     pub fn advance(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
-            if self.done.is_some() {
+            if self.end.is_some() {
                 return true;
             }
             if self.requested_at.is_none() && self.world.is_settled() {
@@ -279,7 +286,7 @@ impl ForecastRun {
                 self.next_step();
             }
         }
-        self.done.is_some()
+        self.end.is_some()
     }
 
     /// Takes all remaining steps, for a [`Job`](crate::job::Job).
@@ -306,7 +313,7 @@ impl ForecastRun {
     }
 
     pub(super) async fn finish_in_slices(&self, baseline: Option<&Baseline>, pace: &mut Pace) -> Forecast {
-        let quiescent = self.done == Some(true);
+        let quiescent = self.end == Some(RunEnd::Quiescent);
         let requested_at = self.requested_at.unwrap_or(self.world.now());
         Forecast {
             question: self.question.clone(),
@@ -359,7 +366,7 @@ impl ForecastRun {
             world: &self.world,
             log: &self.log,
             started_at: self.started_at,
-            quiescent: self.done == Some(true),
+            quiescent: self.end == Some(RunEnd::Quiescent),
         }
     }
 

@@ -200,3 +200,13 @@ pub fn minor_of(recording: &Value) -> Result<u32, String> {
     let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());
     minor.ok_or_else(|| format!("no minor version in {version:?}"))
 }
+
+fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
+    if simulated == recorded {
+        Ok(())
+    } else {
+        Err(format!(
+            "{label}:\n  simulated {simulated:?}\n  recorded  {recorded:?}"
+        ))
+    }
+}

@@ -1,5 +1,6 @@
 //! Replays recordings of client-go's work queue (WQ-1 to WQ-4).
 
+use super::check_eq;
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::queue::{Added, QueueConfig, WorkQueue};
 use serde_json::Value;
@@ -149,12 +150,4 @@ fn strings(list: &Value) -> Vec<String> {
         .filter_map(Value::as_str)
         .map(str::to_owned)
         .collect()
-}
-
-fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
-    if simulated == recorded {
-        Ok(())
-    } else {
-        Err(format!("{label}: simulated {simulated:?}, recorded {recorded:?}"))
-    }
 }

@@ -314,7 +314,7 @@ objects:
 - {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
 - {{apiVersion: v1, kind: Pod, metadata: {{name: new, namespace: d, uid: new, generation: 3}}, spec: {{nodeName: m}}, status: {{phase: Running}}}}
 - {{apiVersion: v1, kind: Pod, metadata: {{name: old, namespace: d, uid: old}}, spec: {{nodeName: m}}, status: {{phase: Running}}}}
-- {{apiVersion: v1, kind: Pod, metadata: {{name: told, namespace: d, uid: told, generation: 7}}, spec: {{nodeName: m}}, status: {{phase: Running, conditions: [{{type: DisruptionTarget, status: \"True\", reason: DeletionByTaintManager, message: \"Taint manager: deleting due to NoExecute taint\"}}]}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: unchanged, namespace: d, uid: unchanged, generation: 7}}, spec: {{nodeName: m}}, status: {{phase: Running, conditions: [{{type: DisruptionTarget, status: \"True\", reason: DeletionByTaintManager, message: \"Taint manager: deleting due to NoExecute taint\"}}]}}}}
 "
         )
     };
@@ -348,7 +348,7 @@ objects:
         observed
     };
     let expected = |new: i64| {
-        [("new", new), ("old", 0), ("told", 0)].map(|(name, generation)| (name.to_owned(), generation))
+        [("new", new), ("old", 0), ("unchanged", 0)].map(|(name, generation)| (name.to_owned(), generation))
     };
     for (head, new) in [
         ("kubernetes: \"1.33\"", 0),

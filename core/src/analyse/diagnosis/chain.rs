@@ -142,15 +142,15 @@ impl ChainBuilder<'_, '_> {
         let object = self.context.index.at(position).clone();
         let before = (self.chain.links.len(), self.chain.omitted);
         for &finalizer in &object.meta.finalizers {
-            self.finalizer(&object, finalizer);
+            self.explain_finalizer(&object, finalizer);
         }
         if !object.meta.grace_period_is_zero() {
-            self.grace(&object);
+            self.explain_grace_period(&object);
         }
         if let Facts::Namespace(facts) = &object.facts
             && !facts.spec_finalizers.is_empty()
         {
-            self.namespace(&object, facts);
+            self.explain_namespace_deletion(&object, facts);
         }
         if (self.chain.links.len(), self.chain.omitted) == before && object.meta.is_deleting() {
             self.add_cause(Blocker::Nothing);
@@ -158,14 +158,14 @@ impl ChainBuilder<'_, '_> {
         self.path.pop();
     }
 
-    fn finalizer(&mut self, object: &Arc<Object>, finalizer: Name) {
+    fn explain_finalizer(&mut self, object: &Arc<Object>, finalizer: Name) {
         match finalizer {
             // The garbage collector's finalizers have no effect until the object is being deleted.
             Name::FOREGROUND_DELETION | Name::ORPHAN if !object.meta.is_deleting() => {}
-            Name::FOREGROUND_DELETION => self.foreground(object),
-            Name::ORPHAN => self.orphan(object),
+            Name::FOREGROUND_DELETION => self.explain_foreground_deletion(object),
+            Name::ORPHAN => self.explain_orphaning(object),
             Name::CUSTOM_RESOURCE_CLEANUP if matches!(object.facts, Facts::Crd(_)) => {
-                self.crd(object);
+                self.explain_crd_cleanup(object);
             }
             _ => {
                 let users = self
@@ -190,7 +190,7 @@ impl ChainBuilder<'_, '_> {
         }
     }
 
-    fn foreground(&mut self, object: &Arc<Object>) {
+    fn explain_foreground_deletion(&mut self, object: &Arc<Object>) {
         let index = &self.context.index;
         let blocking: Vec<u32> = index.blocking(object.meta.uid).to_vec();
         if blocking.is_empty() {
@@ -247,7 +247,7 @@ impl ChainBuilder<'_, '_> {
         kinds.served(reference.api_version, reference.kind).is_some()
     }
 
-    fn orphan(&mut self, object: &Object) {
+    fn explain_orphaning(&mut self, object: &Object) {
         let entry = self.context.log.get(ObjectId::of(object));
         let refusals = entry.map_or(&[][..], |entry| &entry.refusals);
         if refusals.is_empty() {
@@ -261,7 +261,7 @@ impl ChainBuilder<'_, '_> {
         }
     }
 
-    fn crd(&mut self, crd: &Object) {
+    fn explain_crd_cleanup(&mut self, crd: &Object) {
         let kind = match crd.facts {
             Facts::Crd(facts) => facts.defines,
             _ => None,
@@ -278,7 +278,7 @@ impl ChainBuilder<'_, '_> {
         }
     }
 
-    fn grace(&mut self, object: &Object) {
+    fn explain_grace_period(&mut self, object: &Object) {
         let config = self.context.config;
         let Facts::Pod(pod) = &object.facts else {
             return self.add_cause(Blocker::NoKubelet);
@@ -298,7 +298,7 @@ impl ChainBuilder<'_, '_> {
         }
     }
 
-    fn namespace(&mut self, namespace: &Object, facts: &NamespaceFacts) {
+    fn explain_namespace_deletion(&mut self, namespace: &Object, facts: &NamespaceFacts) {
         for &finalizer in facts
             .spec_finalizers
             .iter()

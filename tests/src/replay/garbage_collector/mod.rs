@@ -3,6 +3,7 @@
 mod compare;
 mod render;
 
+use super::check_eq;
 use super::{SymbolTable, compare_exchange, recorded_event};
 use crate::recording_cluster;
 use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
@@ -344,14 +345,4 @@ fn strings(list: &Value) -> Vec<String> {
         .flatten()
         .map(|item| text(item).to_owned())
         .collect()
-}
-
-fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
-    if simulated == recorded {
-        Ok(())
-    } else {
-        Err(format!(
-            "{label}\n  recorded {recorded:?}\n  simulated {simulated:?}"
-        ))
-    }
 }

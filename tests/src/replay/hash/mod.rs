@@ -21,24 +21,9 @@ pub use stored::replay_stored;
 pub use template::replay_template;
 pub use value::{template_of, value_of};
 
+use super::{check_eq, minor_of};
 use serde_json::Value;
-use std::fmt::Debug;
-
-/// Parses the minor version from a recording's `kubernetes` field, such as `1.37.2`.
-fn minor_of(recording: &Value) -> Result<u32, String> {
-    let version = recording["kubernetes"].as_str().ok_or("no version")?;
-    let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());
-    minor.ok_or_else(|| format!("unreadable version {version}"))
-}
 
 fn as_i32(value: &Value) -> Option<i32> {
     value.as_i64().and_then(|count| i32::try_from(count).ok())
-}
-
-fn check_eq<T: PartialEq + Debug>(label: &str, simulated: T, recorded: T) -> Result<(), String> {
-    if simulated == recorded {
-        Ok(())
-    } else {
-        Err(format!("{label}: simulated {simulated:?}, recorded {recorded:?}"))
-    }
 }

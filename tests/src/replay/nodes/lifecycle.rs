@@ -37,12 +37,12 @@ pub(super) struct Config {
     flags: NodeFlags,
     switches: NodeSwitches,
     zone_order: ZoneOrder,
-    order: String,
+    node_order: String,
     eval_step: Duration,
     ticks_in_pass: Vec<(usize, usize)>,
     pub(super) health_recorded: bool,
     /// How API calls were recorded: `full`, `noBodies` or `counts`.
-    pub(super) calls: String,
+    pub(super) calls_recorded: String,
 }
 
 /// The caches that currently receive no updates.
@@ -184,11 +184,11 @@ impl Config {
                 Some("reverse") => ZoneOrder::Reverse,
                 _ => ZoneOrder::AbsentFirst,
             },
-            order: config["nodeOrder"].as_str().unwrap_or("name").to_owned(),
+            node_order: config["nodeOrder"].as_str().unwrap_or("name").to_owned(),
             eval_step: period("evalStep")?,
             ticks_in_pass: ticks.map(|tick| (number(&tick[0]), number(&tick[1]))).collect(),
             health_recorded: config["healthRecorded"] == true,
-            calls: config["callsRecorded"].as_str().unwrap_or("full").to_owned(),
+            calls_recorded: config["callsRecorded"].as_str().unwrap_or("full").to_owned(),
         })
     }
 
@@ -326,7 +326,7 @@ impl Replay<'_> {
 
     /// Returns the order in which the pass lists the nodes, or `None` for name order.
     fn order(&mut self) -> Option<Vec<Name>> {
-        match self.config.order.as_str() {
+        match self.config.node_order.as_str() {
             "reverse" => Some(self.controller.listed().iter().rev().copied().collect()),
             "shuffle" => {
                 let run = self.runs.peek()?;

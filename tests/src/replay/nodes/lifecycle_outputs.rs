@@ -95,7 +95,7 @@ impl Replay<'_> {
 
     fn compare_calls(&mut self, recorded: &Value) -> Result<(), String> {
         let mut calls = std::mem::take(&mut self.model.calls);
-        if self.config.calls == "counts" {
+        if self.config.calls_recorded == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for call in &calls {
                 let string_field = |field: &str| call[field].as_str().unwrap_or_default();
@@ -114,7 +114,7 @@ impl Replay<'_> {
                 recorded.get("apiCount").unwrap_or(&json!({})),
             );
         }
-        if self.config.calls == "noBodies" {
+        if self.config.calls_recorded == "noBodies" {
             for call in &mut calls {
                 call.as_object_mut().map(|call| call.remove("body"));
             }
@@ -152,7 +152,7 @@ impl Replay<'_> {
                 "reason": reason,
             }));
         }
-        if self.config.calls == "counts" {
+        if self.config.calls_recorded == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for event in &events {
                 let string_field = |field: &str| event[field].as_str().unwrap_or_default();

@@ -19,15 +19,8 @@ pub use ranking::replay_ranking;
 pub use replica_set::replay_replica_sets;
 pub use slow_start::replay_slow_start;
 
+use super::check_eq;
 use serde_json::Value;
-
-fn check_eq(label: &str, simulated: &Value, recorded: &Value) -> Result<(), String> {
-    if simulated == recorded {
-        Ok(())
-    } else {
-        Err(format!("{label}: simulated {simulated}, recorded {recorded}"))
-    }
-}
 
 fn strings(list: &Value) -> Vec<String> {
     let items = list.as_array().into_iter().flatten().filter_map(Value::as_str);

@@ -28,11 +28,7 @@ pub(super) fn compare_reported(simulated: &[String], recorded: &[String]) -> Res
         truncated.sort();
         truncated
     };
-    check_eq(
-        "reported",
-        &truncate(simulated).into(),
-        &truncate(recorded).into(),
-    )
+    check_eq("reported", truncate(simulated), truncate(recorded))
 }
 
 /// Merges equal values into one with a `times` field, and sorts the result.
