@@ -61,6 +61,8 @@ pub(super) struct ChainContext<'a> {
     pub(super) users: &'a super::storage::Users,
     pub(super) log: &'a RunLog,
     pub(super) config: &'a Config,
+    /// Whether a node's kubelet is down.
+    pub(super) is_silent: &'a (dyn Fn(Name) -> bool + Sync),
     /// The origin of relative times.
     pub(super) now: Time,
     /// Whether the namespace controller deletes pods before all other content (NS-12).
@@ -287,7 +289,7 @@ impl ChainBuilder<'_, '_> {
             self.add_cause(Blocker::NoNode);
         } else if !config.kubelet {
             self.add_cause(Blocker::NoKubelet);
-        } else if config.silent_nodes.contains(&pod.node) {
+        } else if (self.context.is_silent)(pod.node) {
             self.add_cause(Blocker::SilentNode(pod.node));
         } else if config.unconfirmed_pods.contains(&object.meta.uid) {
             self.add_cause(Blocker::Unconfirmed(pod.node));

@@ -69,11 +69,13 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         .map(|verdict| (ObjectId::of(&verdict.object), verdict))
         .collect();
     let users = &storage::users(world);
+    let is_silent = &|node| world.is_silent(node);
     let before = ChainContext {
         index,
         users,
         log,
         config: world.config(),
+        is_silent,
         now: view.started_at,
         pods_first,
     };
@@ -89,6 +91,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         users,
         log,
         config: world.config(),
+        is_silent,
         now: view.started_at,
         pods_first,
     };

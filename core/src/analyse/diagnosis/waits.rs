@@ -57,6 +57,7 @@ impl ForecastRun {
             users: &storage::users(world),
             log: view.log,
             config: world.config(),
+            is_silent: &|node| world.is_silent(node),
             now: view.started_at,
             pods_first: false,
         };
