@@ -103,7 +103,7 @@ readers! {
     IsStatus(input) -> bool { Ok(one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
     Replicas(input) -> Option<i32> { Ok(bounded(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
     ScalableKind(input) -> Name {
-        let kind = one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment"])?;
+        let kind = one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
         with_context(|context| Ok(context.names.intern(kind)))
     }
     Metadata(input) -> Value { MetadataSeed.read(input) }

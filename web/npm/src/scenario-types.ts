@@ -104,7 +104,7 @@ export interface TimedRequest {
 /** Sets the replicas of a workload. */
 export interface ScaleRequest {
   readonly apiVersion?: string | undefined;
-  readonly kind: "ReplicaSet" | "Deployment";
+  readonly kind: "ReplicaSet" | "Deployment" | "StatefulSet";
   readonly namespace: string;
   readonly name: string;
   readonly replicas: number;

@@ -5,7 +5,7 @@ use crate::dump::{Draft, DraftFacts, Note, define, fields_of, object_of};
 use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
 use crate::wire::read_patch;
-use kubeloupe_core::apiserver::{Create, Finalize, Patch, Request, Target, Verb};
+use kubeloupe_core::apiserver::{Create, Finalize, Patch, PatchForm, Request, Target, Verb};
 use kubeloupe_core::object::{KindId, List, Name};
 use kubeloupe_core::sim::{Action, ExtendedAction};
 use serde_json::{Value, json};
@@ -62,8 +62,23 @@ impl Resolver<'_> {
                 )
             }
             DraftVerb::Scale(target, replicas) => {
-                let target = self.target(&format!("{prefix}scale"), target)?;
-                return Ok(ExtendedAction::Scale(replicas).on(target, self.names));
+                let (field, kind) = (format!("{prefix}scale"), target.kind);
+                let target = self.target(&field, target)?;
+                if self.names.text(kind) != "StatefulSet" {
+                    return Ok(ExtendedAction::Scale(replicas).on(target, self.names));
+                }
+                // A StatefulSet's replicas are among the fields of its reconciler, which a patch can change.
+                let patch = DraftPatch {
+                    form: PatchForm::Merge,
+                    status: false,
+                    body: [("spec".to_owned(), json!({ "replicas": replicas }))]
+                        .into_iter()
+                        .collect(),
+                };
+                (
+                    target,
+                    Verb::Patch(Box::new(self.patch(&field, target.kind, patch)?)),
+                )
             }
             DraftVerb::Finalize(target, finalizers) => {
                 let finalize = Finalize {
@@ -172,13 +187,27 @@ impl Resolver<'_> {
                         let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
                         return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
                     }
-                    let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
-                    kubeloupe_core::controllers::attach_patch_fields(self.names, &mut patch, fields);
+                    self.attach_spec_field(&mut patch, key, value);
+                }
+                ("StatefulSet", "replicas") if self.reconcilers && !status => {
+                    if value
+                        .as_u64()
+                        .is_none_or(|replicas| i32::try_from(replicas).is_err())
+                    {
+                        let detail = format!("must be an integer from 0 to {}", i32::MAX);
+                        return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
+                    }
+                    self.attach_spec_field(&mut patch, key, value);
                 }
                 _ if self.notes.contains(&ignored) => {}
                 _ => self.notes.push(ignored.clone()),
             }
         }
         Ok(patch)
+    }
+
+    fn attach_spec_field(&mut self, patch: &mut Patch, key: &str, value: &Value) {
+        let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
+        kubeloupe_core::controllers::attach_patch_fields(self.names, patch, fields);
     }
 }
