@@ -19,12 +19,25 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
     const rows = lesson.checks.map(({ ok, line, field, message }) => [ok ? "✓" : "✗", `${line}`, field, message]);
     lines.push("", `## ${plain(lesson.title)}`, "", ...table(tr("run_lesson_columns"), rows));
   }
+  const zones = result.zones.filter(({ size }) => size !== undefined);
+  if (zones.length > 0) {
+    const rows = zones.map(({ at, zone, state, notReady, size, qps }) => [
+      at,
+      zone,
+      state ?? "",
+      `${notReady} / ${size}`,
+      `${qps}`,
+    ]);
+    lines.push("", `## ${tr("run_zone_heading")}`, "", ...table(tr("run_zone_columns"), rows));
+  }
   if (result.objects.length > 0) {
     const rows = result.objects.map(({ ref, fate, at, why, waitsFor }) => [
       ref,
       tr("run_outcome", { fate }),
       at ?? "",
-      why.map(({ rule, because, of }) => `${of === undefined ? "" : `${of}: `}${because} (${rule})`).join("; "),
+      why
+        .map(({ rule, because, of, at }) => `${of === undefined ? "" : `${of}: `}${because} (${rule}, ${at})`)
+        .join("; "),
       waitsFor.join("; "),
     ]);
     lines.push("", `## ${tr("run_object_heading")}`, "", ...table(tr("run_object_columns"), rows));
