@@ -9,7 +9,7 @@ use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
 use crate::job::{Job, Pace, Repeatable, SLICE_STEPS};
 use crate::model::{Cluster, Rule};
-use crate::object::Name;
+use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
 
 /// What a deletion does.
@@ -38,7 +38,7 @@ impl Impact {
     }
 
     /// Whether the verdict is relevant to the deletion: the deletion causes it, or it is about a target or the content
-    /// of a target Namespace.
+    /// of a target Namespace whose deletion was accepted.
     pub fn is_relevant(&self, verdict: &Verdict) -> bool {
         is_relevant(&self.cluster, &self.forecast, verdict)
     }
@@ -62,9 +62,19 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
     let claim = first.and_then(|step| ObjectId::of_identity(&cluster.kinds, step.refs.first()?));
     let removed = claim.is_some() || matches!(verdict.fate, Fate::Deleted | Fate::Stuck);
     let key = claim.map_or(verdict.object.key(), |claim| claim.key);
+    // A target whose deletion is refused has no verdict.
+    let is_accepted = |target: &ObjectKey| {
+        forecast
+            .verdicts
+            .iter()
+            .any(|verdict| verdict.object.key() == *target)
+    };
     forecast.question.delete.iter().any(|target| {
         [key, verdict.object.key()].contains(target)
-            || removed && target.name == key.namespace && cluster.is_kind(target.kind, NAMESPACE)
+            || removed
+                && target.name == key.namespace
+                && cluster.is_kind(target.kind, NAMESPACE)
+                && is_accepted(target)
     })
 }
 

@@ -8,9 +8,9 @@ use super::summary::{Summary, Total, abbreviated_list, assumptions, finally_stuc
 use super::tree::{Row, rounded, rows};
 use crate::reference::reference;
 use crate::text::Lang;
-use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Fate, Impact};
 use kubeloupe_core::object::Object;
+use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
 /// The maximum number of tree rows in Markdown; issue trackers truncate long comments.
@@ -52,12 +52,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             .iter()
             .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
-    writer.section(
-        tr!(lang, forecast_warnings),
-        impacts
-            .iter()
-            .flat_map(|impact| [request_problems(delete, impact, lang), warnings(impact, lang)].concat()),
-    );
+    writer.section(tr!(lang, forecast_warnings), all_warnings(delete, impacts, lang));
     if impacts.len() > 1 {
         writer.comparison(impacts);
     }
@@ -101,13 +96,35 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     writer.text
 }
 
+/// The warnings of every policy. One that does not hold for all policies names those for which it does.
+fn all_warnings(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> impl Iterator<Item = String> {
+    let mut policies: Map<String, Set<&str>> = Map::new();
+    for impact in impacts {
+        for warning in [request_problems(delete, impact, lang), warnings(impact, lang)].concat() {
+            policies.entry(warning).or_default().insert(policy(impact));
+        }
+    }
+    policies.into_iter().map(move |(warning, policies)| {
+        if policies.len() == impacts.len() || warning.contains("--cascade") {
+            return warning;
+        }
+        let policies = policies.into_iter().collect::<Vec<_>>().join(lang.comma());
+        tr!(
+            lang,
+            forecast_warning_of_policies,
+            policies = policies,
+            warning = warning
+        )
+    })
+}
+
 fn policy(impact: &Impact) -> &'static str {
     cascade_id(impact.forecast.question.cascade)
 }
 
 /// Groups the policies that differ only in timing.
 fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
-    let mut groups: kubeloupe_core::Map<_, Vec<&Impact>> = kubeloupe_core::Map::new();
+    let mut groups: Map<_, Vec<&Impact>> = Map::new();
     for impact in impacts {
         let fates = impact.caused().map(|verdict| {
             (
@@ -212,9 +229,15 @@ impl ReportWriter {
             "--cascade",
             impacts.iter().map(|impact| policy(impact).to_owned()).collect(),
         );
-        let counts: Vec<_> = impacts
+        let summaries: Vec<_> = impacts.iter().map(Summary::of).collect();
+        if summaries.iter().any(|summary| !summary.claims_at_risk.is_empty()) {
+            let cells = summaries
+                .iter()
+                .map(|summary| summary.claims_at_risk.len().to_string());
+            add(tr!(self.lang, forecast_volumes_at_risk), cells.collect());
+        }
+        let counts: Vec<_> = summaries
             .iter()
-            .map(Summary::of)
             .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))
             .collect();
         for (line, &(label, _)) in counts[0].0.iter().enumerate() {

@@ -26,6 +26,7 @@ forecast_no_targets = No object matches, so nothing is deleted.
 
 forecast_cut_off = The cluster was still changing when the simulation stopped after { $duration }.
 forecast_deletion_refused = The API server refuses to delete { $object }.
+forecast_warning_of_policies = With --cascade={ $policies }: { $warning }
 forecast_already_terminating = { $object } is already terminating; deleting it again with --cascade={ $cascade } changes nothing.
 forecast_operator_removed = This deletion removes { $operator }, which appears to be the operator that must remove finalizer { $finalizer } from { $object }. Delete the objects with that finalizer first.
 forecast_discovery_broken = { $object } loses its backend, so API discovery fails and no namespace can finish terminating. Delete the APIService too.

@@ -22,6 +22,7 @@ forecast_no_targets = 没有匹配的对象，因此不会删除任何内容。
 
 forecast_cut_off = 模拟在 { $duration } 后停止时，集群仍在变化。
 forecast_deletion_refused = API 服务器拒绝删除 { $object }。
+forecast_warning_of_policies = 使用 --cascade={ $policies } 时：{ $warning }
 forecast_already_terminating = { $object } 已在终止中；以 --cascade={ $cascade } 再次删除不起作用。
 forecast_operator_removed = 此次删除会移除 { $operator }，而它很可能是负责从 { $object } 移除 finalizer { $finalizer } 的 Operator。请先删除带有该 finalizer 的对象。
 forecast_discovery_broken = { $object } 将失去后端，API 发现会因此失败，任何命名空间都无法完成终止。请同时删除该 APIService。
