@@ -15,7 +15,7 @@ enum Requirement<'t> {
 }
 
 impl<'t> Selector<'t> {
-    /// Parses a selector. The error is the column, from 1, of the first invalid token.
+    /// Parses a selector; an empty one matches everything. The error is the column, from 1, of the first invalid token.
     pub fn parse(text: &'t str) -> Result<Self, usize> {
         let mut parser = Parser {
             rest: text.trim_start(),
@@ -49,6 +49,9 @@ struct Parser<'t> {
 
 impl<'t> Parser<'t> {
     fn selector(&mut self) -> Option<Selector<'t>> {
+        if self.rest.is_empty() {
+            return Some(Selector(Vec::new()));
+        }
         let mut requirements = vec![self.requirement()?];
         while self.eat(",") {
             requirements.push(self.requirement()?);

@@ -145,6 +145,8 @@ option_as = the user to impersonate
 option_as_group = a group to impersonate; may be repeated
 option_skip_secrets = do not list Secrets
 option_delete = an object to delete; may be repeated
+option_all = select all objects of the given kinds
+option_passed_to_kubectl = passed to kubectl
 option_selector = select by label: =, ==, !=, in, notin, <, >, KEY, !KEY
 option_filename = a manifest, a folder of manifests, or -; may be repeated
 option_ignore_not_found = skip targets that do not exist

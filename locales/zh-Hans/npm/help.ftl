@@ -140,6 +140,8 @@ option_as = 要伪装的用户
 option_as_group = 要伪装的用户组；可重复指定
 option_skip_secrets = 不读取 Secret
 option_delete = 要删除的对象；可重复指定
+option_all = 选择指定种类的所有对象
+option_passed_to_kubectl = 传递给 kubectl
 option_selector = 按标签选择：=、==、!=、in、notin、<、>、KEY、!KEY
 option_filename = 清单、清单目录或 -；可重复指定
 option_ignore_not_found = 跳过不存在的目标

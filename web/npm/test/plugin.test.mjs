@@ -153,3 +153,25 @@ test("diagnose fails if every list is forbidden", async (t) => {
   assert.deepEqual([code, stdout], [2, ""]);
   assert.match(stderr, /forbidden/);
 });
+
+test("connection flags can precede the command, and no context is needed", async (t) => {
+  const { loupe, calls } = await setUp(t);
+  const flags = ["-s", "https://cluster.example", "--insecure-skip-tls-verify", "--request-timeout=5s"];
+  const result = await loupe(...flags, "diagnose", "-A", "--user", "ci");
+  assert.match(result.stdout, /ConfigMap monitoring\/web-dashboard/, result.stderr);
+  assert.deepEqual((await calls()).at(-1).args.slice(-4), [
+    "--server=https://cluster.example",
+    "--insecure-skip-tls-verify=true",
+    "--request-timeout=5s",
+    "--user=ci",
+  ]);
+});
+
+test("--all selects every object of a kind, and excludes a selector", async (t) => {
+  const { loupe } = await setUp(t);
+  const all = await loupe("-n", "shop", "forecast", "deploy", "--all", ...ONE_POLICY);
+  assert.deepEqual(JSON.parse(all.stdout).delete, ["Deployment shop/api", "Deployment shop/web"]);
+  const both = await loupe("forecast", "deploy", "--all", "-l", "app=web");
+  assert.equal(both.code, 2);
+  assert.match(both.stderr, /--all and --selector/);
+});

@@ -18,6 +18,7 @@ export const forecast = (source: SnapshotSource): Command => ({
   options: {
     delete: { value: "KIND/NAME", help: tr("option_delete") },
     selector: { value: "SELECTOR", short: "l", help: tr("option_selector") },
+    all: { help: tr("option_all") },
     filename: { value: "FILE", short: "f", help: tr("option_filename") },
     "ignore-not-found": { help: tr("option_ignore_not_found") },
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
@@ -37,6 +38,9 @@ export const forecast = (source: SnapshotSource): Command => ({
     if (dumps.includes("-") && files.includes("-")) {
       throw new Failure(tr("cli_stdin_twice"), tr("cli_save_input"));
     }
+    if (given.has("all") && given.has("selector")) {
+      throw new Failure(tr("cli_all_with_selector"), tr("cli_remove_all_or_selector"));
+    }
     const conditions = given.items("fail-on");
     const unknown = conditions.find((name) => name !== "data-loss" && name !== "stuck");
     if (unknown !== undefined) {
@@ -47,7 +51,7 @@ export const forecast = (source: SnapshotSource): Command => ({
     const { dump, namespace } = await source.open(dumps, given, terminal);
     const question = {
       delete: targets,
-      selector: given.value("selector"),
+      selector: given.has("all") ? "" : given.value("selector"),
       manifests,
       ignoreNotFound: given.has("ignore-not-found"),
       namespace: given.has("all-namespaces") ? undefined : namespace,

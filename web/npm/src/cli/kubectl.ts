@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { setMaxListeners } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { get, type IncomingMessage } from "node:http";
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,6 +16,8 @@ const IDLE_TIMEOUT_MS = 120_000;
 /** Unix socket paths are limited to about 100 bytes. */
 const MAX_TEMP_PATH_BYTES = 70;
 
+const POD_NAMESPACE_FILE = "/var/run/secrets/kubernetes.io/serviceaccount/namespace";
+
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 export interface ApiResponse {
@@ -25,10 +28,15 @@ export interface ApiResponse {
 
 export type ApiGet = (path: string, accept: string) => Promise<ApiResponse>;
 
-/** The namespace of the selected kubeconfig context. */
+/** The namespace of the selected context. Without a context, kubectl uses that of the Pod in which it runs. */
 export async function contextNamespace(flags: readonly string[]): Promise<string> {
-  const child = start(["config", "view", "--minify", "--output=jsonpath={.contexts[0].context.namespace}", ...flags]);
-  return (await output(child)).trim() || "default";
+  const view = async (...args: string[]) => (await output(start(["config", "view", ...args, ...flags]))).trim();
+  if (flags.some((flag) => flag.startsWith("--context=")) || (await view("--output=jsonpath={.current-context}"))) {
+    return (await view("--minify", "--output=jsonpath={.contexts[0].context.namespace}")) || "default";
+  }
+  const { KUBERNETES_SERVICE_HOST, POD_NAMESPACE } = process.env;
+  if (!KUBERNETES_SERVICE_HOST) return "default";
+  return POD_NAMESPACE || (await readFile(POD_NAMESPACE_FILE, "utf8").catch(() => "")).trim() || "default";
 }
 
 /**

@@ -3,7 +3,7 @@ import type { LiveHandle, LiveRequest } from "../../dist/wasm/engine.js";
 import { read } from "../api.js";
 import { host } from "../engines.js";
 import { askedOfSnapshot } from "../question.js";
-import type { Options } from "./arguments.js";
+import type { Option, Options } from "./arguments.js";
 import { Failure } from "./failure.js";
 import { type ApiGet, contextNamespace, withProxy } from "./kubectl.js";
 import { tr } from "./language.js";
@@ -13,12 +13,25 @@ import type { Terminal } from "./terminal.js";
 
 const CONCURRENT_REQUESTS = 4;
 
+const passed = (value?: string): Option => ({ value, help: tr("option_passed_to_kubectl") });
+
 /** The options that are passed to kubectl. */
 const KUBECTL_OPTIONS: Options = {
   context: { value: "NAME", help: tr("option_context") },
   kubeconfig: { value: "FILE", help: tr("option_kubeconfig") },
   as: { value: "USER", help: tr("option_as") },
   "as-group": { value: "GROUP", help: tr("option_as_group") },
+  "as-uid": passed("UID"),
+  cluster: passed("NAME"),
+  user: passed("NAME"),
+  server: { ...passed("URL"), short: "s" },
+  token: passed("TOKEN"),
+  "certificate-authority": passed("FILE"),
+  "client-certificate": passed("FILE"),
+  "client-key": passed("FILE"),
+  "tls-server-name": passed("NAME"),
+  "insecure-skip-tls-verify": passed(),
+  "request-timeout": passed("DURATION"),
 };
 
 /** The cluster that kubectl is configured for. */
@@ -33,8 +46,10 @@ export const LIVE_CLUSTER: SnapshotSource = {
         tr("cli_use_kubeloupe", { command: given.command }),
       );
     }
-    const flags = Object.keys(KUBECTL_OPTIONS).flatMap((name) =>
-      given.values(name).map((value) => `--${name}=${value}`),
+    const flags = given.list.flatMap((argument) =>
+      argument.kind === "option" && Object.hasOwn(KUBECTL_OPTIONS, argument.name)
+        ? `--${argument.name}=${argument.value ?? true}`
+        : [],
     );
     const options = loadOptions(given);
     const engine = await host.engine();

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { parse } from "./arguments.js";
+import { type Option, parse } from "./arguments.js";
 import { type Command, help } from "./command.js";
 import { complaint, type ExitCode, Failure } from "./failure.js";
 import { globalArguments, tr } from "./language.js";
@@ -35,9 +35,8 @@ export async function main(
 }
 
 async function dispatch(program: Program, args: readonly string[], terminal: Terminal): Promise<ExitCode> {
-  // --lang may also come before the command.
   const rest = [...args];
-  const [name] = rest.splice(args[0] === "--lang" ? 2 : args[0]?.startsWith("--lang=") ? 1 : 0, 1);
+  const [name] = rest.splice(commandIndex(program, args), 1);
   switch (name) {
     case undefined:
       terminal.remark(usage(program));
@@ -61,6 +60,20 @@ async function dispatch(program: Program, args: readonly string[], terminal: Ter
     return 0;
   }
   return chosen.run(given, terminal);
+}
+
+/** As in kubectl, options may come before the command. */
+function commandIndex(program: Program, args: readonly string[]): number {
+  const options = [GLOBAL_OPTIONS, ...program.commands.map(({ options }) => options)].flatMap<[string, Option]>(
+    Object.entries,
+  );
+  let index = 0;
+  for (;;) {
+    const [flag, value] = args[index]?.split("=") ?? [];
+    const option = options.find(([name, { short }]) => flag === `--${name}` || (short && flag === `-${short}`))?.[1];
+    if (option === undefined) return index;
+    index += option.value !== undefined && value === undefined ? 2 : 1;
+  }
 }
 
 function command(program: Program, name: string): Command {

@@ -17,7 +17,7 @@ export function splitTargets(given: Arguments, takesFiles: boolean): { dumps: st
   const dumps: string[] = [];
   const positional: string[] = [];
   const groups = [positional];
-  const bySelector = given.has("selector");
+  const bySelector = given.has("selector") || given.has("all");
   let group = positional;
 
   function isDump(word: string): boolean {

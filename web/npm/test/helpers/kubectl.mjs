@@ -9,6 +9,11 @@ appendFileSync(process.env.KUBECTL_LOG, `${JSON.stringify({ args, socket: flag("
 if (flag("context") === "missing") {
   console.error("error: cannot locate context missing");
   process.exitCode = 1;
+} else if (args.includes("--output=jsonpath={.current-context}")) {
+  process.stdout.write(flag("server") ? "" : "main");
+} else if (args.includes("--minify") && flag("server")) {
+  console.error("error: current-context must exist in order to minify");
+  process.exitCode = 1;
 } else if (args[0] === "config") {
   process.stdout.write(flag("context") === "shop" ? "shop" : "");
 } else {
