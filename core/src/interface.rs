@@ -11,6 +11,7 @@ pub(crate) struct Context<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) config: &'a Config,
     pub(crate) now: Time,
+    /// Receives the effects of the step.
     pub(crate) fx: &'a mut Effects,
     pub(crate) mapper: &'a RestMapper,
     pub(crate) informers: &'a Informers,
@@ -44,11 +45,13 @@ pub(crate) trait Controller {
     /// The next time after `now` at which the controller has work.
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)>;
 
-    /// Whether no timer or retry can change anything. `futile` is true for items tried since the last change.
+    /// Whether no timer or retry can change anything. `futile` returns whether an item was already attempted since the
+    /// last change to the cluster, so that a retry would have the same result.
     fn is_quiescent(&self, now: Time, futile: &dyn Fn(&Item) -> bool) -> bool;
 }
 
-/// A controller whose syncs can be interleaved call by call. The world's worker pool serves its queues.
+/// A controller whose syncs can be interleaved one API request at a time. The world schedules the workers of its
+/// queues.
 pub(crate) trait Workers: Controller {
     /// The identity under which the queue's workers make requests.
     fn actor(&self, queue: QueueName) -> Actor;

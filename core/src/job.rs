@@ -24,7 +24,7 @@ use core::fmt;
 use core::pin::{Pin, pin};
 use core::task::{Context, Poll, Waker};
 
-/// The work in one slice. A unit is about one hash lookup per object.
+/// The units of work in one slice. One unit costs about as much as one hash lookup.
 const SLICE: usize = 8_192;
 
 /// The most simulation steps in one slice.
@@ -100,7 +100,8 @@ impl<T> fmt::Debug for Job<T> {
     }
 }
 
-/// Holds a job that only reads its owner's state. A clone is empty, so a cloned owner restarts the job.
+/// Holds a [`Job`] inside a type that must be `Clone`. A job cannot be cloned, so the clone is empty and starts the job
+/// again. The job must therefore have no side effects.
 #[derive(Debug)]
 pub struct Repeatable<T>(Option<Job<T>>);
 

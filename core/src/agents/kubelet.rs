@@ -12,7 +12,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrives: Time, loaded: bo
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
-    // If kubelets are simulated, whether the node is down is checked when the timer fires instead.
+    // If heartbeats are simulated, a node can fail or recover later, so it is checked when the timer fires, not here.
     let silent = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
     let silent = silent || config.unconfirmed_pods.contains(&pod.meta.uid);
     if facts.node == Name::EMPTY || silent || pod.meta.grace_period_is_zero() {

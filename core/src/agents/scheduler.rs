@@ -59,13 +59,13 @@ impl Scheduler {
         }
         let count = self.nodes.len();
         let start = usize::try_from(self.cursor).unwrap_or(0);
-        let numbers = names_for_comparison(cluster);
+        let names = names_for_comparison(cluster);
         let accepts = |info: &NodeInfo| {
             !info.unschedulable
                 && info
                     .taints
                     .iter()
-                    .all(|taint| is_schedulable_with(pod, taint, numbers))
+                    .all(|taint| is_schedulable_with(pod, taint, names))
         };
         let skipped = (0..count).find(|offset| accepts(&self.nodes[(start + offset) % count]))?;
         self.cursor += 1 + skipped as u64;
@@ -73,8 +73,8 @@ impl Scheduler {
     }
 }
 
-/// Returns whether the pod may be scheduled despite the taint.
-fn is_schedulable_with(pod: &PodFacts, taint: &Taint, numbers: Option<&Names>) -> bool {
+/// Returns whether the pod may be scheduled despite the taint. `names` is the result of [`names_for_comparison`].
+fn is_schedulable_with(pod: &PodFacts, taint: &Taint, names: Option<&Names>) -> bool {
     let blocks_scheduling = taint.effect == Name::NO_SCHEDULE || taint.effect == Name::NO_EXECUTE;
     let tolerations = pod
         .detail
@@ -83,5 +83,5 @@ fn is_schedulable_with(pod: &PodFacts, taint: &Taint, numbers: Option<&Names>) -
     !blocks_scheduling
         || tolerations
             .iter()
-            .any(|toleration| tolerates(toleration, taint, numbers))
+            .any(|toleration| tolerates(toleration, taint, names))
 }

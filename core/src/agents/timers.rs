@@ -10,15 +10,20 @@ use alloc::vec::Vec;
 /// A callback that sends a request to the API server and returns the response.
 pub type SendRequest<'a> = &'a mut dyn FnMut(Request) -> Response;
 
-/// The timers of all agents. Each agent has at most one timer, set to the earliest time requested.
+/// The timers of all [`Agent`]s. Each agent has at most one timer, set to the earliest time requested.
 #[derive(Clone, Debug, Default)]
 pub struct Agents {
+    /// The agents, ordered by due time and then by sequence number.
     due: SortedMap<(Time, u64), Agent>,
+    /// For each agent, its due time, its sequence number, and the UID of the object that it acts on.
     timers: Map<Agent, (Time, u64, Name)>,
+    /// For each kind whose CRD is being cleaned up, the key of that CRD.
     terminating_crds: SortedMap<KindId, ObjectKey>,
     scheduler: Scheduler,
-    /// Suspended agents, keyed by the node that they wait for. Unschedulable pods are under the empty name.
+    /// Suspended agents and the UIDs of their objects, keyed by the node that they wait for. The agents of
+    /// unschedulable pods are under the empty name.
     suspended: SortedMap<Name, Vec<(Agent, Name)>>,
+    /// The number of timers set so far. It orders timers that are due at the same time.
     sequence: u64,
 }
 

@@ -23,7 +23,7 @@ pub enum Caveat {
     },
     /// A fact about one object.
     About(Concern, ObjectKey),
-    /// A node controller was selected by name, but those do not run on snapshots.
+    /// A node controller was selected by name, but node controllers do not run on snapshots.
     NodeControllersIgnored,
 }
 
@@ -37,13 +37,13 @@ pub enum Concern {
     DataLossDeferred,
     /// The Namespace is not in the snapshot.
     NamespaceAssumed,
-    /// The workload is incomplete, so it replaces nothing.
+    /// The snapshot lacks the workload's spec, ReplicaSets or pods, so its deleted dependents are not recreated.
     WorkloadIncomplete,
     /// The claim is assumed to be in use, because pods or their specs are missing.
     ClaimUsersUnknown,
     /// The claim is deleted, and the snapshot lacks it or its volume.
     VolumeUnknown,
-    /// The object's GitOps inventory is not completely in the snapshot.
+    /// The snapshot lacks some of the resources that this Argo CD or Flux object manages.
     InventoryIncomplete,
     /// The snapshot may lack objects that are deleted with this workload or CRD.
     DependentsMissing,
@@ -112,6 +112,8 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
         .collect()
 }
 
+/// Adds the concerns that one verdict raises. `orphans` means that its object is deleted with the Orphan policy. The
+/// result only allows early returns with `?`.
 fn collect_concerns(
     cx: &mut Sync<'_>,
     verdict: &Verdict,
@@ -177,7 +179,7 @@ fn collect_concerns(
     if cx.is(key.kind, CLAIM) {
         concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));
     }
-    // Claims that are deleted with this pod, but were not dumped.
+    // Report the claims that are deleted with this pod, but are not in the snapshot.
     for mount in volumes::mounts(cx, object) {
         if cx.last_known(mount.claim).is_none()
             && (mount.template.is_some() || cx.is_terminating(key.namespace))
@@ -188,6 +190,7 @@ fn collect_concerns(
     Some(())
 }
 
+/// Returns the concern about the data of a claim that is deleted or terminating, if there is one.
 fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
     let namespace = claim.meta.namespace;
     let remaining = cx.get(claim.key()).filter(|now| now.meta.uid == claim.meta.uid);

@@ -94,6 +94,7 @@ struct FinalState<'a> {
     log: &'a RunLog,
     assumed_uids: &'a Set<Name>,
     initial_uids: Uids,
+    /// The objects that only an ownership cycle keeps alive.
     rootless_objects: Set<ObjectKey>,
     /// If a limit stopped the run, the time at which each pod's kubelet would confirm its termination.
     kubelet_deadlines: Map<ObjectKey, Time>,
@@ -148,7 +149,8 @@ impl FinalState<'_> {
 
     /// Returns why the garbage collector can never process the object, and the reference responsible.
     ///
-    /// Uses the last attempt to delete the object. If only its virtual owner was attempted, inspects its references.
+    /// Uses the result of the collector's last attempt on the object. If no obstacle was recorded, for example because
+    /// the collector only looked up the missing owner, inspects the object's owner references.
     fn collection_obstacle(&self, object: &Object) -> Option<(Reason, OwnerReference)> {
         if let Some(blocked) = self.entry(object).and_then(|entry| entry.blocked) {
             return Some(blocked);
@@ -255,7 +257,7 @@ impl FinalState<'_> {
                 }
                 _ => waits.push(WaitsFor::Finalizer(finalizer)),
             }
-            // Add what these finalizers wait for in turn.
+            // For the CRD cleanup and `orphan` finalizers, also add the objects that prevent their removal.
             if finalizer == Name::CUSTOM_RESOURCE_CLEANUP {
                 let instances = self.instances(now);
                 waits.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));

@@ -57,12 +57,12 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
     if !verdict.anyway {
         return true;
     }
-    // A volume is relevant if its claim is.
-    let first = verdict.why.iter().find(|step| step.rule == Rule("CTL-14"));
-    let claim = first.and_then(|step| ObjectId::of_identity(&cluster.kinds, step.refs.first()?));
+    // A released volume (CTL-14) is relevant if its claim is.
+    let release = verdict.why.iter().find(|step| step.rule == Rule("CTL-14"));
+    let claim = release.and_then(|step| ObjectId::of_identity(&cluster.kinds, step.refs.first()?));
     let removed = claim.is_some() || matches!(verdict.fate, Fate::Deleted | Fate::Stuck);
     let key = claim.map_or(verdict.object.key(), |claim| claim.key);
-    // A target whose deletion is refused has no verdict.
+    // The deletion of a target was accepted if the target has a verdict.
     let is_accepted = |target: &ObjectKey| {
         forecast
             .verdicts
@@ -89,17 +89,21 @@ impl Verdict {
         self.follows(Rule("CTL-14")) && !self.destroys_data()
     }
 
+    /// Whether `rule` explains a step of the object itself, as opposed to a step of one of its owners.
     pub(super) fn follows(&self, rule: Rule) -> bool {
         self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
     }
 }
 
-/// Computes an [`Impact`] in slices. If the forecast leaves objects waiting for operators, the same run continues with
-/// a stand-in for them. That second stage needs a snapshot configuration.
+/// Computes an [`Impact`] in [slices](crate::job). If the forecast leaves objects waiting for operators, the run
+/// continues with a second stage, in which simulated operators remove their finalizers. The second stage runs only on a
+/// [snapshot](crate::model::Config::is_snapshot).
 #[derive(Clone, Debug)]
 pub struct ImpactRun {
     run: ForecastRun,
+    /// The forecast of the first stage, while the second stage runs.
     first_stage: Option<Forecast>,
+    /// The job that derives the forecast once a stage has finished.
     verdicts: Repeatable<Forecast>,
 }
 

@@ -19,7 +19,8 @@ pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
     (object.kind, object.meta.namespace, owner)
 }
 
-/// `initial_uids` has the UIDs of the objects that existed at the start.
+/// Removes the verdicts that have no net effect, and marks the created and adopted objects. `initial_uids` has the UIDs
+/// of the objects that existed at the start.
 pub(super) fn reduce(
     verdicts: &mut Vec<Verdict>,
     world: &World,
@@ -30,7 +31,8 @@ pub(super) fn reduce(
         .map(|baseline| baseline.created.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
-        // The simulated garbage collector checks some owners when it starts. That explains nothing about a deletion.
+        // Omit an object that the garbage collector also keeps in the baseline. The collector checks some owners when
+        // it starts, which is unrelated to the deletion.
         if verdict.fate == Fate::Kept && verdict.anyway {
             return false;
         }

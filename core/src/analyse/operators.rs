@@ -60,8 +60,8 @@ fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<Ki
     operators.collect()
 }
 
-/// UIDs of the objects that no operator will finalize: those that are stuck without the deletion, and those whose
-/// packaged operator is being removed.
+/// Returns the UIDs of the objects that no operator will finalize: those that are stuck even without the deletion, and
+/// those whose [`packaged_operators`] are all being removed.
 pub(super) fn abandoned(start: &[Arc<Object>], world: &World, forecast: &Forecast) -> Set<Name> {
     let is_removed = |workload: &&Object| {
         world.api().get(&workload.key()).is_none_or(|now| {

@@ -22,6 +22,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug)]
 pub struct ForecastRun {
     question: Question,
+    /// The objects at the start of the run.
     start: Arc<[Arc<Object>]>,
     /// The names and kinds at the start. The run can delete CRDs, which changes the world's kinds.
     initial_cluster: Cluster,
@@ -72,7 +73,7 @@ impl Default for ForecastLimits {
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
     pub(super) fates: Arc<Map<ObjectId, (Fate, Option<Time>)>>,
-    /// The number of created objects, by origin.
+    /// The number of created objects for each [`Origin`].
     pub(super) created: Map<Origin, usize>,
 }
 
@@ -151,7 +152,7 @@ impl ForecastRun {
         while !self.settle_for(u64::MAX) {}
     }
 
-    /// Takes up to `steps` steps of [`ForecastRun::settle`], and returns whether that is done.
+    /// Takes up to `steps` steps of [`ForecastRun::settle`], and returns whether settling has finished.
     pub fn settle_for(&mut self, steps: u64) -> bool {
         for _ in 0..steps {
             if self.requested_at.is_some() || self.end.is_some() || self.world.is_settled() {
@@ -162,11 +163,12 @@ impl ForecastRun {
         false
     }
 
-    /// Prepares a clone of a large run for its first step by copying one part of the world. Returns whether there was
-    /// anything to copy. Callers that work in slices call it until it returns false, so that no step copies everything.
+    /// Copies one large part of the world that this run still shares with a clone, and returns whether there was one.
+    /// The next step would otherwise copy all shared parts at once, so callers that work in [slices](crate::job) call
+    /// this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
         let is_idle = self.end.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
-        // The limit guarantees progress to a caller that clones the run between slices.
+        // Limit the copies between two steps. A caller that clones the run between slices would otherwise copy forever.
         let has_copied = !is_idle && self.copied_parts < 16 && self.world.unshare();
         self.copied_parts += u8::from(has_copied);
         has_copied
@@ -184,22 +186,23 @@ impl ForecastRun {
         }
     }
 
-    /// Continues with `names`, which must extend this run's names. Runs that pass their names on in this way agree on
-    /// the names of the objects they create.
+    /// Replaces the run's interned strings with `names`, which must be an extension of them. If each run receives the
+    /// names of the previous one, the same string has the same [`Name`] in all of them, even for created objects.
     #[must_use]
     pub fn with_names(mut self, names: Arc<crate::object::Names>) -> Self {
         self.world.cluster_mut().names = names;
         self
     }
 
-    /// Lets a finished run continue, and returns its world to be changed.
+    /// Marks the run as unfinished, and returns its world so that the caller can change it.
     pub(super) fn resume(&mut self) -> &mut World {
         self.end = None;
         &mut self.world
     }
 
     fn send_deletes(&mut self) {
-        // An idle garbage collector has a full rate-limit bucket, so wait for the tokens that settling used.
+        // Wait until the garbage collector's rate limiter has regained the tokens used while settling. In a real
+        // cluster, an idle collector has a full token bucket.
         let refill = self.world.throttle().fills_in(self.world.now());
         if refill > Duration::ZERO && !self.question.delete.is_empty() {
             let full = self.world.now() + refill;
@@ -343,8 +346,8 @@ impl ForecastRun {
 
     /// Diagnoses the cluster from a finished run that deleted nothing. Times are relative to the start of the run.
     ///
-    /// The fixes are candidates: they are neither simulated nor checked for safety, and `#v1/` links depend on their
-    /// order. For advice to users, use `Findings` in `kubeloupe-formats`.
+    /// The fixes are candidates: they are neither simulated nor checked for safety. Their order must not change,
+    /// because `#v1/` permalinks refer to them by index. For advice to users, use `Findings` in `kubeloupe-formats`.
     pub fn diagnosis(&self, coverage: Coverage) -> Diagnosis {
         complete(self.diagnosis_in_slices(coverage, &mut Pace::default()))
     }
@@ -396,6 +399,7 @@ impl ForecastRun {
 
 /// A borrowed view of a run, for deriving verdicts and diagnoses.
 pub(super) struct RunView<'a> {
+    /// The objects at the start of the run.
     pub(super) start: &'a [Arc<Object>],
     pub(super) initial_cluster: &'a Cluster,
     pub(super) assumed_uids: &'a Set<Name>,

@@ -65,7 +65,8 @@ impl RunLog {
                     if rule.is_reconciler_rule() {
                         self.clear_kept(ObjectId::of(after));
                         self.add_reason(ObjectId::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
-                        // The rule is the explanation; the actor must not add another.
+                        // The rule already explains the write, so use an actor for which `record_write` adds no reason
+                        // for the delete request.
                         by = Actor::FinalizerController;
                     }
                     self.record_write(*change, before.as_ref(), after, by, at);
@@ -264,7 +265,8 @@ impl RunLog {
     fn record_delete_request(&mut self, id: ObjectId, by: Actor, after: &Object, at: Time) {
         let (rule, reason) = match by {
             Actor::Client => (Rule("API-13"), Reason::Requested),
-            // The controller finalizes the Namespace itself; it did not start that deletion.
+            // Record nothing for the Namespace object itself: the controller finalizes it, but did not start its
+            // deletion.
             Actor::NamespaceController if after.meta.namespace == Name::EMPTY => return,
             Actor::NamespaceController => (Rule("NS-12"), Reason::NamespaceDeleted),
             Actor::CrdCleanup => (Rule("GC-72"), Reason::DefinitionDeleted),

@@ -152,7 +152,7 @@ pub enum Assumption {
         /// The UID that was filled in.
         uid: Name,
     },
-    /// No controller is assumed to remove this finalizer.
+    /// This finalizer is assumed never to be removed.
     FinalizerStays(Name),
     /// The pod uses its whole grace period of this many seconds, and its kubelet then confirms termination.
     PodUsesGrace(i64),
@@ -175,7 +175,8 @@ pub struct Verdict {
     pub waits_for: Vec<WaitsFor>,
     /// The assumptions that the verdict depends on.
     pub assumes: Vec<Assumption>,
-    /// Whether the object has the same fate in the baseline, so that the deletion is not the cause.
+    /// Whether the object has the same fate in the [`Baseline`](super::Baseline), so that the deletion is not the
+    /// cause.
     pub anyway: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Holds, which make the API server fail requests that are known to fail in a snapshot's cluster for a reason that is
-//! not simulated, such as a broken admission webhook.
+//! A *hold* makes the API server fail some requests for one object. It reproduces a failure that a snapshot shows but
+//! whose cause is not simulated, such as a broken admission webhook.
 
 use super::ApiServer;
 use crate::model::{Actor, Cluster, Request, Verb};
@@ -30,6 +30,7 @@ pub(crate) struct Hold {
 }
 
 impl ApiServer {
+    /// Whether a [`Hold`] makes this request fail.
     pub(super) fn is_held(&self, cluster: &Cluster, by: Actor, request: &Request) -> bool {
         if self.holds.is_empty() {
             return false;

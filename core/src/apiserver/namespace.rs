@@ -16,7 +16,7 @@ pub(super) fn is_namespace(cluster: &Cluster, kind: KindId) -> bool {
     kind.group == Name::EMPTY && kind.kind == Name::NAMESPACE
 }
 
-/// A namespace is not removed while `spec.finalizers` is non-empty (NS-3).
+/// Whether the object is a namespace with a non-empty `spec.finalizers`, which prevents its removal (NS-3).
 pub(super) fn has_spec_finalizers(object: &Object) -> bool {
     matches!(&object.facts, Facts::Namespace(facts) if !facts.spec_finalizers.is_empty())
 }

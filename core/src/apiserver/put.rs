@@ -19,7 +19,8 @@ const CREATED_BY_PUT: [(&str, &str); 9] = [
 ];
 
 impl ApiServer {
-    /// Handles a PUT of an object or its `status`. A mismatched resourceVersion or UID is a conflict (API-18).
+    /// Handles a PUT of an object or, if `status` is set, of its status subresource. A mismatched resourceVersion or
+    /// UID is a conflict (API-18).
     pub(super) fn put(
         &mut self,
         cx: &mut Context<'_>,

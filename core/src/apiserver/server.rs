@@ -17,6 +17,7 @@ pub struct ApiServer {
     pub tolerations_defaulted: bool,
     /// The maximum number of unfinished pods, for each namespace that has a limit.
     pub(super) quotas: SortedMap<Name, u32>,
+    /// The requests that are made to fail, by the object that they target.
     pub(crate) holds: Arc<crate::Map<ObjectKey, Vec<super::Hold>>>,
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
@@ -28,7 +29,9 @@ pub struct ApiServer {
 pub(super) struct Context<'a> {
     pub(super) cluster: &'a mut Cluster,
     pub(super) now: Time,
+    /// The sender of the request.
     pub(super) by: Actor,
+    /// Receives the effects of the request.
     pub(super) fx: &'a mut Effects,
 }
 

@@ -9,6 +9,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Store {
     slots: Vec<Slot>,
+    /// The indexes of the empty slots.
     free: Vec<u32>,
     by_key: Map<ObjectKey, u32>,
     /// The slots of each collection, which is one kind in one namespace.
@@ -16,6 +17,7 @@ pub(super) struct Store {
     collection_of: Map<(KindId, Name), u32>,
     /// The collections of each kind, indexed by [`KindId`].
     of_kind: Vec<Vec<u32>>,
+    /// The secondary index.
     links: Map<Link, Vec<ObjectKey>>,
 }
 

@@ -22,7 +22,7 @@ const SYNC_PREFIX: &str = "controller:";
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ActionKind {
-    /// The action encodes no newer kind. Match on its variant directly.
+    /// The action is not encoded. Match on its [`Action`] variant directly.
     Basic,
     /// A built-in controller reconciles one object.
     #[non_exhaustive]
@@ -122,7 +122,7 @@ impl Cluster {
     }
 }
 
-/// The fields of [`ActionKind::Sync`], if `action` is of that kind.
+/// Returns the controller name and the key, if `action` is an [`ActionKind::Sync`].
 pub fn reconciler_of(names: &Names, action: &Action) -> Option<(&'static str, ObjectKey)> {
     match action.kind(names) {
         ActionKind::Sync { controller, key } => Some((controller, key)),

@@ -1,4 +1,4 @@
-//! Keeps released programs working.
+//! Backward compatibility for programs that use a released version of this crate.
 //!
 //! Released enums such as [`Action`](crate::sim::Action) are exhaustive, so newer values are encoded in their existing
 //! variants. Only this module knows the encodings. Other code matches on [`ActionKind`].

@@ -1,4 +1,5 @@
-//! Carries the allow-listed fields of a client's POST, PUT or PATCH to the reconcilers.
+//! Passes the fields that reconcilers read (see [`fields_read`](crate::controllers::fields_read)) from a client's POST,
+//! PUT or PATCH to the reconcilers.
 //!
 //! Fields are looked up by uid, and a request body has no uid of its own. So the body gets a placeholder uid, which the
 //! world replaces by the original before the API server sees it.

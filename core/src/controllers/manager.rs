@@ -11,7 +11,8 @@ use alloc::boxed::Box;
 
 /// Owns the controllers of a world and routes queues and informers to them.
 ///
-/// The order of [`Manager::all`] determines the order of steps, which saved links depend on: append only.
+/// Add new controllers only at the end of [`Manager::all`]. Its order determines the order of steps, which permalinks
+/// depend on.
 #[derive(Clone, Debug)]
 pub(crate) struct Manager {
     pub(crate) gc: GarbageCollector,
@@ -56,6 +57,7 @@ impl Manager {
         ]
     }
 
+    /// The controller that receives the events of the informers of `watcher`.
     pub(crate) fn watching(&mut self, watcher: Watcher) -> &mut dyn Controller {
         match watcher {
             Watcher::GarbageCollector => &mut self.gc,
@@ -65,6 +67,7 @@ impl Manager {
         }
     }
 
+    /// The controller whose workers process `queue`.
     pub(crate) fn serving(&self, queue: QueueName) -> &dyn Workers {
         match queue {
             QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => &self.gc,

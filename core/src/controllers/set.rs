@@ -87,7 +87,8 @@ impl Config {
         self.kubelet = on("kubelet");
         self.replica_set_controller = on("replicaset");
         self.deployment_controller = on("deployment");
-        // A snapshot keeps neither whole pod templates, which revisions need, nor heartbeats.
+        // These controllers stay off for a snapshot, which lacks the complete pod templates that revisions need and the
+        // heartbeats that the node controllers need.
         self.stateful_set_controller = !snapshot && on("statefulset");
         self.daemon_set_controller = !snapshot && on("daemonset");
         self.nodes.lifecycle = !snapshot && on("nodelifecycle");
@@ -114,7 +115,8 @@ impl Config {
         self.selected().is_some_and(|set| set.0 >> FIXED.len() != 0)
     }
 
-    /// Restores the steps that `#v1/` links count: no reconciler runs, and so none of their pods need starting.
+    /// Disables the reconcilers, and the default pod startup if only they needed it. `#v1/` permalinks refer to actions
+    /// by index, so they must be replayed without the actions of reconcilers.
     pub fn disable_reconcilers(&mut self) {
         if self.reconcilers_create_pods() && !self.makes_pods() {
             self.pod_start = self.pod_start.filter(|delay| *delay != Config::POD_START);

@@ -14,8 +14,9 @@ use crate::versions::{Switch, Switches};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Each attempt on an owner in foreground deletion requeues its terminating dependents, whose own attempts do nothing
-/// (GC-32). That takes a quadratic number of steps, so an analysis skips them once there are this many.
+/// An analysis stops requeueing the terminating dependents that block an owner once there are this many. Upstream
+/// requeues them in every attempt on an owner in foreground deletion, although their own attempts do nothing (GC-32).
+/// That takes a quadratic number of steps.
 const SKIP_TERMINATING_THRESHOLD: u32 = 1_024;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;
@@ -24,8 +25,9 @@ const QUEUE: QueueName = QueueName::AttemptToDelete;
 #[derive(Clone, Debug, Default)]
 pub(super) struct DeleteWorker {
     attempt: Option<Attempt>,
-    /// UIDs of the owners classified as dangling or waiting so far. Attempts reuse these buffers.
+    /// The UIDs of the owners classified as [`ReferenceClass::Dangling`] so far. Attempts reuse this buffer.
     dangling: Vec<Name>,
+    /// Like `dangling`, for [`ReferenceClass::Waiting`].
     waiting: Vec<Name>,
 }
 
@@ -37,6 +39,7 @@ struct Attempt {
     step: Step,
     /// The object as read from the API server, whose references are being classified.
     live: Option<Arc<Object>>,
+    /// The number of owners classified as [`ReferenceClass::Solid`] so far.
     solid_owners: u32,
     request: Request,
     backoff_until: Option<Time>,
@@ -46,11 +49,21 @@ struct Attempt {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Step {
     ReadItem,
-    ReadOwner { reference: usize },
+    ReadOwner {
+        reference: usize,
+    },
+    /// Removes the references to dangling and waiting owners.
     Strip(ReferencePatch),
+    /// Sets `blockOwnerDeletion` to false on the object's references, to break a possible cycle.
     Unblock(ReferencePatch),
-    Delete { policy: Policy, with_version: bool },
-    ReadAfterConflict { policy: Policy },
+    /// Deletes the object. `with_version` adds a resourceVersion precondition.
+    Delete {
+        policy: Policy,
+        with_version: bool,
+    },
+    ReadAfterConflict {
+        policy: Policy,
+    },
     RemoveFinalizer(FinalizerRemoval),
 }
 

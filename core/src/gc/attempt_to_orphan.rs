@@ -39,7 +39,11 @@ struct Attempt {
 /// The purpose of the pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Step {
-    Strip { dependent: usize, patch: ReferencePatch },
+    /// Removes the reference to the owner from the dependent with this index.
+    Strip {
+        dependent: usize,
+        patch: ReferencePatch,
+    },
     RemoveFinalizer(FinalizerRemoval),
 }
 
@@ -138,6 +142,7 @@ impl OrphanWorker {
         self.attempt = running.suspend_or_finish(next, shared, cx);
     }
 
+    /// Implements [`GarbageCollector::reorder_orphaning`](super::GarbageCollector::reorder_orphaning).
     pub(super) fn reorder(&mut self, order: &[Identity], mapper: &RestMapper) -> bool {
         let Some(attempt) = &mut self.attempt else {
             return false;

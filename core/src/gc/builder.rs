@@ -1,5 +1,7 @@
-//! The graph builder (upstream: `GraphBuilder`). Only it modifies nodes (GC-2), and it processes one change at a time
-//! in arrival order (GC-3).
+//! The graph builder (upstream: `GraphBuilder`). It is the only component that modifies graph nodes (GC-2), and it
+//! processes one change at a time in arrival order (GC-3).
+//!
+//! A *virtual* node represents an owner that is known only from a reference and has not been observed.
 
 use super::shared::SharedState;
 use super::{GcContext, Graph, Node};
@@ -394,8 +396,8 @@ fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
     });
 }
 
-/// Picks the next identity to try for a UID, from the references that disagree with `absent` (upstream:
-/// `getAlternateOwnerIdentity`; GC-25).
+/// Picks the next identity to try for a UID, from the references that disagree with `absent`. That is the smallest one
+/// that sorts after `absent`, or else the smallest of all (upstream: `getAlternateOwnerIdentity`; GC-25).
 fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Names) -> Option<Identity> {
     let is_cluster_scoped = absent.namespace == Name::EMPTY;
     let (mut larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);

@@ -70,6 +70,7 @@ impl GarbageCollector {
         }
     }
 
+    /// Sets whether the collector may omit attempts that change nothing, which speeds up an analysis.
     pub(crate) fn skip_no_ops(&mut self, skips: bool) {
         self.shared.skips_no_ops = skips;
     }
@@ -315,7 +316,8 @@ impl GarbageCollector {
             .map(|delayed| self.shared.item(delayed.item))
     }
 
-    /// Reorders a queue to match a recording. Upstream queues a node's dependents in Go's random map order.
+    /// Reorders a queue to match a recording of a real cluster. Upstream queues a node's dependents in Go's random map
+    /// order.
     ///
     /// Returns `false`, and changes nothing, unless `order` is a permutation of the queued items.
     pub fn reorder(&mut self, queue: QueueName, order: &[NodeId]) -> bool {

@@ -276,6 +276,7 @@ impl Graph {
         }
     }
 
+    /// Saves the node's current dependents in `frozen`, and pins them so that they are not freed before it.
     fn freeze(&mut self, id: NodeId) {
         let dependents: Box<[NodeId]> = self.dependents(id).collect();
         for &dependent in &dependents {

@@ -82,6 +82,7 @@ pub(super) struct ReferencePatch {
     stage: PatchStage,
 }
 
+/// The pending request: the strategic merge patch, the GET for the fallback, or the JSON merge patch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum PatchStage {
     Strategic,
@@ -236,6 +237,7 @@ pub(super) struct FinalizerRemoval {
     identity: Identity,
     finalizer: Name,
     conflicts: usize,
+    /// Whether the pending request is the PATCH, rather than the GET that precedes it.
     patching: bool,
 }
 

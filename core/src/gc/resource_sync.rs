@@ -1,4 +1,4 @@
-//! Keeps the monitors in line with discovery, and decides when the workers may run.
+//! Starts and stops the collector's informers (monitors) to match discovery, and decides when the workers may run.
 
 use super::{Deletable, Monitors, Resource};
 use crate::model::Round;
@@ -18,6 +18,7 @@ const RETRY_PERIOD: Duration = Duration::from_millis(100);
 pub struct ResourceSync {
     period: Duration,
     switches: Switches,
+    /// The resources of the last round that ended with [`Round::Accepted`].
     accepted: SortedSet<Resource>,
     monitors: Monitors,
     waiting: Option<MonitorWait>,
@@ -35,6 +36,7 @@ struct RepeatingFailure {
     interval: Duration,
 }
 
+/// A wait for the monitors of `resources` to sync, which times out at `until`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct MonitorWait {
     until: Time,

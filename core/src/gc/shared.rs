@@ -26,7 +26,8 @@ pub(super) struct SharedState {
     pub(super) skips_no_ops: bool,
 }
 
-/// The result of a worker's attempt, which decides whether the item is requeued (GC-30).
+/// The result of a worker's attempt, which decides whether the item is requeued (GC-30). As in client-go, to *forget*
+/// an item is to reset its backoff.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Outcome {
     /// The item is forgotten, unless its node is still virtual, in which case it is requeued.

@@ -1,4 +1,5 @@
-//! go-spew's `%#v` of a template, as `DeepHashObject` feeds it to the hash (SP-1 … SP-12).
+//! Writes the *dump* of a template: the text that go-spew prints for `%#v`, which upstream's `DeepHashObject` hashes
+//! (SP-1 … SP-12).
 
 use super::decode::ZERO_TIME;
 use super::field_path::Step;

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 /// The oldest version whose gates are listed here.
 const OLDEST_LISTED_MINOR: u32 = 29;
 
-/// Whether there are recordings of how the API server of `1.minor` transforms a manifest.
+/// Whether this crate's processing of manifests was checked against recordings of a real API server of `1.minor`.
 pub(super) fn is_recorded(minor: u32) -> bool {
     minor >= OLDEST_LISTED_MINOR && minor != 31
 }

@@ -13,7 +13,8 @@ pub(crate) fn fold_hash(hash: u64) -> u32 {
     (hash.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
 }
 
-/// hashbrown uses both the highest and the lowest bits of a machine word.
+/// Repeats the hash in both halves of a `u64`, because hashbrown uses both the highest and the lowest bits of a machine
+/// word.
 #[inline]
 fn widen(hash: u32) -> u64 {
     u64::from(hash) << 32 | u64::from(hash)

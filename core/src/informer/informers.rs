@@ -11,9 +11,13 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 pub struct Informers {
     informers: Vec<Informer>,
+    /// The position of each informer in `informers`.
     index: SortedMap<InformerId, usize>,
     by_kind: SortedMap<KindId, Vec<usize>>,
+    /// The next event of each informer that is not paused, as its arrival time, its sequence number and the informer's
+    /// position.
     heads: SortedSet<(Time, u64, usize)>,
+    /// The number of events sent so far. It orders events that arrive at the same time.
     sequence: u64,
     mode: DeliveryMode,
 }
@@ -46,7 +50,8 @@ impl Informers {
         }
     }
 
-    /// Like [`Informers::list`], but the informer of `synced` stores the object without an event.
+    /// Like [`Informers::list`], but the informer that belongs to the watcher `synced` stores the object without an
+    /// event.
     pub(crate) fn list_except(&mut self, synced: Watcher, event: &WatchEvent) {
         self.sequence += 1;
         for number in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
@@ -235,6 +240,7 @@ impl Informers {
         self.deliver(id)
     }
 
+    /// Updates an informer's entry in `heads`. `head` is the arrival time and sequence number in its previous entry.
     fn reindex_head(&mut self, position: usize, head: Option<(Time, u64)>) {
         if let Some((due, sequence)) = head {
             self.heads.remove(&(due, sequence, position));
@@ -283,7 +289,7 @@ impl Informers {
     }
 
     /// Replaces an informer's pending events with the difference between its store and `stored`. The new events arrive
-    /// at `due`, regardless of the informer's lag.
+    /// at `due`, regardless of the informer's lag. With `deleted_first`, deletions precede the other events.
     pub fn relist(
         &mut self,
         id: InformerId,
@@ -315,9 +321,9 @@ impl Informers {
     /// Returns the applied events in order. Applies nothing until the previous batch has been delivered.
     pub fn update_store(&mut self, id: InformerId, now: Time) -> impl Iterator<Item = &Delivery> {
         let position = self.index.get(&id).copied();
-        let entered = position.is_some_and(|position| self.informers[position].update_store(now));
+        let applied = position.is_some_and(|position| self.informers[position].update_store(now));
         let informer = position
-            .filter(|_| entered)
+            .filter(|_| applied)
             .map(|position| &self.informers[position]);
         informer.into_iter().flat_map(Informer::undelivered)
     }
@@ -344,7 +350,7 @@ impl Informers {
         event
     }
 
-    /// Drops an arrived event that matches one of the informer's pending losses.
+    /// Drops an arrived event that matches an [`EventLoss`] injected into the informer.
     pub(crate) fn drop_filtered(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
         let head = self.informers[position]

@@ -17,9 +17,10 @@ pub enum EventLoss {
     Deletion = u32::MAX - 2,
 }
 
-/// The outstanding losses of one informer.
+/// Decides which events one informer loses.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LossFilter {
+    /// The injected losses that have not matched an event yet.
     pub(super) waiting: Vec<EventLoss>,
     /// UIDs of terminating objects whose remaining events are dropped.
     muted: Vec<Name>,

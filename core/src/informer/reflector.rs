@@ -40,7 +40,8 @@ pub struct Informer {
     pub id: InformerId,
     pending: VecDeque<PendingEvent>,
     store: Arc<Map<ObjectKey, Arc<Object>>>,
-    /// The number of leading `pending` events that were popped as a group. Nothing may come between them.
+    /// The number of leading `pending` events that client-go's queue has already handed out as one group. They are
+    /// delivered consecutively.
     popped: usize,
     /// The leading `pending` events that are applied to the store but not yet delivered to the handlers.
     undelivered: VecDeque<Delivery>,
@@ -65,6 +66,7 @@ pub struct Informer {
 #[derive(Clone, Debug)]
 pub(super) struct PendingEvent {
     pub(super) due: Time,
+    /// Orders events that arrive at the same time.
     pub(super) sequence: u64,
     pub(super) event: WatchEvent,
     /// Whether the event came from a relist instead of the watch.
@@ -260,13 +262,13 @@ impl Informer {
         if self.mode.strict_order {
             return;
         }
-        let track_pending = self.pending_per_object.entry(key).or_insert(0);
-        *track_pending = if increment {
-            *track_pending + 1
+        let count = self.pending_per_object.entry(key).or_insert(0);
+        *count = if increment {
+            *count + 1
         } else {
-            track_pending.saturating_sub(1)
+            count.saturating_sub(1)
         };
-        if *track_pending == 0 {
+        if *count == 0 {
             self.pending_per_object.remove(&key);
         }
     }
@@ -358,6 +360,7 @@ impl Informer {
         }
     }
 
+    /// Stores an object without an event.
     pub(super) fn preload(&mut self, object: Arc<Object>) {
         self.store_mut().insert(object.key(), object);
     }

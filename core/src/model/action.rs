@@ -132,7 +132,8 @@ pub enum Fault {
     /// The workload controllers lose their next events of a kind.
     LoseEvents {
         kind: KindId,
-        /// The number of events, or a reserved value; see [`Action::kind`].
+        /// The number of events, or a value that encodes an [`EventLoss`](crate::informer::EventLoss); see
+        /// [`Action::kind`].
         count: u32,
     },
     /// The workload controllers' informer relists a kind. Events in transit are dropped, and missed changes are

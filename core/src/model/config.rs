@@ -9,7 +9,8 @@ use alloc::vec::Vec;
 pub struct Config {
     /// The minor version of Kubernetes: 37 for 1.37.
     pub minor: u32,
-    /// The switches that differ from the defaults of that version.
+    /// The version-dependent behaviours ([`Switch`](crate::versions::Switch)) that differ from the defaults of that
+    /// version.
     pub overrides: Overrides,
     /// Whether the garbage collector runs.
     pub garbage_collector: bool,
@@ -54,7 +55,7 @@ pub struct Config {
     /// The capacity of the absent-owner cache (C-6).
     pub absent_owner_cache_size: u32,
     /// Whether the garbage collector's queues apply their overall token bucket as well as the per-item back-off (C-8).
-    /// Recordings show only the back-off.
+    /// Recordings of real clusters show only the back-off.
     pub overall_rate_limit: bool,
     /// `kube-api-qps` in thousandths. The garbage collector's client uses twice this rate (C-15). 0 disables the limit,
     /// as in the recordings.
@@ -67,11 +68,11 @@ pub struct Config {
     pub api_latency: Duration,
     /// The custom finalizers that a controller removes, each with its delay after the deletion starts.
     pub finalizer_controllers: Vec<(Name, Duration)>,
-    /// Whether a namespace sync that stops at remaining pods reports no remaining content or finalizers, as upstream
-    /// does (NS-15). If `false`, it reports the totals.
+    /// Whether a namespace sync that stops early because pods remain omits the totals of remaining content and
+    /// finalizers from the conditions, as upstream does (NS-15).
     pub namespace_totals_missing: bool,
-    /// The kinds whose monitors never receive an initial list, for example because a conversion webhook is
-    /// down (GC-73).
+    /// The kinds whose garbage collector informers (monitors) never receive an initial list, for example because a
+    /// conversion webhook is down (GC-73).
     pub unsynced_monitors: Vec<KindId>,
     /// The resources that discovery reports to the namespace controller. `None` means all deletable resources.
     pub namespace_resources: Option<Vec<KindId>>,
@@ -116,6 +117,7 @@ impl Default for Config {
 }
 
 impl Config {
+    /// The default for [`Config::pod_start`].
     pub(crate) const POD_START: Duration = Duration::from_secs(2);
 
     /// Whether any workload controller is enabled.

@@ -34,7 +34,7 @@ pub enum ClassReason {
 /// A decision of the garbage collector or the namespace controller about an object.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Decision {
-    /// At least one owner is solid, and the object needs no change.
+    /// At least one owner is [solid](ReferenceClass::Solid), and the object needs no change.
     Keep,
     /// At least one owner is solid, so the dangling and waiting references are removed.
     StripReferences {
@@ -65,7 +65,8 @@ pub enum Decision {
     ScopeMismatch { reference: OwnerReference },
     /// The object cannot be read: the REST mapper does not know its kind, or it is namespaced but has no namespace.
     Unreadable,
-    /// The DELETE had a harmless conflict, and is retried with only the UID as a precondition.
+    /// The DELETE had a conflict, but the owner references are unchanged, so it is retried with only the UID as a
+    /// precondition.
     RetryWithUidOnly,
     /// The outcome of a sync of a terminating namespace.
     Namespace(NamespaceDecision),

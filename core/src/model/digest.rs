@@ -161,7 +161,7 @@ impl Digester {
         }
     }
 
-    /// Adds the parts of a condition message that can differ for one reason.
+    /// Adds the parts of a condition message that the condition's reason does not determine.
     fn message(&mut self, names: &Names, message: &ConditionMessage) {
         match message {
             ConditionMessage::Fine => self.number(0),

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 pub struct Rule(pub &'static str);
 
 impl Rule {
-    /// Whether this is a reconciler's rule. If so, its catalogue entry explains the write.
+    /// Whether this rule describes a reconciler (`CTL-`). The text of such a rule is the explanation of the write.
     pub fn is_reconciler_rule(self) -> bool {
         self.0.starts_with("CTL-")
     }

@@ -26,8 +26,8 @@ pub(super) struct Chain {
 }
 
 impl Chain {
-    /// Removes the links that are absent from `end` and have no known end time, such as a wait for a controller that
-    /// is about to act.
+    /// Removes the links that have no known end time and are absent from `end`, the chain at the end of the run. An
+    /// example is a wait for a controller that is about to act.
     pub(super) fn remove_transient(&mut self, end: &Chain) {
         let stays = |link: &Link| {
             let same = |other: &Link| other.of == link.of && other.blocker == link.blocker;
@@ -58,6 +58,7 @@ impl Chain {
 /// The cluster state from which chains are built.
 pub(super) struct ChainContext<'a> {
     pub(super) index: ObjectIndex<'a>,
+    /// The pods that use each terminating claim, and the claim of each terminating volume.
     pub(super) users: &'a super::storage::Users,
     pub(super) log: &'a RunLog,
     pub(super) config: &'a Config,
@@ -95,14 +96,16 @@ fn walk(context: &ChainContext<'_>, object: &Arc<Object>, direct: bool) -> Chain
 
 struct ChainBuilder<'w, 'a> {
     context: &'w ChainContext<'a>,
+    /// Whether to add only the links at depth 0.
     direct: bool,
     chain: Chain,
-    /// The positions of the objects from the root of the chain to the current object.
+    /// The positions in the [`ObjectIndex`] of the objects from the root of the chain to the current object.
     path: Vec<u32>,
     seen: Set<u32>,
 }
 
 impl ChainBuilder<'_, '_> {
+    /// Adds a link from the current object. `at` is when the wait ends, and `is_cause` marks a root cause.
     fn add(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
         if !self.direct && self.chain.links.len() >= MAX_LINKS {
             self.chain.omitted += 1;

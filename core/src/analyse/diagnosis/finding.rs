@@ -25,7 +25,7 @@ pub struct Diagnosis {
     pub quiescent: bool,
     /// The number of simulation steps.
     pub steps: u64,
-    /// The kinds whose monitors never sync, which prevents the garbage collector from starting (GC-73).
+    /// The kinds whose informers (monitors) never sync, which prevents the garbage collector from starting (GC-73).
     pub waits_for_monitors: Vec<KindId>,
 }
 

@@ -68,7 +68,8 @@ pub enum Blocker {
     NoNode,
     /// Kubelets are not simulated.
     NoKubelet,
-    /// Only the built-in controller that removes this finalizer, such as the garbage collector.
+    /// The built-in controller that removes this finalizer, such as the garbage collector. Nothing else blocks the
+    /// removal.
     Controller(Name),
     /// The object has no finalizers and no grace period. The next write removes it (API-17).
     Nothing,

@@ -18,6 +18,7 @@ const MAX_DUPLICATES: usize = 100;
 pub(super) struct Lint {
     pub(super) problem: Problem,
     pub(super) rule: Rule,
+    /// The related objects; see [`Finding::others`](super::Finding::others).
     pub(super) others: Vec<Identity>,
     /// The information needed to verify the problem, if any.
     pub(super) missing: Option<Missing>,

@@ -126,6 +126,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
     }
 }
 
+/// Returns the kinds whose unsynced informers keep the workers of the garbage collector from running.
 fn waits_for_monitors(world: &World) -> Vec<KindId> {
     if !world.config().garbage_collector || world.discovery_state().workers_may_run(world.now()) {
         return Vec::new();
@@ -171,7 +172,8 @@ impl Diagnoser<'_> {
                     ..self.terminating_finding(object, verdict)
                 });
             } else if let Some(verdict) = verdict {
-                // In a snapshot, an owner that cannot be checked is assumed to exist, so it explains no deletion.
+                // Check whether an invalid owner reference already explains the deletion. In a snapshot, a reference
+                // that cannot be checked does not count, because its owner is assumed to exist.
                 let explained = lints
                     .iter()
                     .filter(|lint| lint.missing.is_none() || !self.before.config.is_snapshot())

@@ -48,7 +48,7 @@ fn root_cause_edits(index: &ObjectIndex<'_>, chain: &Chain) -> Option<Vec<Edit>>
         let edit = edit_for_link(index, link)?;
         push_merged(&mut edits, edit);
     }
-    // Delete last: a deletion removes finalizers that a later patch of the object would restore.
+    // Move the deletions to the end, because a deletion removes finalizers that a later patch would restore.
     sort_by_key(&mut edits, |edit| matches!(edit, Edit::Delete { .. }));
     (!edits.is_empty()).then_some(edits)
 }

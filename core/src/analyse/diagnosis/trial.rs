@@ -20,11 +20,11 @@ pub struct TrialResult {
     pub removed: Map<ObjectKey, Arc<Object>>,
     /// Objects that the fix alone leaves terminating.
     pub terminating: Map<ObjectKey, Arc<Object>>,
-    /// Objects that are removed or start terminating in the second stage.
+    /// Objects that are removed or start terminating only in the second stage of [`trial`].
     pub later: Map<ObjectKey, Arc<Object>>,
     /// Objects that the baseline deletes and the fix keeps.
     pub saved: Set<ObjectKey>,
-    /// Volumes whose storage is deleted or scrubbed in either stage.
+    /// Volumes whose storage is deleted or erased in either stage, but not in the baseline.
     pub destroyed: Vec<Arc<Object>>,
     /// Whether the simulation finished within its limits.
     pub complete: bool,
@@ -32,10 +32,11 @@ pub struct TrialResult {
 
 /// Simulates a fix. `baseline` is a finished run that deleted nothing.
 ///
-/// The first stage applies the fix alone. The second applies the related fixes, and lets operators and kubelets finish
-/// the deletions that have started. It finds the deletions that no single fix causes.
+/// The first stage applies the fix alone. The second applies `related`, the edits that resolve the other blockers of
+/// the same objects, and lets operators and kubelets finish the deletions that have started. This reveals deletions
+/// that only a combination of fixes causes.
 pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &mut Pace) -> TrialResult {
-    // A fix that keeps an object has to come before the baseline's deletion of it.
+    // If the fix should keep an object that the baseline deletes, restart from the initial state and apply it there.
     let is_deleted =
         |object: &Arc<Object>| live(baseline.world(), object).is_none_or(|now| now.meta.is_deleting());
     let restarts = fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
@@ -73,7 +74,7 @@ pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &m
     }
 }
 
-/// The forced deletions of the pods that terminate in `run` and not in the baseline.
+/// Returns edits that force-delete the pods that are terminating in `run` but not in the baseline.
 fn stop_pods(baseline: &ForecastRun, run: &ForecastRun) -> Vec<Edit> {
     let was_active = |object: &&Arc<Object>| {
         live(baseline.world(), object).is_some_and(|stored| !stored.meta.is_deleting())
@@ -88,6 +89,7 @@ fn stop_pods(baseline: &ForecastRun, run: &ForecastRun) -> Vec<Edit> {
     stops.collect()
 }
 
+/// Adds the differences between `run` and the baseline to `result`.
 async fn compare(
     result: &mut TrialResult,
     baseline: &ForecastRun,
@@ -126,6 +128,7 @@ async fn compare(
     }
 }
 
+/// Whether the run deleted (CTL-15) or erased (CTL-16) the volume's storage.
 fn destroys(run: &ForecastRun, volume: &Object) -> bool {
     let mut reasons = run
         .view()
@@ -136,7 +139,7 @@ fn destroys(run: &ForecastRun, volume: &Object) -> bool {
     reasons.any(|step| [Rule("CTL-15"), Rule("CTL-16")].contains(&step.rule))
 }
 
-/// Returns the objects whose edits were refused.
+/// Applies the edits, and returns the objects whose edits were refused.
 async fn apply(run: &mut ForecastRun, edits: &[Edit], pace: &mut Pace) -> Set<ObjectKey> {
     let mut refused = Set::default();
     while !edits.is_empty() && run.resume().unshare() {

@@ -1,4 +1,5 @@
-//! The wait graph of a finished run. Unlike the chains of findings, it is never truncated.
+//! Lists what each terminating object waits for at the end of a run. Unlike [`Finding::chain`](super::Finding::chain),
+//! the list is never truncated.
 
 use super::chain::{ChainContext, direct_links};
 use super::index::ObjectIndex;

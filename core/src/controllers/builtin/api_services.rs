@@ -1,5 +1,6 @@
-//! Controllers inside the API server: `pkg/controlplane/controller/crdregistration` (`handleVersionUpdate`), and
-//! kube-aggregator's controller of the `Available` condition.
+//! Two controllers inside the API server. One registers an APIService for each CRD version (upstream:
+//! `handleVersionUpdate` in `pkg/controlplane/controller/crdregistration`). The other tracks whether an APIService is
+//! available, like kube-aggregator's controller of the `Available` condition.
 
 use super::{placement, pods};
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
@@ -71,6 +72,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
+/// The key of the Service that serves an APIService.
 fn backend(cx: &mut Sync<'_>, api_service: &Object) -> Option<ObjectKey> {
     let fields = cx.fields(api_service);
     cx.referenced(SERVICE, &fields["spec"]["service"])
@@ -95,7 +97,8 @@ fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .map_or(cx.is_terminating(service.namespace), |service| {
                 lost_pods(cx, service)
             });
-    // An APIService that was unavailable from the start may have any cause, so it does not recover.
+    // Recover only if this controller marked the APIService as down (`lostBackend`). If it was unavailable from the
+    // start, the cause is unknown.
     if down != failing && (down || cx.fields(api_service)["status"]["lostBackend"] == true) {
         cx.plan.discovery = Some((group_version, down));
         let rule = if down { Rule("CTL-23") } else { Rule("CTL-24") };

@@ -1,5 +1,6 @@
-//! `volume/persistentvolume` (`syncVolume`, `reclaimVolume`), with a stand-in for a CSI driver's sidecars
-//! (sig-storage-lib-external-provisioner: `shouldDelete`).
+//! The PersistentVolume controller, which provisions, releases and reclaims volumes (upstream: `syncVolume` and
+//! `reclaimVolume` in `volume/persistentvolume`). It also does the work of a CSI driver's sidecars (upstream:
+//! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*, text};
@@ -12,7 +13,9 @@ use serde_json::{Value, json};
 const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
+/// The finalizer of a volume whose storage a CSI provisioner must delete.
 const PROVISIONER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+/// The finalizer of a volume whose storage an in-tree plugin must delete.
 const IN_TREE: &str = "kubernetes.io/pv-controller";
 const FINALIZERS: &[&str] = &[PROVISIONER, IN_TREE, "external-attacher/"];
 
@@ -45,7 +48,7 @@ pub(super) const BINDER: Reconciler = Reconciler {
     annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
     finalizers: FINALIZERS,
     keys: |cx, object| {
-        // Pods matter only for provisioning, which has already happened for those in a snapshot.
+        // Ignore the pods of a snapshot. A pod only triggers provisioning, which has already happened for them.
         if cx.is(object.kind, POD) && cx.is_from_snapshot(object) {
             return Vec::new();
         }
@@ -126,6 +129,8 @@ fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
     }
 }
 
+/// Creates a volume for the claim, if its StorageClass allows that. `has_consumer` means that a scheduled pod uses the
+/// claim.
 fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
     let fields = cx.fields(claim);
     if fields["spec"]["volumeName"].is_string() {

@@ -1,4 +1,5 @@
-//! `daemon`: `podsShouldBeOnNode` and `rollingUpdate`. Revisions are the job of `workloads::history`.
+//! The DaemonSet controller (upstream: `podsShouldBeOnNode` and `rollingUpdate` in `daemon`). ControllerRevisions are
+//! managed in `workloads::history`.
 
 use super::{placement, pods};
 use crate::Map;
@@ -58,20 +59,20 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 
     let nodes = placements(cx, set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
-    let rolls = hash.is_some() && strategy["type"] != "OnDelete";
+    let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
     let surge = scaled(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
     let limit = if surge > 0 {
         surge
     } else {
         scaled(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
     };
-    let busy = nodes
+    let unavailable = nodes
         .values()
         .filter(|pods| !matches!(pods[..], [pod] if pods::is_healthy(pod)))
         .count();
-    let mut budget = limit.saturating_sub(busy);
+    let mut budget = limit.saturating_sub(unavailable);
     for (&node, running) in nodes.iter() {
-        let is_old = |pod: &&Object| rolls && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
+        let is_old = |pod: &&Object| is_rolling && cx.label(pod, pods::REVISION_LABEL) != hash.as_deref();
         let (old, new): (Vec<&Object>, Vec<&Object>) = running.iter().copied().partition(is_old);
         match (old.first(), new.first()) {
             (None, None) => create(cx, node),
@@ -99,7 +100,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 
 /// The nodes that should run a pod, with the pods they have. Deletes the pods that should not be there.
 fn placements<'a>(cx: &mut Sync<'a>, set: &Object, spec: &Value) -> Option<Map<Name, Vec<&'a Object>>> {
-    // In a snapshot, the nodes that had a pod are better evidence than the subset of scheduling that is simulated.
+    // For the DaemonSets and nodes of a snapshot, consider only the nodes that had a pod. That is more reliable than
+    // evaluating the scheduling constraints, which are only partly simulated.
     let had_pod = cx
         .related_ever(set.key())
         .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))

@@ -1,4 +1,5 @@
-//! `endpoint` and `endpointslice`: `syncService`. Only the objects are simulated, not the addresses in them.
+//! The Endpoints and EndpointSlice controllers (upstream: `syncService` in `endpoint` and `endpointslice`). Only the
+//! objects are simulated, not the addresses in them.
 
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
 use crate::model::Rule;

@@ -1,8 +1,8 @@
-//! The fields that a diagnosis reads as evidence.
+//! The fields that a diagnosis reads to explain why an object is stuck, such as node heartbeats and admission webhooks.
 
 use crate::controllers::reconcile::kinds::{GroupKind, NODE, POD};
 
-/// A webhook's URL can contain credentials, so it is not kept.
+/// The fields kept from a webhook configuration. The URL is omitted because it can contain credentials.
 const WEBHOOKS: &[&str] = &[
     "webhooks.name",
     "webhooks.failurePolicy",

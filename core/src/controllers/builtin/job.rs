@@ -1,4 +1,4 @@
-//! `job`: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod`.
+//! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
 use super::pods;
 use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
@@ -72,6 +72,7 @@ fn is_finished(job: &Value) -> bool {
     })
 }
 
+/// Whether `spec.managedBy` assigns the Job to another controller.
 fn is_external(job: &Value) -> bool {
     !matches!(
         text(&job["spec"]["managedBy"]),

@@ -38,6 +38,7 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     api_services::AVAILABILITY,
 ];
 
+/// All reconcilers, including the one for operators, which cannot be selected by name.
 fn declarations() -> impl Iterator<Item = &'static Reconciler> {
     RECONCILERS.iter().chain([&operators::OPERATORS])
 }
@@ -69,7 +70,7 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// Whether a controller reads allow-listed fields of this kind, so that its metadata is not enough.
+/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough.
 pub fn needs_body(group: &str, kind: &str) -> bool {
     fields_read().any(|(read, _)| read == (group, kind))
 }
@@ -81,6 +82,7 @@ pub(crate) fn is_removed_by(config: &crate::model::Config, finalizer: &str) -> b
         .is_some_and(|(owner, selected)| selected.contains(owner.name))
 }
 
+/// The reconciler that removes this finalizer.
 fn owner_of(finalizer: &str) -> Option<&'static Reconciler> {
     RECONCILERS
         .iter()

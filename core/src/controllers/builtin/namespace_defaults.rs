@@ -1,4 +1,6 @@
-//! `serviceaccount` (`syncNamespace`, `syncSecret`) and `certificates/rootcacertpublisher` (`syncNamespace`).
+//! The controllers that recreate a namespace's `default` ServiceAccount and `kube-root-ca.crt` ConfigMap, and that
+//! delete the tokens of removed ServiceAccounts (upstream: `syncNamespace` and `syncSecret` in `serviceaccount`, and
+//! `syncNamespace` in `certificates/rootcacertpublisher`).
 
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
 use crate::model::Rule;
@@ -23,7 +25,8 @@ pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-/// A token is recognised by its annotations, not by its `type`, so that the metadata of Secrets is enough.
+/// Deletes the token Secrets of removed ServiceAccounts. A token is recognised by its annotations, not by its `type`,
+/// so that the metadata of Secrets is enough.
 pub(super) const TOKENS: Reconciler = Reconciler {
     name: "serviceaccount-token",
     annotations: &[ACCOUNT_NAME, ACCOUNT_UID],
@@ -62,6 +65,7 @@ fn default_key(cx: &mut Sync<'_>, object: &Object, kind: GroupKind, name: &str) 
     })
 }
 
+/// Creates the object if it is known not to exist.
 fn ensure(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     cx.gone(key)?;
     let object = cx.object(key, &Value::Null);

@@ -1,6 +1,9 @@
 //! A stand-in for operators. It removes every finalizer that no built-in controller owns, after deleting what Argo CD
-//! (`finalizeApplicationDeletion`, `shouldBeDeleted`) or Flux (`finalizerShouldDeleteResources`, `deleteObjects`)
-//! would delete. It only runs in the second stage of a forecast.
+//! (`finalizeApplicationDeletion`, `shouldBeDeleted`) or Flux (`finalizerShouldDeleteResources`, `deleteObjects`) would
+//! delete. The resources that one of their objects manages are its *inventory*.
+//!
+//! It runs only in the second stage of an analysis, after the built-in controllers have finished; see
+//! [`ImpactRun`](crate::analyse::ImpactRun).
 
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{Reconciler, Sync, items, text};
@@ -99,7 +102,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 pub(crate) struct Inventory<'a> {
     pub(crate) objects: Vec<&'a Object>,
     pub(crate) policy: Policy,
-    /// Some of it is in another cluster or missing from the snapshot.
+    /// Whether some of the managed resources are in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
     /// The listed objects that the snapshot lacks.
     pub(crate) missing: Vec<ObjectKey>,
@@ -195,7 +198,7 @@ pub(crate) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Invent
             .map(|one| Some(one.key()))
             .collect();
     }
-    // An object that a controller has re-created is no longer the one that the tool applied.
+    // Skip the objects that a controller has recreated, because Argo CD or Flux did not apply them.
     let mut objects: Vec<&Object> = keys
         .into_iter()
         .filter_map(|key| cx.get(key?))
@@ -226,6 +229,7 @@ fn is_labelled(cx: &Sync<'_>, managed: &Object, owner: &Object) -> Option<bool> 
     )
 }
 
+/// Whether Argo CD or Flux keeps `managed` when it finalizes `owner`. `spec` is the spec of `owner`.
 fn is_exempt(cx: &mut Sync<'_>, managed: &Object, owner: &Object, spec: &Value) -> bool {
     let annotations = &cx.fields(managed)["metadata"]["annotations"];
     if cx.is(owner.kind, KUSTOMIZATION) {

@@ -1,4 +1,5 @@
-//! `podgc`: `gcOrphaned` and `gcTerminating`.
+//! The pod garbage collector, which force-deletes the pods of removed nodes and the terminating pods of out-of-service
+//! nodes (upstream: `gcOrphaned` and `gcTerminating` in `podgc`).
 
 use super::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
@@ -7,7 +8,8 @@ use crate::model::{DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
 
-/// Upstream's `quarantineTime` of 40 s plus its `gcCheckPeriod` of 20 s.
+/// The time from a node's removal until its pods are deleted: upstream's `quarantineTime` of 40 s plus its
+/// `gcCheckPeriod` of 20 s.
 const DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
@@ -37,8 +39,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         cx.list_ever(NODE, None).next()?;
         cx.wait_until(cx.gone(key)? + DELAY)?;
     }
-    // A replacement that its template pins to the missing node is skipped, or it would be deleted and re-created
-    // forever.
+    // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
+    // recreated forever.
     let gone = cx.gone(key);
     for pod in cx.related(key) {
         let replacement = pod

@@ -141,8 +141,8 @@ pub(super) fn claim<'a>(
     eligible: impl Fn(&Sync<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
     let selector = placement::selector(cx, owner)?;
-    // The API server rejects a template that the selector does not match. Its pods would be created and released
-    // forever.
+    // Do nothing if the selector does not match the template, because its pods would be created and released forever. A
+    // real API server rejects such a workload.
     let fields = cx.fields(owner);
     if !selector.matches(&cx.object(owner.key(), &fields["spec"]["template"]).meta.labels) {
         return None;
@@ -191,7 +191,8 @@ pub(super) fn claim<'a>(
     Some(owned)
 }
 
-/// Creates a pod of `owner` from `template`. Its name is the owner's with `suffix`, or a generated one.
+/// Creates a pod of `owner` from `template`. Its name is the owner's name, a dash and `suffix`. If `suffix` is empty,
+/// the API server generates one.
 pub(super) fn create(cx: &mut Sync<'_>, owner: &Object, template: &Value, suffix: &str) -> Option<()> {
     let name = format!("{}-{suffix}", cx.text(owner.meta.name));
     let key = cx.named(POD, owner.meta.namespace, &name)?;

@@ -1,4 +1,4 @@
-//! `replication`, which runs `syncReplicaSet` on ReplicationControllers.
+//! The ReplicationController controller (upstream: `replication`, which reuses `syncReplicaSet`).
 
 use super::pods;
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};

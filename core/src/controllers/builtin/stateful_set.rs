@@ -1,5 +1,5 @@
-//! `statefulset`: `processReplica`, `processCondemned` and `updateClaimOwnerRefForSetAndPod`. Revisions are the job of
-//! `workloads::history`.
+//! The StatefulSet controller (upstream: `processReplica`, `processCondemned` and `updateClaimOwnerRefForSetAndPod` in
+//! `statefulset`). ControllerRevisions are managed in `workloads::history`.
 
 use super::{pods, volumes};
 use crate::controllers::reconcile::kinds::*;
@@ -45,7 +45,10 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-/// Upstream retries a pod whose claim is terminating; here the claim's removal triggers the retry.
+/// Maps an orphaned pod to the sets that select it, and a removed claim to the set that it belongs to.
+///
+/// Upstream keeps retrying the creation of a pod whose claim is terminating. Here, the removal of the claim triggers
+/// the retry.
 fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     if !cx.is(object.kind, CLAIM) || cx.gone(object.key()).is_none() {
         return pods::adopters(cx, object, STATEFUL_SET);
@@ -83,8 +86,9 @@ fn revisions(cx: &Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]>
     Some(["currentRevision", "updateRevision"].map(|field| text(&status[field]).to_string()))
 }
 
-/// Re-creates the update revision of a set in a snapshot. Upstream does so in every sync, even of a terminating set,
-/// but does not watch revisions. During a foreground deletion the copy would only be deleted again.
+/// Recreates the missing update revision of a set in a snapshot. Upstream does this in every sync, even of a
+/// terminating set, but the deletion of a revision does not trigger a sync. A set in foreground deletion is skipped,
+/// because the new revision would only be deleted again.
 fn restore_revision(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let set = cx
         .get(key)
@@ -190,7 +194,8 @@ fn claims<'v>(
         .collect()
 }
 
-/// Creates the missing claims of one ordinal. Returns `None` if one of them is terminating.
+/// Creates the missing claims of one ordinal, and returns the pod's volumes for all of its claims. Returns `None` if a
+/// claim is terminating.
 fn create_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize) -> Option<Vec<Value>> {
     let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
     let mut mounts = Vec::new();
@@ -218,7 +223,8 @@ fn create_pod(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, rev
     pods::create(cx, set, &template, &ordinal.to_string())
 }
 
-/// Makes the owner references of one ordinal's claims match the retention policy.
+/// Makes the owner references of one ordinal's claims match the retention policy. `condemned` means that a scale-down
+/// deletes the pod.
 fn update_claim_owners(
     cx: &mut Sync<'_>,
     set: &Object,
@@ -267,7 +273,8 @@ pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> 
     {
         return Vec::new();
     }
-    // A set that is scaled to zero can still have claims.
+    // If the snapshot has no claims at all, check at least one ordinal: a set that is scaled to zero can still have
+    // claims.
     let min_ordinals = usize::from(cx.list_ever(CLAIM, None).next().is_none());
     let ordinals = (pods::count(&spec["ordinals"]["start"], 0)..)
         .take(pods::count(&spec["replicas"], 1).clamp(min_ordinals, pods::BURST));

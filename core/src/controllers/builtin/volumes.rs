@@ -1,5 +1,5 @@
-//! `volume/pvcprotection` (`podUsesPVC`), `volume/pvprotection` (`isBeingUsed`) and `volume/ephemeral`
-//! (`handleVolume`).
+//! The controllers for PVC protection, PV protection and generic ephemeral volumes (upstream: `podUsesPVC` in
+//! `volume/pvcprotection`, `isBeingUsed` in `volume/pvprotection`, and `handleVolume` in `volume/ephemeral`).
 
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
@@ -148,6 +148,8 @@ fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&
     object.meta.is_deleting().then_some(object)
 }
 
+/// Removes the protection finalizer from a terminating claim that no pod uses.
+///
 /// Pods with unknown volumes are indexed under a key with an empty name. They protect every claim in their namespace.
 fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let missing = cx

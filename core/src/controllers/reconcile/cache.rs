@@ -17,7 +17,7 @@ pub struct Gaps {
     pub listed: Set<KindId>,
 }
 
-/// A reconciler's position among the running ones, and a key.
+/// One unit of work: the index of a running reconciler, and the key that it syncs.
 pub(super) type Task = (usize, ObjectKey);
 
 /// The last known state of every object, shared by all reconcilers. Deleted objects stay as tombstones.
@@ -26,18 +26,19 @@ pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,
     /// Keys by kind and namespace.
     pub(super) lists: Map<KindId, Map<Name, Vec<ObjectKey>>>,
-    /// For a reconciler's position and a key, the other objects that map to that key: existing ones first, then
-    /// tombstones.
+    /// For each task, the other objects that its reconciler maps to its key. Element 0 has the existing objects, and
+    /// element 1 the deleted ones.
     pub(super) related: [Map<Task, Set<ObjectKey>>; 2],
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub(super) object: Arc<Object>,
-    /// The interned JSON of its allow-listed fields.
+    /// The interned JSON of the fields that [`fields_read`](crate::controllers::fields_read) lists.
     pub(super) fields: Name,
     /// Whether it is part of the initial state.
     pub(super) loaded: bool,
+    /// When the object was removed, if it was.
     pub(super) deleted: Option<Time>,
     /// The keys under which [`Cache::related`] indexes the object.
     pub(super) tasks: List<Task>,

@@ -19,18 +19,25 @@ use serde_json::Value;
 /// The running reconcilers, with their shared cache and queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reconcilers {
+    /// Each running reconciler, with the id that identifies it in actions and digests.
     running: Vec<(&'static Reconciler, Name)>,
+    /// What the snapshot lacks. `None` unless the world started from a snapshot.
     pub(crate) gaps: Option<Arc<Gaps>>,
+    /// The UIDs of the objects that operators do not finalize.
     abandoned: Set<Name>,
     /// The ids of the kinds that are looked up for every write of a pod.
     frequent_kinds: Vec<(GroupKind, KindId)>,
     cache: Arc<Cache>,
+    /// The parsed form of each interned JSON string that was read.
     parsed: Map<Name, Arc<Value>>,
+    /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
     dirty: Set<Task>,
+    /// The queued tasks, ordered by due time and then by sequence number.
     queue: SortedMap<(Time, u64), Task>,
+    /// For each queued task, its key in `queue`.
     queued: Map<Task, (Time, u64)>,
     sequence: u64,
-    /// For the uid of an object that a reconciler wrote, the object whose sync wrote it.
+    /// Maps the UID of each object that a reconciler wrote to the object that it was syncing.
     pub(crate) causes: Map<Name, Arc<Object>>,
 }
 
@@ -61,6 +68,7 @@ impl Reconcilers {
         reconcilers
     }
 
+    /// Whether the cache is maintained: a reconciler runs, or the world started from a snapshot.
     pub(crate) fn is_on(&self) -> bool {
         !self.running.is_empty() || self.gaps.is_some()
     }
@@ -90,7 +98,7 @@ impl Reconcilers {
         self.schedule(cx);
     }
 
-    /// A view of the cache, with the index of the reconciler at this position.
+    /// Returns a view of the cache for the reconciler with this index in `running`.
     pub(crate) fn view<'a>(&'a mut self, reconciler: usize, cx: &'a mut Context<'_>) -> Sync<'a> {
         Sync {
             cluster: cx.cluster,
@@ -105,6 +113,8 @@ impl Reconcilers {
         }
     }
 
+    /// Returns the tasks that `object` maps to, using each reconciler's `fan_out` function if `fan_out` is set, and its
+    /// `keys` function otherwise.
     fn tasks(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
         let running = core::mem::take(&mut self.running);
@@ -168,7 +178,7 @@ impl Reconcilers {
         }
     }
 
-    /// The fields of a ReplicaSet or pod that the Deployment or ReplicaSet controller created.
+    /// Returns the fields that a new ReplicaSet or pod inherits from its controller.
     fn inherited(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
         let mut view = self.view(0, cx);
         let owner = crate::workloads::controller_of(object)?;
@@ -208,7 +218,8 @@ impl Reconcilers {
             let idle = plan.writes.is_empty() && plan.statuses.is_empty() && plan.discovery.is_none();
             self.requeue(task, if idle { plan.requeue } else { Some(arrives) });
         }
-        // Reusing the set saves allocations, but clearing it costs time proportional to its peak size.
+        // Reuse the set only if it is small. That saves allocations, but clearing a set costs time proportional to its
+        // peak size.
         if is_small {
             self.dirty = dirty;
         }

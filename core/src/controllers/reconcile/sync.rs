@@ -21,7 +21,9 @@ pub(crate) struct Sync<'a> {
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
+    /// The parsed form of each interned JSON string that was read.
     pub(super) parsed: &'a mut Map<Name, Arc<Value>>,
+    /// The index of the reconciler among the running ones.
     pub(super) reconciler: usize,
 }
 
@@ -29,10 +31,11 @@ pub(crate) struct Sync<'a> {
 #[derive(Default)]
 pub(crate) struct Plan {
     pub(crate) writes: Vec<Write>,
-    /// Updates of fields that only reconcilers read, such as a Job's failure count.
+    /// The new fields of objects, as interned JSON. Only reconcilers read these fields, such as a Job's failure count.
     pub(crate) statuses: Vec<(ObjectKey, Name)>,
     /// A group version, and whether its discovery fails from now on.
     pub(crate) discovery: Option<(Name, bool)>,
+    /// When to sync the key again.
     pub(super) requeue: Option<Time>,
 }
 
@@ -40,7 +43,7 @@ pub(crate) struct Plan {
 pub(crate) struct Write {
     pub(crate) rule: Rule,
     pub(crate) request: Request,
-    /// The fields of the object that it creates.
+    /// For a create request, the fields of the new object, as interned JSON.
     pub(crate) fields: Option<Name>,
 }
 
@@ -90,6 +93,7 @@ impl<'a> Sync<'a> {
         })
     }
 
+    /// Like [`Sync::key`], for a name that may not be interned yet.
     pub(crate) fn named(&mut self, kind: (&str, &str), namespace: Name, name: &str) -> Option<ObjectKey> {
         let name = self.name(name);
         self.key(kind, namespace, name)
@@ -228,7 +232,8 @@ impl<'a> Sync<'a> {
             .map(|key| &*cache.entries[key].object)
     }
 
-    /// The object's allow-listed fields; `null` if only its metadata is known.
+    /// The object's fields that [`fields_read`](crate::controllers::fields_read) lists; `null` if only its metadata is
+    /// known.
     pub(crate) fn fields(&mut self, object: &Object) -> Arc<Value> {
         let entry = self
             .cache
@@ -361,7 +366,8 @@ impl Sync<'_> {
         }
     }
 
-    /// Merges `changes`, an object of objects, into the object's fields. With a rule this is a visible write.
+    /// Merges the nested JSON object `changes` into the object's fields. If `rule` is set, this also sends a status
+    /// patch, so that the change appears as a write.
     pub(crate) fn update(&mut self, rule: Option<Rule>, object: &Object, changes: &Value) {
         let mut fields = Value::clone(&self.fields(object));
         crate::object::merge_fields(&mut fields, changes);

@@ -24,7 +24,8 @@ pub struct FieldChange {
     pub before: Option<Value>,
     /// The newer value, if the field is set.
     pub after: Option<Value>,
-    /// The field is a list whose order changed. The values list its elements, by name if the names show the order.
+    /// Whether the field is a list whose order changed. If so, `before` and `after` list the names of its elements, or
+    /// the whole elements if the order of the names is unchanged.
     pub reordered: bool,
 }
 
@@ -156,7 +157,7 @@ impl Pairing {
             Some(content)
         });
         pairing.pair_by(before, after, &|value| name_of(value).map(String::from));
-        // An unnamed element that took the position of another one is a change of it.
+        // Pair the remaining elements by position if either has no name, so that they are reported as a change.
         let mut next = 0;
         for (new, value) in after.iter().enumerate() {
             let unpaired = pairing.sources[new].is_none() && pairing.paired.get(next) == Some(&false);

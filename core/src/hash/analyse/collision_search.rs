@@ -33,9 +33,12 @@ pub struct CollisionSearch {
     state_before: u32,
     /// The hash state required after the annotation value.
     state_after: u32,
-    /// A linear-probing table of (hash state, first half). Sorting the states instead would exceed one time slice.
+    /// A linear-probing table of (hash state, first half). A sorted list would take too long to sort within one call of
+    /// [`CollisionSearch::run`].
     slots: Vec<Option<(u32, u32)>>,
+    /// The number of first halves stored so far.
     next_first: u32,
+    /// The number of second halves tried so far.
     next_second: u32,
 }
 

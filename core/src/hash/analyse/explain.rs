@@ -7,7 +7,7 @@ use crate::hash::{HashError, Template, Value};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A dump, annotated with the field that produced each byte range.
+/// A [dump](crate::hash), annotated with the field that produced each byte range.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explained {
     /// The text that is hashed.

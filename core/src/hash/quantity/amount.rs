@@ -17,7 +17,7 @@ impl Decimal {
     /// Changes the scale, rounding away from zero. Returns whether the result is exact.
     pub(super) fn rescale(&mut self, scale: i32) -> bool {
         let previous = core::mem::replace(&mut self.scale, scale);
-        // The parser does not limit the exponent of zero, so its power of ten must not be computed.
+        // Return early for zero. The parser does not limit its exponent, so the power of ten could be huge.
         if self.is_zero() {
             return true;
         }
@@ -52,8 +52,8 @@ impl Decimal {
 
     /// Returns the value in units of `10^-decimals`, rounded up (upstream: `scaledValue`).
     ///
-    /// A result that overflows is truncated to 64 bits. Digits below `i64::MAX`, which includes all negative values, are
-    /// truncated before the division.
+    /// A result that overflows is truncated to 64 bits. If the value is negative or its digits are below `i64::MAX`,
+    /// the digits are truncated to 64 bits before the division instead.
     pub(super) fn scaled_int64(&self, decimals: i32) -> i64 {
         let low = self.low_word() as i64;
         let low = if self.negative { low.wrapping_neg() } else { low };

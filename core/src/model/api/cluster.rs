@@ -9,7 +9,7 @@ pub struct Cluster {
     pub kinds: Arc<Kinds>,
     /// The minor version of Kubernetes that is simulated: 37 for 1.37.
     pub minor: u32,
-    /// The switches that differ from the defaults of that version.
+    /// The version-dependent behaviours ([`Switch`]) that differ from the defaults of that version.
     pub overrides: Overrides,
     /// How discovery currently fails, if it does.
     pub discovery_failure: Option<DiscoveryFailure>,

@@ -16,7 +16,7 @@ pub struct Response {
 pub enum Body {
     Object(Arc<Object>),
     List(Vec<Arc<Object>>),
-    /// A failure, or a successful deletion with the UID of the removed object (API-13 step 6).
+    /// A failure, or a successful deletion with the UID of the removed object (API-13).
     Status(Box<Status>),
 }
 
@@ -37,7 +37,7 @@ impl Response {
         }
     }
 
-    /// A 200 `Status` with the UID of a removed object (API-13 step 6).
+    /// A 200 `Status` with the UID of a removed object (API-13).
     pub fn removed(uid: Name) -> Self {
         Response::status(Status {
             code: 200,

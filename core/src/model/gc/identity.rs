@@ -42,7 +42,8 @@ impl Identity {
         }
     }
 
-    /// Whether the four coordinates (everything but the namespace) are equal.
+    /// Whether the apiVersion, kind, name and UID are equal. Upstream calls these the coordinates of an owner. The
+    /// namespace is ignored.
     pub fn same_coordinates(&self, other: &Identity) -> bool {
         self.uid == other.uid
             && self.name == other.name

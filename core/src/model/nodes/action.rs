@@ -16,10 +16,11 @@ pub enum NodeAction {
     EvictionWork,
     /// The eviction timers that are due fire (TE-7).
     EvictionTimers,
-    /// The taint loop runs once (NT-8). Runs that would get no token are skipped.
+    /// The loop that applies NoExecute taints runs once (NT-8). Runs in which the rate limit allows no taint are
+    /// skipped.
     TaintTick,
-    /// A monitor pass over all nodes runs without interleaving with the taint loop (NL-4, ZN-8). If a [`NodeChoice`]
-    /// started a pass, this finishes it.
+    /// The node lifecycle controller checks the health of all nodes (a *monitor pass*), without interleaving with the
+    /// taint loop (NL-4, ZN-8). If a [`NodeChoice`] started a pass, this finishes it.
     Pass,
     /// A single unit of work runs, possibly out of the default order.
     One(NodeChoice),

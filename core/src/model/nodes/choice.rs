@@ -18,15 +18,17 @@ pub enum NodeChoice {
     EvictionNode(Name),
     /// The taint eviction controller processes this pod, which was queued with this node (TE-3).
     EvictionPod(PodId, Name),
-    /// The started deletion of this pod runs (TE-4).
+    /// The taint eviction controller deletes this pod, whose eviction has already started (TE-4).
     Deletion(PodId),
     /// The due eviction timer of this pod fires (TE-7).
     Timer(PodId),
-    /// The taint loop processes this zone next (ND-3).
+    /// The loop that applies NoExecute taints processes this zone next (ND-3).
     Zone(ZoneKey),
-    /// A monitor pass begins. Any other action can run before it ends (ND-4).
+    /// The node lifecycle controller begins a *monitor pass*, which checks the health of all nodes. Any other action
+    /// can run before the pass ends (ND-4).
     BeginPass,
-    /// A worker claims this node and passes the circuit breaker, before another worker can trip it (ND-8).
+    /// A worker starts to check this node. It passes the circuit breaker for Lease reads, so it finishes the check even
+    /// if another worker trips the breaker (ND-8).
     TakeUp(Name),
     /// The pass evaluates this node next (ND-1).
     Evaluate(Name),

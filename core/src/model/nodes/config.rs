@@ -12,7 +12,7 @@ pub struct NodesConfig {
     pub heartbeats: bool,
     /// The node lifecycle controller's flags.
     pub flags: NodeFlags,
-    /// The order in which a monitor pass visits the zones.
+    /// The order in which the node lifecycle controller's periodic health check visits the zones.
     pub zone_order: ZoneOrder,
     /// The most nodes, pods or events to process in one step. The rest follow in later steps, with the same result. Use
     /// it to keep a UI responsive.
@@ -46,7 +46,8 @@ impl NodesConfig {
         self.heartbeats && self.is_on()
     }
 
-    /// Whether any node controller is enabled. If so, readers keep the spec and status fields that the controllers use.
+    /// Whether any node controller is enabled. If so, code that loads objects keeps the spec and status fields that
+    /// these controllers use.
     pub const fn is_on(&self) -> bool {
         self.lifecycle || self.taint_eviction
     }
