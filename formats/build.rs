@@ -1,5 +1,5 @@
-//! Compiles `rules.json` into the tables of `text::rule`. They are separate so that a WebAssembly module links only
-//! the text it uses.
+//! Compiles `rules.json` into the tables of `text::rule`. Explanations, details and reasons are separate tables, so
+//! that a WebAssembly module links only the text it uses.
 
 #[path = "../locales/build.rs"]
 mod locales;

@@ -43,7 +43,8 @@ pub enum QueueReason {
     Unblocked,
     /// The item is waiting for its dependents, and one of them was removed.
     DependentRemoved,
-    /// A virtual node took a different identity.
+    /// A virtual node (an owner that is known only from references to it) was given a different kind, namespace or
+    /// name.
     Reidentified,
     /// The node is still virtual after a successful attempt, so it is checked again later.
     StillVirtual,
@@ -57,7 +58,7 @@ pub enum QueueReason {
     StaleVirtual,
     /// The object is already being deleted.
     AlreadyDeleting,
-    /// The object no longer exists, and a virtual delete event was queued.
+    /// The object no longer exists, and a synthetic delete event was queued to remove it from the graph.
     Gone,
     /// A cluster-scoped object refers to a namespaced owner. This is not retried.
     ScopeMismatch,

@@ -30,7 +30,7 @@ pub enum Rejected {
     NoCall,
     /// There is no deadline to advance to, or no discovery round is due.
     NothingDue,
-    /// The agent has no work, or its timer has not expired.
+    /// The [`Agent`](super::Agent) has no work, or its timer has not expired.
     AgentIdle,
     /// The node controllers have no such work, or are disabled.
     NodesIdle,

@@ -105,7 +105,7 @@ fn sorted_counts(counts: &[ResourceCount], names: &Names) -> List<ResourceCount>
     counts.into()
 }
 
-/// Sorts remaining items before failed requests, then by `group/version, Resource=resource`.
+/// Sorts "items remain" failures before failed requests, and each group by `group/version, Resource=resource`.
 fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFailure> {
     let sort_key = |failure: &ContentFailure| {
         let version = names.text(failure.group_version);

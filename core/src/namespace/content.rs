@@ -18,7 +18,9 @@ const FINALIZER_ESTIMATE_S: i64 = 15;
 pub(super) struct ContentDeletion {
     namespace: Name,
     deleted_at: Time,
+    /// See [`Settings::pods_first`].
     pods_first: bool,
+    /// See [`Settings::omit_totals`].
     omit_totals: bool,
     /// The current resource, followed by those not yet processed.
     resources: VecDeque<Resource>,
@@ -36,7 +38,7 @@ pub(super) struct Findings {
     pub(super) remaining: Vec<ResourceCount>,
     /// The number of remaining objects with each finalizer.
     pub(super) finalizers: SortedMap<Name, u32>,
-    /// The longest estimate of any resource, in seconds.
+    /// The estimated seconds until all remaining content is gone.
     pub(super) estimate_s: i64,
     /// Whether pods remain that are still within their grace period.
     pub(super) in_grace_period: bool,
@@ -190,6 +192,7 @@ impl ContentDeletion {
         self.next_resource(self.grace_s);
     }
 
+    /// Continues with the next resource. `estimate_s` is the time until the objects of the current one are gone.
     fn next_resource(&mut self, estimate_s: i64) {
         self.findings.estimate_s = self.findings.estimate_s.max(estimate_s);
         self.grace_s = 0;

@@ -34,6 +34,7 @@ pub struct NamespaceController {
     cached: SortedSet<Name>,
     /// The namespaces in which the last pass found pods within their grace period.
     in_grace: SortedSet<Name>,
+    /// The sync that each busy worker is running.
     passes: SortedMap<WorkerId, Pass>,
 }
 
@@ -204,7 +205,8 @@ impl NamespaceController {
         self.queue.delayed().map(|delayed| item(delayed.item))
     }
 
-    /// Returns whether a later pass could have a different result only because a grace period has ended.
+    /// Returns whether the item's last pass found pods within their grace period. A later pass can then have a
+    /// different result even if no object changes.
     pub fn depends_on_time(&self, item: &Item) -> bool {
         matches!(item, Item::Namespace { name } if self.in_grace.contains(name))
     }

@@ -21,7 +21,7 @@ pub(super) struct Pass {
     stage: Stage,
 }
 
-/// The purpose of the pending request.
+/// The purpose of the pending request. Each `Arc<Object>` is the Namespace as the API server last returned it.
 #[derive(Clone, Debug)]
 enum Stage {
     /// Gets the namespace.
@@ -154,8 +154,8 @@ impl Pass {
     ) -> Next {
         match facts(&namespace) {
             Some(facts) if namespace.meta.is_deleting() && facts.phase != NamespacePhase::Terminating => {
-                let status = status(&namespace, facts);
-                self.call(status, Stage::MarkTerminating(namespace))
+                let update = terminating_status_update(&namespace, facts);
+                self.call(update, Stage::MarkTerminating(namespace))
             }
             _ => self.delete_content(namespace, cx, settings),
         }
@@ -305,7 +305,7 @@ fn facts(namespace: &Object) -> Option<&NamespaceFacts> {
     }
 }
 
-fn status(namespace: &Object, facts: &NamespaceFacts) -> Verb {
+fn terminating_status_update(namespace: &Object, facts: &NamespaceFacts) -> Verb {
     Verb::UpdateNamespaceStatus(Box::new(NamespaceStatus {
         resource_version: namespace.meta.resource_version,
         phase: NamespacePhase::Terminating,

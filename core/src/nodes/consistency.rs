@@ -19,6 +19,7 @@ pub struct ConsistencyStore {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Record {
     uid: Name,
+    /// The resourceVersion that each cache must reach, by resource name.
     versions: SortedMap<Name, String>,
 }
 

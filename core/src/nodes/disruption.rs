@@ -1,4 +1,7 @@
 //! Updates zone states and eviction rates at the end of a monitor pass.
+//!
+//! A node is *counted* if the pass checked it successfully and it has no `exclude-disruption` label (ZN-2). A zone
+//! without counted nodes is *absent*. *Master disruption* is upstream's term for no zone having a ready node.
 
 use super::lifecycle::eviction_rate_for;
 use super::monitor_pass::Pass;
@@ -149,7 +152,8 @@ impl NodeLifecycle {
         }
     }
 
-    /// Restarts every node's grace period, which only helps nodes that are not yet `Unknown` (ZN-9).
+    /// Restarts every node's grace period and restores the zones' eviction rates (ZN-9). Nodes that are already
+    /// `Unknown` stay so.
     fn leave_master_disruption(&mut self, cx: &mut NodeContext<'_>, pass: &Pass, statuses: &[ZoneStatus]) {
         cx.report("ZN-9", || NodeEffect::MasterDisruptionLeft);
         for node in &pass.nodes {
@@ -192,6 +196,7 @@ impl NodeLifecycle {
     /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).
     fn change_state(&mut self, cx: &mut NodeContext<'_>, new: ZoneStatus, rate: Option<Rate>) {
         let now = cx.now;
+        // `queue_of` records a crash if the zone has no queue.
         if rate.is_some() && self.queue_of(cx, new.zone, Name::EMPTY).is_none() && self.has_halted() {
             return;
         }

@@ -27,7 +27,8 @@ struct ReadyTransition {
 }
 
 enum Failure {
-    /// The lease circuit breaker ended the evaluation of this node.
+    /// The Lease circuit breaker, which skips nodes while the Lease cache is stale, ended the evaluation of this node
+    /// (CB-5, CB-6).
     ShortCircuit(SkipReason),
     /// The status update failed.
     Write,
@@ -37,8 +38,8 @@ impl NodeLifecycle {
     /// The fewest attempts to update a node's health in one pass. Upstream makes six or, more often, seven (ND-5).
     pub(super) const MIN_TRIES: u32 = 6;
 
-    /// Evaluates one node of a pass (NL-7). `past_breaker` means that its worker has already passed the
-    /// circuit breaker.
+    /// Evaluates one node of a pass (NL-7). `past_breaker` means that its worker has already checked that the Lease
+    /// cache is not stale (CB-5).
     pub(super) fn evaluate(&mut self, cx: &mut NodeContext<'_>, mut node: Arc<Object>, past_breaker: bool) {
         let name = node.meta.name;
         let transition = match self.update_health_with_retries(cx, &mut node, past_breaker) {
@@ -175,7 +176,8 @@ impl NodeLifecycle {
         *node = Arc::new(with_unknown(node, cx.now));
         let current = ready_of(node);
         if posted_ready.is_none() {
-            // Upstream's entry points to the node's status, so it sees this change even if the update fails (NL-8).
+            // Update the health entry even if the write below fails: upstream's entry holds a pointer to the modified
+            // status (NL-8).
             health.ready = current;
         }
         if current == Some(observed) {
@@ -282,7 +284,8 @@ impl NodeLifecycle {
         result
     }
 
-    /// Checks that the Lease on the API server is the one that was found to be expired (CB-6).
+    /// Checks that the Lease on the API server is missing or has the same version as the expired one, `seen`. Otherwise
+    /// the cache is stale, and the circuit breaker trips (CB-6).
     fn check_live_lease(
         &mut self,
         cx: &mut NodeContext<'_>,

@@ -23,6 +23,7 @@ pub struct Kubelets {
     /// The nodes that are down from the start.
     initially_down: Set<Name>,
     nodes: SortedMap<Name, Kubelet>,
+    /// The nodes by the time of their next heartbeat.
     due: SortedMap<Time, Vec<Name>>,
 }
 
@@ -157,7 +158,7 @@ impl Kubelets {
         due.flat_map(|(_, names)| names.iter().copied())
     }
 
-    /// Removes and returns the due nodes: `only` that node if it is given, or else up to `limit` nodes.
+    /// Removes and returns up to `limit` due nodes. If `only` names a node, considers just that one.
     fn take_due(&mut self, now: Time, only: Option<Name>, limit: usize) -> Vec<Name> {
         let mut taken = Vec::new();
         if let Some(name) = only {
@@ -186,7 +187,7 @@ impl Kubelets {
         taken
     }
 
-    /// Sends the heartbeats that are due: `only` that node's if it is given, or else those of up to `limit` nodes.
+    /// Sends the due heartbeats of up to `limit` nodes. If `only` names a node, considers just that one.
     pub(super) fn send_heartbeats(
         &mut self,
         (only, limit): (Option<Name>, usize),

@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 ///
 /// A monitor pass (upstream: `monitorNodeHealth`) consists of [`begin_pass`](Self::begin_pass), one
 /// [`evaluate_next`](Self::evaluate_next) per node, and [`end_pass`](Self::end_pass). The caller may run the taint loop
-/// between these calls, as can happen upstream (ZN-8).
+/// ([`taint_tick`](Self::taint_tick)) between these calls, as can happen upstream (ZN-8).
 #[derive(Clone, Debug)]
 pub struct NodeLifecycle {
     pub(super) flags: NodeFlags,
@@ -31,13 +31,14 @@ pub struct NodeLifecycle {
     pods: Map<Name, Vec<PodId>>,
     /// The UID of each registered node, by name (upstream: `knownNodeSet`, ST-2).
     pub(super) known: Map<Name, Name>,
-    /// Upstream: `nodeHealthMap` (ST-1). `None` is the nil entry of CB-11. Entries are never removed.
+    /// Upstream: `nodeHealthMap` (ST-1). `None` is the nil entry that upstream stores for a node that was skipped
+    /// before its first evaluation (CB-11). Entries are never removed.
     pub(super) health: Map<Name, Option<Health>>,
     /// Zone states and taint queues, sorted by key (ST-3, ST-4).
     zones: Vec<Zone>,
     /// The nodes whose pods could not all be marked not ready (upstream: `nodesToRetry`, ST-5).
     pub(super) retry: Set<Name>,
-    /// The Lease version that the circuit breaker waits for (ST-6).
+    /// The version that the Lease cache must reach. Until then, the circuit breaker skips every node (ST-6).
     pub(super) store: ConsistencyStore,
     pub(super) pass: Option<Pass>,
     pub(super) crash: Option<Crash>,
@@ -48,6 +49,7 @@ pub struct NodeLifecycle {
     /// The nodes that the last pass skipped.
     pub(super) skipped: Vec<(Name, SkipReason)>,
     node_queue: VecDeque<Name>,
+    /// The nodes in `node_queue`.
     node_dirty: Set<Name>,
     pub(super) pod_queue: PodQueue,
 }
@@ -153,7 +155,7 @@ impl NodeLifecycle {
         self.node_queue.iter().copied()
     }
 
-    /// Sorts the node queue by name, to match the order of a recording.
+    /// Sorts the node queue by name, to match the order recorded from a real controller.
     pub fn sort_node_queue(&mut self, names: &Names) {
         let queue = self.node_queue.make_contiguous();
         sort_by(queue, |&left, &right| names.compare(left, right));
@@ -213,7 +215,7 @@ impl NodeLifecycle {
     }
 
     /// Removes the NoExecute taints that `node` has, then removes it from its zone's queue (upstream:
-    /// `markNodeAsReachable`, NT-9). Returns whether it was in the queue's set.
+    /// `markNodeAsReachable`, NT-9). Returns whether the queue knew the node, as waiting or as already processed.
     pub(super) fn mark_reachable(&mut self, cx: &mut NodeContext<'_>, node: &Object) -> bool {
         for key in [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY] {
             if !taints::remove(cx, node, &[(key, Name::NO_EXECUTE)]) {
@@ -251,6 +253,7 @@ impl NodeLifecycle {
         cx.report("ZN-17", || NodeEffect::WouldCrash { node });
     }
 
+    /// Whether the controller has stopped because it is `strict` and upstream would have panicked.
     pub(super) fn has_halted(&self) -> bool {
         self.strict && self.crash.is_some()
     }
@@ -274,7 +277,8 @@ impl NodeLifecycle {
         &self.flags
     }
 
-    /// Returns the node's health entry: `None` if there is none, and `Some(None)` for the nil entry of CB-11.
+    /// Returns the node's health entry: `None` if there is none, and `Some(None)` if the node was skipped before its
+    /// first evaluation (CB-11).
     pub fn health(&self, node: Name) -> Option<Option<&Health>> {
         self.health.get(&node).map(Option::as_ref)
     }

@@ -14,11 +14,13 @@ use alloc::vec::Vec;
 pub(super) struct Pass {
     /// The nodes as listed at the start of the pass.
     pub(super) nodes: Vec<Arc<Object>>,
+    /// The index in `nodes` of the first node that no worker has claimed or evaluated.
     pub(super) next: usize,
-    /// Nodes to evaluate before `nodes[next]`, each with whether its worker has passed the circuit breaker
-    /// (ND-1, ND-8).
+    /// Nodes that workers have taken, to be evaluated before `nodes[next]`. The flag is set if the worker has already
+    /// passed the circuit breaker, the check that the Lease cache is not stale (ND-1, ND-8).
     pub(super) claimed: Vec<(Arc<Object>, bool)>,
-    /// The numbers of ready and not ready nodes, for each zone with counted nodes.
+    /// The numbers of ready and not ready nodes, by zone. Skipped nodes and those with the `exclude-disruption` label
+    /// are not counted (ZN-2).
     pub(super) counted: Map<ZoneKey, (u32, u32)>,
     pub(super) skipped: Vec<(Name, SkipReason)>,
 }
@@ -140,8 +142,8 @@ impl NodeLifecycle {
         found
     }
 
-    /// Lets a worker claim `node` and pass the circuit breaker, which its first attempt then skips (ND-8). Returns
-    /// `false` if the node is not available or the breaker has tripped.
+    /// Lets a worker take `node` and check the circuit breaker now. The first attempt to evaluate the node then does
+    /// not check it again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
     pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
         let is_available = self.unevaluated().iter().any(|other| other.meta.name == node);
         let past_breaker = is_available && self.breaker_allows_evaluation(cx) && self.prefer_evaluation(node);

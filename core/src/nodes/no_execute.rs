@@ -11,6 +11,7 @@ const LOOKUP_RETRY: Duration = Duration::from_millis(50);
 enum TaintOutcome {
     Tainted,
     NotNeeded,
+    /// The node is retried after this delay.
     Failed(Duration),
 }
 

@@ -8,6 +8,7 @@ use alloc::vec::Vec;
 /// The queue of pods that were bound to a node (NL-18). As upstream, it never resets a pod's failure count.
 #[derive(Clone, Debug)]
 pub(super) struct PodQueue {
+    /// Holds indexes into `pods`.
     queue: WorkQueue<usize>,
     pods: Vec<PodId>,
     indexes: Map<PodId, usize>,

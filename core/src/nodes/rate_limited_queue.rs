@@ -130,6 +130,7 @@ impl UniqueQueue {
         }
     }
 
+    /// Returns whether the entry moved.
     fn sift_down(&mut self, from: usize) -> bool {
         let mut parent = from;
         loop {
@@ -221,7 +222,8 @@ impl RateLimitedQueue {
         self.queue.clear();
     }
 
-    /// Runs one iteration of the loop in upstream's `Try`, up to the call of its action (RQ-4 a, b).
+    /// Takes a token and returns the first entry if it is due. This is the first half of one iteration of upstream's
+    /// `Try` (RQ-4 a, b).
     pub fn try_next(&mut self, now: Time) -> TryOutcome {
         let Some(head) = self.queue.head() else {
             return TryOutcome::Empty;

@@ -17,8 +17,8 @@ use alloc::vec::Vec;
 const DELETE_TRIES: u32 = 5;
 /// The pause after a failed attempt (K-14).
 const RETRY_PAUSE: Duration = Duration::from_millis(10);
-/// A pod's entry in the work map of upstream's `TimedWorkerQueue`. A pod has at most one entry, but can have
-/// more timers.
+/// A pod's entry in the work map of upstream's `TimedWorkerQueue`. A pod has at most one entry, but can have several
+/// timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum WorkEntry {
     /// A scheduled deletion. `timer` is its key in `TaintEviction::timers`.
@@ -47,8 +47,10 @@ pub struct TaintEviction {
     /// Timers by firing time and sequence number. A timer fires even if its pod's entry in `work` was replaced (TE-8).
     timers: SortedMap<(Time, u64), PodId>,
     sequence: u64,
+    /// The node queue. `queued_nodes` holds the same items, for deduplication.
     node_items: VecDeque<Name>,
     queued_nodes: Set<Name>,
+    /// The pod queue, with the node of each pod. `queued_pods` holds the same items, for deduplication.
     pod_items: VecDeque<(PodId, Name)>,
     queued_pods: Set<(PodId, Name)>,
     /// Immediate deletions that have been started but have not run yet.
@@ -175,6 +177,7 @@ impl TaintEviction {
             return;
         }
         if let Some(WorkEntry::Waiting { created, .. }) = self.work.get(&id) {
+            // Keep a timer that was created earlier, even if the toleration time has changed.
             if *created < now {
                 return;
             }
@@ -209,8 +212,8 @@ impl TaintEviction {
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
     fn cancel(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
-        let index = self.work.remove(&id);
-        if let Some(WorkEntry::Waiting { timer, .. }) = index {
+        let entry = self.work.remove(&id);
+        if let Some(WorkEntry::Waiting { timer, .. }) = entry {
             if timer.0 > cx.now || self.switches.cancel_beats_fired_timer {
                 self.timers.remove(&timer);
             }
@@ -315,7 +318,7 @@ impl TaintEviction {
         self.started.iter().copied()
     }
 
-    /// Sorts the node and pod queues by name, to match the order of a recording.
+    /// Sorts the node and pod queues by name, to match the order recorded from a real controller.
     pub fn sort_items(&mut self, names: &Names) {
         let nodes = self.node_items.make_contiguous();
         sort_by(nodes, |&left, &right| names.compare(left, right));
@@ -325,9 +328,9 @@ impl TaintEviction {
 
     /// Every scheduled or running eviction, in no particular order.
     pub fn timers(&self) -> impl Iterator<Item = Timer> {
-        self.work.iter().map(|(&pod, index)| Timer {
+        self.work.iter().map(|(&pod, entry)| Timer {
             pod,
-            waiting: match *index {
+            waiting: match *entry {
                 WorkEntry::Waiting { created, timer } => Some((created, timer.0)),
                 WorkEntry::Running => None,
             },

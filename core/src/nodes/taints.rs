@@ -57,7 +57,8 @@ fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool
     })
 }
 
-/// Upstream: `RemoveTaintOffNode`. Sends no request if the caller's copy of the node has none of the taints.
+/// Removes the taints with these keys and effects (upstream: `RemoveTaintOffNode`). Returns `false` on an error. Sends
+/// no request if the caller's copy of the node has none of the taints.
 pub(super) fn remove(cx: &mut NodeContext<'_>, node: &Object, taints: &[(Name, Name)]) -> bool {
     let current = taints_of(node);
     if !taints

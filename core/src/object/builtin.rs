@@ -54,7 +54,8 @@ struct Row {
     kind: &'static str,
     resource: &'static str,
     scope: Scope,
-    /// The first minor version in which new objects get `generation: 1`. For pods, a version switch decides (API-14).
+    /// The first minor version in which new objects get `generation: 1`. For pods, the API server also checks
+    /// `Switch::ApiPodGeneration` (API-14).
     generation_since: Option<u32>,
     /// Whether objects are persisted, and so can be listed, watched and deleted. Reviews and bindings are not.
     stored: bool,

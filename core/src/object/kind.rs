@@ -34,7 +34,8 @@ pub enum KindSource {
     Crd,
     /// Listed by discovery, or in a scenario's `kinds`.
     Stated,
-    /// Inferred from objects of the kind. Its scope and that it is served are assumptions, which verdicts report.
+    /// Inferred from objects of the kind. Its scope is assumed, and so is that it is served. Analyses report these
+    /// assumptions.
     Objects,
 }
 
@@ -76,7 +77,9 @@ pub struct Kind {
 #[derive(Clone, Debug, Default)]
 pub struct Kinds {
     table: Vec<Kind>,
+    /// IDs by `apiVersion` and kind.
     by_version: Map<(Name, Name), KindId>,
+    /// IDs by group and kind.
     by_group: Map<(Name, Name), KindId>,
     revision: u64,
 }
@@ -188,7 +191,7 @@ impl Kinds {
 }
 
 impl Kind {
-    /// Returns the `apiVersion` that monitors and lists use: the first served one, or else the first one.
+    /// Returns the `apiVersion` that watches and lists use: the first served one, or else the first one.
     pub fn preferred(&self) -> Name {
         let served = self.versions.iter().find(|version| version.served);
         served

@@ -24,9 +24,12 @@ impl Name {
 /// The string interner of one world. Strings are never removed.
 #[derive(Clone, Debug)]
 pub struct Names {
+    /// All strings, concatenated.
     text: String,
+    /// The offset in `text` at which each string ends.
     ends: Vec<u32>,
     hashes: Vec<u64>,
+    /// Finds a string's index by its hash.
     table: Index,
     /// Maps a UID to the interned JSON that [`Names::fields`] returns.
     fields: crate::Map<Name, Name>,
@@ -93,7 +96,7 @@ well_known! {
     COORDINATION_GROUP = 27 "coordination.k8s.io";
     /// The namespace of the node leases (K-15).
     NODE_LEASE_NAMESPACE = 28 "kube-node-lease";
-    /// The group resource of leases, in the form that the circuit breaker uses.
+    /// The group resource of leases, as the node lifecycle controller's `ConsistencyStore` names it.
     LEASES_RESOURCE = 29 "leases.coordination.k8s.io";
     /// Condition of nodes and pods.
     READY = 30 "Ready";
@@ -214,8 +217,8 @@ impl Names {
         span.len() == text.len() && self.text.as_bytes()[span] == *text.as_bytes()
     }
 
-    /// The allow-listed fields that were read for the object with this uid, as JSON in the shape of its manifest. See
-    /// [`fields_read`](crate::controllers::fields_read).
+    /// The manifest fields that were kept when the object with this uid was loaded, as JSON in the manifest's shape.
+    /// They are listed by [`fields_read`](crate::controllers::fields_read).
     pub fn fields(&self, uid: Name) -> Option<&str> {
         self.fields_name(uid).map(|name| self.text(name))
     }

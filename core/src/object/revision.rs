@@ -42,7 +42,7 @@ pub struct RevisionOwnerStatus {
 pub struct RevisionFacts {
     /// The exact bytes of `data`.
     pub data: Arc<str>,
-    /// The result of applying `data`, defaulting the template and rebuilding the patch. `None` if `data` is not a
+    /// `data` as it would be if its template had the API server's defaults filled in. `None` if `data` is not a
     /// template patch (HS-24).
     pub rebuilt: Option<Arc<str>>,
     /// `revision`.

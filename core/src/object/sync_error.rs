@@ -37,7 +37,7 @@ pub enum SyncError {
         uid: Name,
         cause: Box<CannotAdopt>,
     },
-    /// The aggregated errors of claiming dependents (CR-3).
+    /// The aggregated errors of adopting and releasing dependents (CR-3).
     Claim(Vec<SyncError>),
     /// The cache has not yet observed this controller's last write (RS-32).
     Stale(Stale),

@@ -11,7 +11,9 @@ const NANOS_PER_SECOND: i64 = 1_000_000_000;
 pub struct TokenBucket {
     per_second: f64,
     burst: f64,
+    /// The number of tokens at the time `last`.
     tokens: f64,
+    /// When a token was last taken.
     last: Option<Time>,
 }
 
@@ -81,7 +83,7 @@ impl TokenBucket {
         })
     }
 
-    /// The balance after a token was last taken, and the time of that. The time is `None` if none has been taken.
+    /// The number of tokens left when one was last taken, and when that was. The time is `None` if none has been taken.
     pub fn last_taken(&self) -> (f64, Option<Time>) {
         (self.tokens, self.last)
     }

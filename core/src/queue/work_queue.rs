@@ -18,7 +18,8 @@ pub struct QueueConfig {
     pub tokens_per_second: u32,
     /// The capacity of the token bucket.
     pub burst: u32,
-    /// Whether the token bucket applies. Recordings of the garbage collector show only the per-item backoff.
+    /// Whether the token bucket applies. Turn it off to match recordings of the real garbage collector, which show only
+    /// the per-item backoff.
     pub overall: bool,
 }
 
@@ -42,10 +43,12 @@ pub struct WorkQueue<K> {
     config: QueueConfig,
     bucket: TokenBucket,
     queue: VecDeque<K>,
+    /// The items that are queued, or will be when the worker that is processing them is done.
     dirty: BitSet,
-    /// Holds at most one item per worker, so a linear scan is cheaper than a set.
+    /// The items that workers are processing. There is at most one per worker, so a linear scan is cheaper than a set.
     processing: Vec<K>,
     retries: Map<K, RetryState>,
+    /// Delayed adds, by due time and sequence number.
     delayed: SortedMap<(Time, u64), Waiting<K>>,
     sequence: u64,
     shut_down: bool,

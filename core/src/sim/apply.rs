@@ -39,7 +39,8 @@ impl World {
             ActionKind::LoseNext { kind, loss } => {
                 self.informers.lose_matching_events(informer_of(kind), loss)
             }
-            // The API server refuses an extended action that was not resolved.
+            // An extended action is encoded as a client request, which the caller should have resolved into a real one.
+            // If it has not, the API server refuses the request.
             ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
         }
         self.update_discovery(fx);
@@ -170,8 +171,9 @@ impl World {
         if self.controllers.gc.graph_changes_len() == 0 {
             return Err(Rejected::NoGraphChange);
         }
-        // A virtual delete does not count as a change. Otherwise, dependents that refer to one absent owner by two
-        // names would trigger alternating lookups forever, and the world would never be quiescent (GC-25).
+        // The collector's synthetic delete event for an absent owner does not count as a change. Otherwise, dependents
+        // that refer to one absent owner by two names would trigger alternating lookups forever, and the world would
+        // never be quiescent (GC-25).
         if !matches!(
             self.controllers.gc.graph_changes().next(),
             Some(GraphChange::VirtualDelete(_))
@@ -210,6 +212,8 @@ impl World {
         if let Agent::PodStart(pod) = agent
             && controllers.reconcilers.is_unschedulable(pod, &mut cx)
         {
+            // The pod has no node to wait for. It is resumed under the empty name when a PersistentVolumeClaim is
+            // written.
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
@@ -244,7 +248,7 @@ impl World {
     }
 
     fn move_clock(&mut self, to: Time, fx: &mut Effects) {
-        // End the discovery waits that are already over, so that they are not timed by the new clock.
+        // If the collector's monitors have synced, end its wait for them first, so that the wait ends at the old time.
         self.update_discovery(fx);
         self.now = to;
         fx.push(|| Effect::ClockMoved { to });

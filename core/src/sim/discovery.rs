@@ -1,4 +1,7 @@
 //! Runs the garbage collector's discovery rounds and its start gate (GC-71 to GC-73).
+//!
+//! Each round lists the deletable resources and starts a monitor (an informer) for each. The start gate blocks the
+//! collector's workers at startup until the monitors have synced.
 
 use super::discovery_state::discovery_fingerprint;
 use super::{DiscoveryState, DueReason, Effect, Effects, Rejected, Rule, Watcher, World};
@@ -90,6 +93,7 @@ impl World {
             .min()
     }
 
+    /// The initial lists of new monitors arrive at `lists_due`. If that is `None`, the caller sends them.
     fn run_discovery_round(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
         self.mark_synced_monitors();
         let found = deletable_resources(&self.cluster);

@@ -10,7 +10,7 @@ pub struct DiscoveryState {
     pub(super) sync: ResourceSync,
     pub(super) gate: StartGate,
     pub(super) mapper: RestMapper,
-    /// The resource that each kind's monitor watches.
+    /// The resource that each kind's monitor (the collector's informer for it) watches.
     pub(super) monitors: SortedMap<KindId, Resource>,
     /// The revision of the kinds and the discovery failure that the last round saw.
     pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
@@ -18,7 +18,7 @@ pub struct DiscoveryState {
     pub(super) due: Option<Time>,
     /// Whether the workers had to wait for the monitors at startup.
     pub(super) waited: bool,
-    /// Whether the start gate has been seen to open.
+    /// Whether the world has noticed that `gate` is open, and so has started the workers.
     pub(super) started: bool,
 }
 
@@ -75,6 +75,7 @@ impl DiscoveryState {
     }
 }
 
+/// The revision of the kinds and the current discovery failure. Discovery's result changes only if these do.
 pub(super) fn discovery_fingerprint(cluster: &Cluster) -> (u64, Option<DiscoveryFailure>) {
     (cluster.kinds.revision(), cluster.discovery_failure.clone())
 }

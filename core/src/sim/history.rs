@@ -43,8 +43,10 @@ pub struct BranchId(pub usize);
 
 #[derive(Clone, Debug, Default)]
 struct Branch {
+    /// The parent branch and the position at which this one forks from it.
     parent: Option<(BranchId, usize)>,
     actions: Vec<Action>,
+    /// Copies of the world, each with its position.
     checkpoints: Vec<(usize, World)>,
     checkpoint_interval: usize,
 }
@@ -363,6 +365,7 @@ impl History {
         self.seek(position.min(self.len()))
     }
 
+    /// The number of initial steps that the current branch shares with `other`.
     fn common_prefix(&self, other: BranchId) -> usize {
         let shared = self.len().min({
             let base = self.base(other);

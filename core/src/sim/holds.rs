@@ -14,7 +14,8 @@ impl World {
         self.hold_sources.extend(source);
     }
 
-    /// Kubelets and reconcilers do not retry failed requests, so they are notified again when a hold ends.
+    /// If `event` deletes the source of a hold, notifies the controllers of each held object again. Kubelets and
+    /// reconcilers would otherwise not retry their failed requests.
     pub(super) fn retry_released(&mut self, event: &WatchEvent) {
         let source = event.object.key();
         if event.change != Change::Deleted || !self.hold_sources.contains(&source) {

@@ -52,8 +52,8 @@ impl World {
         ))
     }
 
-    /// Publishes the writes of a node action. Heartbeats reach only the node controllers as events; the caches of other
-    /// controllers are updated without one where possible.
+    /// Publishes the writes of a node action. Only the node controllers receive events for heartbeats. Where possible,
+    /// the caches of other controllers are updated silently.
     fn publish_node_writes(&mut self, writes: &NodeWrites) {
         if !writes.heartbeats {
             self.publish_events(&writes.events);
@@ -65,6 +65,8 @@ impl World {
         }
     }
 
+    /// Pauses the newly started informers that a [`NodeFault::Cache`] has stalled, so that the fault outlasts a
+    /// restart.
     pub(super) fn hold_stalled_informers(&mut self) {
         for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
             self.informers.set_paused(id, true);

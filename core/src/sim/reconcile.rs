@@ -1,4 +1,5 @@
-//! Carries out the plans of reconcilers.
+//! Runs the reconcilers, the simpler controllers in [`crate::controllers`]. Each sync returns a plan of writes, which
+//! this module sends to the API server.
 
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
@@ -22,7 +23,8 @@ impl World {
         self.controllers.reconcilers.gaps.as_deref()
     }
 
-    /// The current allow-listed fields of a stored object, such as a volume's `status.phase`; `null` if it has none.
+    /// The current values of a stored object's [`fields_read`](crate::controllers::fields_read), such as a volume's
+    /// `status.phase`; `null` if it has none.
     pub fn fields(&self, object: &Object) -> Value {
         let current = self.controllers.reconcilers.fields(object.key());
         let loaded = self.cluster.names.fields_name(object.meta.uid);
@@ -33,7 +35,8 @@ impl World {
         serde_json::from_str(self.cluster.names.text(fields)).unwrap_or_default()
     }
 
-    /// The object whose sync wrote the object with this uid: a volume's claim, a pod's Node.
+    /// The object that a reconciler was syncing when it wrote the object with this uid. For example, that is the claim
+    /// for a volume, or the Node for a pod.
     pub(crate) fn cause_of(&self, uid: Name) -> Option<&Arc<Object>> {
         self.controllers.reconcilers.causes.get(&uid)
     }
@@ -45,7 +48,8 @@ impl World {
         read(&mut controllers.reconcilers.view(0, &mut cx))
     }
 
-    /// From now on, operators finalize every object except those with the `abandoned` uids.
+    /// Starts the simulated operators, which remove their finalizers from every terminating object except those with
+    /// the `abandoned` uids.
     pub(crate) fn start_operators(&mut self, abandoned: Set<Name>) {
         let fx = &mut Effects::off();
         let (controllers, mut cx) = self.split(fx);
@@ -68,13 +72,15 @@ impl World {
         self.call_with_fields(Actor::Client, request, fields, fx);
     }
 
+    /// Sends a request. If it returns an object, stores `fields` (interned JSON) as that object's [`World::fields`].
     fn call_with_fields(&mut self, by: Actor, request: Request, fields: Option<Name>, fx: &mut Effects) {
         let response = self.call(by, request, fx);
         if let Some((object, fields)) = response.as_object().zip(fields) {
             let (controllers, mut cx) = self.split(fx);
             controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
             if cx.cluster.is_kind(object.kind, kinds::CLAIM) {
-                // A new claim can make pending pods schedulable.
+                // A new claim can make pending pods schedulable, so resume them. They were suspended under the empty
+                // node name.
                 controllers.agents.resume(Name::EMPTY, cx.now);
             }
         }

@@ -26,8 +26,8 @@ const QUEUE_ORDER: [QueueName; 7] = [
     QueueName::DaemonSet,
 ];
 
-/// After this many futile retries, a namespace queue that has not drained is assumed never to drain. Until then a run
-/// takes every step, which saved links depend on.
+/// After this many futile retries (attempts that repeat one that had no effect), a namespace queue that has not drained
+/// is assumed never to drain. Below this limit no step is skipped, so that existing permalinks replay unchanged.
 const SATURATION_RETRIES: u64 = 256;
 
 /// After this many futile retries, an analysis skips to the next timer.
@@ -96,6 +96,7 @@ impl World {
         (self.next_due().is_some() && !self.is_quiescent()).then_some(Action::Advance)
     }
 
+    /// The next action of the fair schedule that does not advance the clock.
     fn next_now(&self) -> Option<Action> {
         if let Some((due, informer)) = self.informers.next()
             && due <= self.now
@@ -159,7 +160,7 @@ impl World {
             .range_from(&WorkerId { queue, number: 0 })
             .map(|(worker, _)| *worker)
             .take_while(move |worker| worker.queue == queue)
-            // Most waiting workers wait for the rate limit, which is the cheaper check.
+            // Check the rate limit first: it is cheaper, and it excludes most waiting workers.
             .filter(|worker| {
                 self.throttle
                     .waits_until(*worker)

@@ -10,6 +10,7 @@ pub struct Throttle {
     /// When each throttled worker may send its request, indexed by queue and worker number. These are vectors because
     /// every step looks up every worker.
     waiting: [Vec<Option<Time>>; 2],
+    /// The number of requests that had to wait.
     delayed: u64,
     total_delay: Duration,
 }
@@ -59,6 +60,7 @@ impl Throttle {
         }
     }
 
+    /// Clears the worker's delay, because its request has been sent.
     pub(super) fn sent(&mut self, worker: WorkerId) {
         if let Some(waiting) = self.slot_mut(worker) {
             *waiting = None;

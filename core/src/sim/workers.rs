@@ -1,4 +1,4 @@
-//! The worker pool that serves the controllers' queues.
+//! The worker pool that serves the controllers' queues. An attempt is one worker's processing of one item.
 
 use super::world::AttemptKey;
 use super::{Call, Effect, Effects, Injected, Item, QueueName, Rejected, WorkerId, World};
@@ -44,7 +44,7 @@ impl World {
     }
 
     /// Records the attempt as in flight if the worker has a pending request. Otherwise the attempt has ended, and is
-    /// recorded as futile if nothing changed since it began.
+    /// recorded in `futile_attempts` if nothing changed since it began.
     fn track_attempt(&mut self, worker: WorkerId, attempt: (Item, AttemptKey, u64)) {
         if self.request(worker).is_some() {
             self.in_flight.insert(worker, attempt);

@@ -13,6 +13,7 @@ impl World {
         }
         self.mark_workloads_synced();
         if self.config.pod_start.is_some() {
+            // Intern the strings that are needed to start pods.
             for text in [PLACEHOLDER_NODE, "Ready"] {
                 if self.cluster.names.find(text).is_none() {
                     Arc::make_mut(&mut self.cluster.names).intern(text);

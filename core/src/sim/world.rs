@@ -34,19 +34,20 @@ pub struct World {
     /// The seed of the random schedule.
     pub(super) seed: u64,
     pub(super) steps: u64,
-    /// When each worker becomes free after an attempt that ran in a single step.
+    /// When each worker becomes free after an attempt (the processing of one queue item) that ran in a single step.
     pub(super) busy: SortedMap<WorkerId, Time>,
     /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
     pub(super) futile_attempts: Set<AttemptKey>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
     pub(super) futile_retries: u64,
-    /// The objects whose deletion ends a hold.
+    /// The `source` objects passed to [`World::hold`]. Deleting one ends the request failures that it causes.
     pub(super) hold_sources: Set<crate::object::ObjectKey>,
     /// The number of calls of [`World::record_change`].
     pub(super) changes: u64,
     /// The attempts with a pending request: the item, its key, and the value of `changes` when the attempt began.
     pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
+    /// See [`World::last_details`].
     pub(super) last_details: Vec<(usize, crate::model::EffectDetail)>,
 }
 
@@ -119,7 +120,7 @@ impl World {
         complete(self.load_in_slices(objects, &mut Pace::default()));
     }
 
-    /// [`World::load`] for a [`Job`](crate::job::Job).
+    /// Like [`World::load`], but pauses regularly so that it can run in a [`Job`](crate::job::Job).
     pub async fn load_in_slices(&mut self, objects: impl IntoIterator<Item = Arc<Object>>, pace: &mut Pace) {
         for object in objects {
             pace.spend(16).await;
@@ -131,7 +132,8 @@ impl World {
             };
             self.notify_controllers(&event, true);
             if self.config.is_snapshot() {
-                // The workload controllers have already synced a snapshot, so only their caches learn of it.
+                // In a snapshot of a real cluster, the workload controllers have already synced the object. Add it to
+                // their caches without sending them an event.
                 self.informers.list_except(Watcher::Workloads, &event);
                 self.controllers.workloads.store(&Delivery {
                     change: event.change,
@@ -143,7 +145,8 @@ impl World {
             }
         }
         self.mark_workloads_synced();
-        // Otherwise the first step does this, by which time every object is loaded.
+        // Schedule the reconcilers now if no event is pending. Otherwise the first step schedules them, by which time
+        // every object is loaded.
         if self.informers.next().is_none() {
             self.schedule_reconcilers(&mut Effects::off());
         }
@@ -192,6 +195,7 @@ impl World {
         }
     }
 
+    /// Reports a write to storage to every controller. `loaded` means that the object is part of the initial state.
     pub(super) fn notify_controllers(&mut self, event: &WatchEvent, loaded: bool) {
         self.for_each_controller(&mut Effects::off(), |controller, cx| {
             controller.on_write(event, loaded, cx)
@@ -335,8 +339,8 @@ impl World {
         remaining > self.api.unload(remaining)
     }
 
-    /// A clone shares its large parts until it writes to them, and one step can write to all of them. This copies one
-    /// part in advance, and returns whether there was one.
+    /// Copies one large part of the world that is still shared with a clone, and returns whether there was one. Parts
+    /// are copied on write, so without this one step might have to copy all of them.
     pub(crate) fn unshare(&mut self) -> bool {
         self.api.unshare()
             || self.informers.unshare()

@@ -24,6 +24,7 @@ pub struct SortedMap<K, V> {
 struct Position {
     chunk: usize,
     offset: usize,
+    /// Whether the key is in the map.
     found: bool,
 }
 

@@ -3,8 +3,8 @@ use core::ops::RangeInclusive;
 /// The minor versions whose upstream source was compared in full.
 pub const COMPARED_MINORS: RangeInclusive<u32> = 29..=37;
 
-/// The minor versions that can be simulated. Those before [`COMPARED_MINORS`] behave like 1.29, except for the switches
-/// marked [`Evidence::Older`].
+/// The minor versions that can be simulated. Those before [`COMPARED_MINORS`] behave like 1.29, except for each
+/// [`Switch`](super::Switch) marked [`Evidence::Older`].
 pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=37;
 
 /// How thoroughly a minor version's behaviour was checked against the upstream source.

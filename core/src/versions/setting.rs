@@ -5,9 +5,11 @@ use super::{COMPARED_MINORS, Gate, GateState, Switch, Switches};
 pub struct Overrides {
     on: Switches,
     off: Switches,
+    /// The value of `Config::steps_by_request`.
     pub(crate) step_by_request: bool,
     /// The bits of the `ControllerSet` that `Config::select` stored.
     pub(crate) controllers: Option<u64>,
+    /// The value of `Config::is_snapshot`.
     pub(crate) snapshot: bool,
 }
 

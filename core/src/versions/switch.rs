@@ -115,7 +115,8 @@ impl Row {
 
 macro_rules! switches {
     ($($(#[$doc:meta])* $id:ident = $row:expr;)*) => {
-        /// A behaviour that differs between minor versions. On is the newer behaviour, except for [`OnIn::Until`].
+        /// A behaviour that differs between minor versions. A switch that is on selects the newer behaviour, unless it
+        /// is [`OnIn::Until`] some version.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Switch { $($(#[$doc])* $id),* }
 
@@ -141,13 +142,15 @@ switches! {
     /// A 404 from the GET after a DELETE conflict counts as not found. When off, it counts as success.
     GcConflictGoneIsNotFound = Row::new("gc_conflict_gone_is_not_found", Since(36), Requests, GarbageCollector, &["GC-44"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// A 404 from a DELETE queues a virtual delete event. When off, it is an error.
+    /// A 404 from a DELETE queues a synthetic delete event that removes the object from the collector's graph. When
+    /// off, it is an error.
     GcDeleteNotFoundIsVirtualDelete = Row::new("gc_delete_not_found_is_virtual_delete", Since(36), Requests, GarbageCollector, &["GC-30", "GC-45"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// The workers start after 30 s even if some monitors have not synced. When off, they wait indefinitely.
+    /// The workers start after 30 s even if some of the collector's informers have not synced. When off, they wait
+    /// indefinitely.
     GcStartGateTimeout = Row::new("gc_start_gate_timeout", Since(32), Outcome, GarbageCollector, &["GC-73"])
         .read_in("core/src/gc/resource_sync.rs");
-    /// The workers pause while the monitors resync after a change in API resources.
+    /// The workers pause while the collector's informers resync after a change in API resources.
     GcWorkersPauseDuringResync = Row::new("gc_workers_pause_during_resync", Until(31), Requests, GarbageCollector, &["GC-71"])
         .read_in("core/src/gc/resource_sync.rs");
 

@@ -20,6 +20,7 @@ pub struct WorkloadCache {
 /// One informer's store, with the indexes that the controllers use.
 #[derive(Clone, Debug, Default)]
 pub struct Collection {
+    /// Objects by key: namespace and name.
     objects: SortedMap<(Name, Name), Arc<Object>>,
     /// Object keys by the UID of their controller.
     controlled: SortedMap<Name, SortedSet<(Name, Name)>>,

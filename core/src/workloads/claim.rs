@@ -135,7 +135,8 @@ impl Claimer<'_> {
         Ok(claimed)
     }
 
-    /// `RecheckDeletionTimestamp` (CR-6).
+    /// Checks against the API server that the controller still exists and is not being deleted (upstream:
+    /// `RecheckDeletionTimestamp`, CR-6).
     fn recheck<A>(&self, cx: &mut SyncContext<'_, A>) -> Result<Result<(), CannotAdopt>, Pending> {
         if !self.rechecks {
             return Ok(Ok(()));
@@ -172,7 +173,8 @@ impl Claimer<'_> {
         cx.call_for_object(kind, meta.namespace, meta.name, || Verb::Patch(Box::new(patch)))
     }
 
-    /// The UID makes the patch fail if the object was replaced by another with the same name (CR-7).
+    /// Builds the patch that adopts `object`. It includes the UID, so that it fails if the object was replaced by
+    /// another with the same name (CR-7).
     fn adoption_patch(&self, object: &Object) -> Patch {
         let finalizers = (!self.finalizers.is_empty()).then(|| self.finalizers.clone());
         Patch {

@@ -65,7 +65,8 @@ pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc
     pods.iter().map(count).collect()
 }
 
-/// Go uses insertion sort up to this length, so its result can be reproduced even if the comparison is not transitive.
+/// Lists up to this length use insertion sort, as in Go. This reproduces upstream's order even where the comparison is
+/// not transitive.
 const INSERTION_LIMIT: usize = 12;
 
 /// Sorts pods into deletion order. The comparison is not transitive, so the standard library's sorts could panic.

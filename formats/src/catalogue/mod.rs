@@ -35,7 +35,8 @@ macro_rules! tr {
 
 /// Formats a message that contains links or markup, as a list of [`Piece`]s.
 ///
-/// In `tr_parts!(lang, id, [name = slot, …], name = value, …)`, the slots have any one type and are returned unchanged.
+/// In `tr_parts!(lang, id, [name = slot, …], name = value, …)`, each slot is a value such as a link, which is returned
+/// unchanged in the position of its variable. All slots must have the same type.
 #[macro_export]
 #[allow(
     clippy::crate_in_macro_def,
@@ -200,7 +201,7 @@ impl Catalogue {
 
 fn parse(lang: Lang, source: &str) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(vec![lang.tag().parse().unwrap_or_default()]);
-    // Direction marks would end up in commands that users paste.
+    // Turn off Fluent's Unicode direction marks, which would end up in commands that users paste.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
         FluentValue::Number(number) if number.value >= 0.0 => Some(grouped(number.value as u64)),

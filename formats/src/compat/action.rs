@@ -1,4 +1,4 @@
-//! The parts of the core's action encodings that scenarios deal with.
+//! Helpers for the scenario actions that the core encodes in existing variants of [`Action`] and [`Fault`].
 
 use kubeloupe_core::apiserver::Request;
 use kubeloupe_core::informer::EventLoss;
@@ -17,7 +17,8 @@ pub fn as_scale<'n>(names: &'n Names, request: &Request) -> Option<(&'n str, i32
     }
 }
 
-/// The loss of a user's `count` of events. A count that would encode an [`EventLoss`] is rounded up.
+/// Builds the fault that loses `count` events. A few very large counts are reserved to encode an [`EventLoss`], so
+/// those become `u32::MAX`.
 pub(crate) fn lose_events(kind: KindId, count: u32) -> Fault {
     let count = EventLoss::from_count(count).map_or(count, |_| u32::MAX);
     Fault::LoseEvents { kind, count }

@@ -10,6 +10,6 @@ pub(crate) mod renamed;
 pub use action::as_scale;
 pub(crate) use action::lose_events;
 
-// The first release had these auto traits. The boxed future that the type now contains would remove them.
+// The released type has these auto traits. Implement them explicitly, because the boxed future inside it lacks them.
 impl std::panic::UnwindSafe for crate::forecast::DeletionAnalysisRun {}
 impl std::panic::RefUnwindSafe for crate::forecast::DeletionAnalysisRun {}

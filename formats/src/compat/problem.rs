@@ -74,7 +74,7 @@ impl Problem {
 }
 
 impl Vocabulary {
-    /// The vocabulary of [`ProblemKind::NotScalable`].
+    /// The `vocabulary` of the [`Problem::UnknownWord`] that encodes [`ProblemKind::NotScalable`]. Decoding ignores it.
     pub(crate) const SCALABLE_KIND: Self = Self::Subresource;
 }
 

@@ -5,7 +5,7 @@ use crate::object::{ConditionStatus, Duration, Name, Time};
 /// An effect of the node controllers or the kubelets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeEffect {
-    /// A monitor pass ended (NL-4).
+    /// A monitor pass, the controller's periodic health check of all nodes, ended (NL-4).
     Passed {
         /// The number of nodes in the pass.
         nodes: u32,
@@ -32,7 +32,7 @@ pub enum NodeEffect {
     Queued { node: Name, zone: ZoneKey },
     /// A node was removed from its zone's taint queue because it is considered reachable (NT-9).
     Unqueued { node: Name, zone: ZoneKey },
-    /// The taint loop spent a token on a node (RQ-4).
+    /// The loop that adds NoExecute taints spent a token of the zone's rate limiter on a node (RQ-4).
     Token {
         zone: ZoneKey,
         node: Name,
@@ -47,12 +47,12 @@ pub enum NodeEffect {
     },
     /// A zone's state was cleared, because this pass counted no node in it (ZN-6).
     ZoneForgotten { zone: ZoneKey },
-    /// A zone's state or limiter changed (ZN-6).
+    /// A zone's state or rate limiter changed (ZN-6).
     ZoneChanged {
         zone: ZoneKey,
         from: ZoneState,
         to: ZoneState,
-        /// The number of counted nodes.
+        /// The number of nodes that count towards the zone's health (ZN-2).
         size: u32,
         /// The number of those nodes that are not ready.
         not_ready: u32,

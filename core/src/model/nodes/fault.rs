@@ -13,7 +13,7 @@ pub enum NodeFault {
     Lease { node: Name, stops: bool },
     /// A kubelet stops or resumes posting its status. Lease renewals are not affected.
     Status { node: Name, stops: bool },
-    /// A node's clock is `behind` from now on.
+    /// From now on, a node's clock lags the cluster's by `behind`.
     Clock { node: Name, behind: Duration },
     /// A kubelet reports this status for the Ready condition from now on.
     Ready { node: Name, ready: ConditionStatus },

@@ -26,11 +26,12 @@ pub struct NodeFlags {
 pub struct NodeSwitches {
     /// NoExecute taints follow the Ready condition after the health update, rather than before it (NT-4 to NT-6).
     pub noexecute_by_current_condition: bool,
-    /// The NodeControllerLeaseCircuitBreaker gate (rules CB-*).
+    /// The NodeControllerLeaseCircuitBreaker gate (rules CB-*): an expired Lease is read again from the API server
+    /// before its node is marked `Unknown`.
     pub lease_circuit_breaker: bool,
-    /// The taint loop retries a node without a Ready condition, rather than panicking (NT-8).
+    /// The loop that adds NoExecute taints retries a node without a Ready condition, rather than panicking (NT-8).
     pub missing_ready_retries: bool,
-    /// Taint eviction removes a pod's work entry after a successful deletion (TE-4, TE-8).
+    /// Taint eviction stops tracking a pod after deleting it (TE-4, TE-8).
     pub eviction_forgets_done_work: bool,
     /// Cancelling an eviction also stops a timer that is due but has not started its deletion (TE-8).
     pub cancel_beats_fired_timer: bool,
@@ -38,13 +39,14 @@ pub struct NodeSwitches {
     pub condition_observed_generation: bool,
 }
 
-/// The order in which a monitor pass visits the zones. Upstream iterates over a Go map, in random order (ND-3).
+/// The order in which a monitor pass visits the zones. Upstream iterates over a Go map, in random order (ND-3). A zone
+/// is absent if the pass counted no node towards its health (ZN-2).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ZoneOrder {
-    /// Zones without counted nodes first. Each group is sorted by key.
+    /// Absent zones first, then the others. Each group is sorted by key.
     #[default]
     AbsentFirst,
-    /// Zones without counted nodes last.
+    /// Absent zones last.
     AbsentLast,
     /// Sorted by key.
     Sorted,

@@ -60,7 +60,7 @@ pub enum ZoneState {
     PartialDisruption,
     /// No node is ready.
     FullDisruption,
-    /// The empty string, which upstream can store for a zone without counted nodes (ZN-12).
+    /// The empty string, which upstream can store for a zone in which the pass counted no node (ZN-12).
     Empty,
 }
 

@@ -11,11 +11,11 @@ pub enum DeploymentEvent {
         from: i32,
         to: i32,
     },
-    /// Warning `ReplicaSetCreateError`.
+    /// Warning `ReplicaSetCreateError`, with the name of the ReplicaSet and the error.
     CreateFailed(Name, Arc<SyncError>),
-    /// Warning `SelectingAll` (DP-1).
+    /// Warning `SelectingAll`: the selector is empty (DP-1).
     SelectingAll,
-    /// Normal `DeploymentRollback` (DP-17).
+    /// Normal `DeploymentRollback`, with the restored revision (DP-17).
     RolledBack(i64),
     /// Warning `DeploymentRollbackTemplateUnchanged` (DP-17).
     RollbackUnchanged,

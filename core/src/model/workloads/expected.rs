@@ -51,8 +51,8 @@ impl Verdict {
     }
 }
 
-/// Identifies a pod whose deletion is expected. Despite its name, upstream's `UIDTrackingControllerExpectations` also
-/// uses `namespace/name` (EX-9).
+/// Identifies a pod whose deletion is expected. Upstream's `UIDTrackingControllerExpectations` also identifies pods by
+/// `namespace/name`, not by UID (EX-9).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PodKey {
     pub namespace: Name,

@@ -11,13 +11,14 @@ use alloc::vec::Vec;
 
 /// The most choices of one kind that are listed at a time. Unlisted choices can still be applied.
 const MAX_LISTED: usize = 64;
-/// The number of monitor pass workers, and so of nodes that can be past the circuit breaker at once (NL-6, CB-9).
+/// The number of workers in a monitor pass (NL-6). This many nodes can pass the Lease circuit breaker's check before
+/// one of them trips it (CB-9).
 const PASS_WORKERS: usize = 8;
 /// The number of workers of the node queue (NL-1).
 const NODE_WORKERS: usize = 8;
 /// The number of workers of the pod queue (NL-1).
 const POD_WORKERS: usize = 4;
-/// Every order of visiting zones is listed for up to this many zones without counted nodes (ND-3).
+/// The most zones without counted nodes whose place in the visiting order is varied (ND-3).
 const MAX_ABSENT_ZONES: usize = 4;
 
 impl Nodes {
@@ -29,7 +30,8 @@ impl Nodes {
             append_if_several(&mut choices, due.map(NodeChoice::Beat).collect());
         }
         if let Some(eviction) = &self.eviction {
-            // A deletion runs separately from the worker that started it, so even a single item is a choice.
+            // List even a single item: handling it only starts a deletion, so other work can run before that deletion
+            // does.
             choices.append(&mut eviction_choices(eviction, &cluster.names));
             let due = eviction.due().take_while(|(at, _)| *at <= now).take(MAX_LISTED);
             let due = due.map(|(_, pod)| NodeChoice::Timer(pod));
@@ -97,7 +99,8 @@ impl Nodes {
                 choices.push(NodeChoice::EvaluateBriefly(name));
             }
         }
-        // Only a worker that is about to read a Lease can trip the circuit breaker or be past it.
+        // Offer to claim only nodes whose Lease will be read from the API server, because only that read can trip the
+        // circuit breaker.
         let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
         let lease_readers: Vec<Name> = remaining
             .iter()
@@ -182,7 +185,7 @@ impl Nodes {
     }
 }
 
-/// Appends `found` if it has more than one element. A single element is the default order.
+/// Appends `found` if it has more than one element. A single element offers no alternative to the default order.
 fn append_if_several(choices: &mut Vec<NodeChoice>, mut found: Vec<NodeChoice>) {
     if found.len() > 1 {
         choices.append(&mut found);

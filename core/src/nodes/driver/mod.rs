@@ -35,7 +35,8 @@ pub struct Nodes {
     refused: Vec<RefusedCalls>,
     /// The kinds whose informers in the node lifecycle controller are stalled.
     stalled: Vec<KindId>,
-    /// When the controllers started. The taint loop runs every 100 ms from this time.
+    /// When the controllers started. The taint loop, which adds NoExecute taints, runs every 100 ms from this time.
+    /// Each run is a tick.
     started: Time,
     /// The scheduled time of the latest run of the taint loop, whether it was executed or skipped.
     last_tick: Option<Time>,
@@ -46,6 +47,7 @@ pub struct Nodes {
     next_pass: Time,
     /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
+    /// The number of completed monitor passes.
     passes: u64,
     /// When the node state last changed. Routine heartbeats do not count.
     last_change: Time,
@@ -243,7 +245,7 @@ impl Nodes {
         }
     }
 
-    /// Sends the heartbeats that are due, or `only` that node's if it is given.
+    /// Sends the heartbeats that are due. If `only` names a node, sends just that node's heartbeat.
     fn send_heartbeats(&mut self, env: &mut NodeEnvironment<'_>, only: Option<Name>) -> Option<NodeWrites> {
         let limit = usize::try_from(self.config.most_at_once).unwrap_or(usize::MAX);
         let kubelets = self.kubelets.as_mut()?;
@@ -273,6 +275,8 @@ impl Nodes {
         })
     }
 
+    /// Calls `run` on the node lifecycle controller and returns its writes. Returns `None` if the controller is
+    /// disabled, or if `run` returns `false` because it had nothing to do.
     fn with_lifecycle(
         &mut self,
         env: &mut NodeEnvironment<'_>,
@@ -288,6 +292,7 @@ impl Nodes {
         })
     }
 
+    /// Like [`Self::with_lifecycle`], for the taint eviction controller.
     fn with_eviction(
         &mut self,
         env: &mut NodeEnvironment<'_>,

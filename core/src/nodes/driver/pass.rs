@@ -77,8 +77,8 @@ impl Nodes {
             return writes;
         }
         self.passes += 1;
-        // At one instant the taint loop runs before the pass (ND-4), so nodes queued by this pass wait for
-        // its next run.
+        // Mark the taint loop's runs up to now as done. At one instant it runs before the pass (ND-4), so nodes queued
+        // by this pass wait for its next run.
         let ticks = (now - self.started).0.div_euclid(TAINT_LOOP_PERIOD.0);
         let ran = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
         self.last_tick = self.last_tick.max(Some(ran));

@@ -5,10 +5,11 @@ use crate::model::NodeAction;
 use crate::nodes::{Kubelets, NodeLifecycle, TaintEviction};
 use crate::object::{Duration, Time};
 
-/// The period of the taint loop (K-8).
+/// The period of the taint loop, which adds NoExecute taints to queued nodes (K-8). Each run is a tick.
 pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
 
-/// How long after its grace period a heartbeat can still count: one pass, plus the extra refresh of NL-11a.
+/// The time allowed after a grace period for the controller to detect the timeout. It takes one pass, or two if an old
+/// Lease is counted again as a heartbeat (NL-11a).
 const GRACE_MARGIN: Duration = Duration::from_secs(30);
 
 impl Nodes {
@@ -72,7 +73,8 @@ impl Nodes {
         .min()
     }
 
-    /// The time of the next run of the taint loop that would get a token. Other runs are skipped.
+    /// The time of the next run of the taint loop that would get a token from a zone's rate limiter. Other runs are
+    /// skipped.
     pub(super) fn next_tick(&self, now: Time) -> Option<Time> {
         let from = self
             .last_tick
@@ -84,7 +86,8 @@ impl Nodes {
         Some(self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
     }
 
-    /// Whether the taint loop can still run at this instant, after a pass that by default would follow it (ND-4).
+    /// Whether the taint loop can still run at this instant, although a monitor pass has just ended. By default, the
+    /// loop runs before the pass (ND-4).
     pub(super) fn may_tick_after_pass(&self, now: Time) -> bool {
         self.last_tick == Some(now)
             && self.last_executed_tick != Some(now)

@@ -101,7 +101,9 @@ fn is_copied(cluster: &Cluster, key: Name) -> bool {
     !NOT_COPIED.contains(&cluster.names.text(key))
 }
 
-/// `SetNewReplicaSetAnnotations` (DP-4). Returns whether the ReplicaSet needs to be updated.
+/// Copies the Deployment's annotations to its new ReplicaSet and raises the revision (upstream:
+/// `SetNewReplicaSetAnnotations`, DP-4). `counts` is the values of `desired-replicas` and `max-replicas`, if they are
+/// to be set. Returns whether the ReplicaSet needs to be updated.
 pub(super) fn update_for_new_set(
     cluster: &mut Cluster,
     deployment: &Annotations,

@@ -7,7 +7,7 @@ pub(super) struct Budget {
     pub(super) unavailable: i32,
 }
 
-/// `ResolveFenceposts`. If either value is invalid, both are 0.
+/// Resolves `maxSurge` and `maxUnavailable` (upstream: `ResolveFenceposts`). If either value is invalid, both are 0.
 pub(super) fn budget(names: &Names, spec: &DeploymentSpec) -> Budget {
     let zero = Budget {
         surge: 0,

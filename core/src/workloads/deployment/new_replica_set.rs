@@ -248,6 +248,7 @@ impl DeploymentSync<'_, '_> {
         error.into()
     }
 
+    /// Sets the revision annotation on the working copy of the Deployment, and returns whether it changed.
     fn set_revision(&mut self, text: &str) -> bool {
         let current = annotations::get(self.cx.cluster, &self.facts.annotations, annotations::REVISION);
         if current.unwrap_or_default() == text {

@@ -38,6 +38,7 @@ impl DeploymentSync<'_, '_> {
         Ok(())
     }
 
+    /// Whether the new ReplicaSet was scaled for the current `spec.replicas`, and has that many available pods.
     fn is_saturated(&self, new: Option<&Arc<Object>>) -> bool {
         let Some((set, facts)) = new.and_then(|new| Some((new, set_facts(new)?))) else {
             return false;
@@ -101,6 +102,7 @@ impl DeploymentSync<'_, '_> {
         }
     }
 
+    /// The change in size that keeps this ReplicaSet at the same proportion of the maximum replica count.
     fn fraction(&self, set: &Object) -> i32 {
         let desired = self.spec().replicas;
         if desired == 0 {

@@ -58,8 +58,8 @@ pub(super) struct DeploymentSync<'s, 'a> {
     pub(super) cx: &'s mut SyncContext<'a, SyncAction>,
     pub(super) config: &'s DeploymentConfig,
     pub(super) input: &'s SyncInput,
-    /// With `facts`, the working copy of the Deployment. Changes to its status and annotations last for the whole sync,
-    /// but it keeps the cached `resourceVersion`.
+    /// The working copy of the Deployment, whose spec, status and annotations are in `facts`. Changes to its status and
+    /// annotations last for the whole sync, but it keeps the cached `resourceVersion`.
     pub(super) object: Object,
     pub(super) facts: DeploymentFacts,
     /// Claimed ReplicaSets, oldest first.

@@ -1,4 +1,5 @@
-//! The API calls that the revision logic makes, and their results.
+//! The API calls that the revision logic makes, and their results. The parent of a revision is its StatefulSet or
+//! DaemonSet.
 
 use super::Revision;
 use alloc::string::String;

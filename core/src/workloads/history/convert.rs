@@ -29,6 +29,7 @@ pub(super) struct KnownObjects {
     pub(super) set: Arc<Object>,
     /// The revisions that the API server returned during this sync, by name.
     revisions: BTreeMap<String, Arc<Object>>,
+    /// The cached revisions in the set's namespace.
     cached: Vec<Arc<Object>>,
     /// The set as read from the API server, if it has been.
     pub(super) live: Option<Arc<Object>>,

@@ -19,8 +19,8 @@ pub struct Revision {
     pub is_deleting: bool,
     /// `data`, byte for byte.
     pub data: Arc<str>,
-    /// `data` after applying it, defaulting the result and serializing it again. `None` if `data` is not a template
-    /// patch (HS-24).
+    /// `data` as it would be if its template had the API server's defaults filled in. `None` if `data` is not a
+    /// template patch (HS-24).
     pub rebuilt: Option<Arc<str>>,
     /// The `revision` field.
     pub number: i64,
@@ -66,7 +66,7 @@ pub struct LabelledPod {
     pub name: String,
     /// The `controller-revision-hash` label.
     pub hash: Option<String>,
-    /// Whether the pod has a target node.
+    /// Whether the pod is assigned to a node.
     pub has_target: bool,
 }
 
@@ -87,8 +87,8 @@ impl Parent {
             .all(|(key, value)| labels.get(key) == Some(value))
     }
 
-    /// Whether this is the revision's controller. Versions with an owner index compare kind and name as well as the UID
-    /// (HS-26).
+    /// Whether this is the revision's controller. With [`Switch::HistoryByOwnerIndex`], compares kind and name as well
+    /// as the UID (HS-26).
     pub(super) fn owns(&self, revision: &Revision) -> bool {
         if self.switches.has(Switch::HistoryByOwnerIndex) {
             revision.controller.as_ref() == Some(&self.reference)

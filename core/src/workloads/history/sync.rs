@@ -17,7 +17,9 @@ pub(super) struct SyncInput {
     pub(super) parent: Parent,
     pub(super) revisions: Vec<Revision>,
     pub(super) pods: Vec<LabelledPod>,
+    /// Whether all of `pods` are ready.
     pub(super) all_ready: bool,
+    /// Whether the update strategy is `OnDelete`.
     pub(super) on_delete: bool,
     /// `currentRevision`, `updateRevision` and `collisionCount`.
     pub(super) status: (String, String, Option<i32>),
@@ -25,7 +27,8 @@ pub(super) struct SyncInput {
     pub(super) observed: bool,
 }
 
-/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated.
+/// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated. `selected`
+/// receives the revision for the current template as soon as it is known.
 pub(super) fn sync_stateful_set(
     input: &SyncInput,
     semantic_comparison: bool,
@@ -78,7 +81,7 @@ fn write_status(
     .map(drop)
 }
 
-/// Syncs a DaemonSet's revisions (HS-13 to HS-16a).
+/// Syncs a DaemonSet's revisions (HS-13 to HS-16a). `selected` is set as in [`sync_stateful_set`].
 pub(super) fn sync_daemon_set(
     input: &SyncInput,
     cx: &mut HistoryContext<'_>,

@@ -73,7 +73,8 @@ pub enum ControllerEvent {
 #[derive(Clone, Debug)]
 pub struct ReplicaSetController {
     pub config: ReplicaSetConfig,
-    /// Whether a terminating ReplicaSet lists its pods. That only affects its status, and takes quadratic time.
+    /// Whether the sync of a terminating ReplicaSet lists its pods. The list only affects its status, and rebuilding it
+    /// after every pod deletion takes quadratic time.
     pub(crate) counts_while_terminating: bool,
     pub(super) syncs: SyncQueue<Replay<SyncInput>>,
     pub(super) expectations: TrackingExpectations,
@@ -105,7 +106,7 @@ impl ReplicaSetController {
         &self.expectations
     }
 
-    /// The expectations, so that the replay of a recording can set them.
+    /// Mutable access to the expectations, for tests that replay a recording of the real controller.
     pub fn expectations_mut(&mut self) -> &mut TrackingExpectations {
         &mut self.expectations
     }

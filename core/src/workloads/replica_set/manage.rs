@@ -53,7 +53,7 @@ fn create_pods(
             size,
         });
         if facts.spec.template.labels.is_empty() {
-            // This sends no request and records no Event (RS-19a).
+            // A template without labels fails the batch without sending a request or recording an Event (RS-19a).
             first_error.get_or_insert(SyncError::NoTemplateLabels);
             batches.batch_done(size);
             continue;
@@ -84,7 +84,7 @@ fn create_pods(
                         cx.emit(SyncAction::Records(PodEvent::Created(pod.meta.name)));
                     }
                 }
-                // This counts as a success, so the expectations are not lowered (RS-15, RS-16).
+                // A terminating namespace counts as a success, so the expectations are not lowered (RS-15, RS-16).
                 Some(error) if error.is_namespace_terminating() => {}
                 Some(error) => {
                     let error = SyncError::from(error);
@@ -183,7 +183,7 @@ fn delete_pods(
     first_error.map_or(Ok(()), |error| Err(error.into()))
 }
 
-/// `getPodsToDelete` (RS-20). The pods are ranked only if some of them remain.
+/// `getPodsToDelete` (RS-20). Ranking is skipped if all pods are to be deleted.
 fn pods_to_delete(
     cx: &SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,

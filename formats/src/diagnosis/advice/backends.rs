@@ -11,6 +11,8 @@ use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::object::{GroupFailure, Name, Object};
 use std::sync::Arc;
 
+/// Explains deletions that a failing admission webhook blocks. `roots` are the blocked objects, and `obstacle` lists
+/// the requests that the webhook makes fail.
 pub(in crate::diagnosis) fn webhook(
     cx: &Context<'_>,
     obstacle: &Obstacle,
@@ -68,6 +70,7 @@ pub(in crate::diagnosis) fn webhook(
         message!(advice_risk_finalizer),
         removals.collect(),
     );
+    // Simulate a repaired webhook by deleting its configuration.
     let repaired = |remedy| Remedy {
         assumed: vec![delete(configuration, false)],
         simulated_only_deletion: Some(configuration.key()),
@@ -83,6 +86,7 @@ pub(in crate::diagnosis) fn webhook(
         .then(removals.map(repaired))
 }
 
+/// Explains `namespaces` whose deletion is blocked because discovery fails for one group version.
 pub(in crate::diagnosis) fn api(
     cx: &Context<'_>,
     failure: GroupFailure,
@@ -137,6 +141,7 @@ pub(in crate::diagnosis) fn api(
         .then(force.filter(|_| group_version.contains('/')))
 }
 
+/// Explains namespace deletions that are blocked because discovery as a whole fails with `error`.
 pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCause {
     let title = message!(advice_cause_discovery, error = cx.view.text(error));
     RootCause::stuck(
@@ -151,6 +156,7 @@ pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCaus
     ))
 }
 
+/// The command that lists a Service's EndpointSlices.
 fn endpoints(namespace: &str, service: &str) -> String {
     format!(
         "kubectl get endpointslices -n {} -l {}",
@@ -159,6 +165,7 @@ fn endpoints(namespace: &str, service: &str) -> String {
     )
 }
 
+/// The evidence that the Service `namespace/name` is missing or has no ready pod.
 fn backend(state: Option<Backend>, namespace: &str, name: &str) -> Option<Message> {
     Some(match state? {
         Backend::NoService => message!(advice_evidence_no_service, namespace = namespace, name = name),

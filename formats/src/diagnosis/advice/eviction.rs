@@ -16,16 +16,17 @@ use std::sync::Arc;
 pub(in crate::diagnosis) struct Stranded {
     pub(in crate::diagnosis) pod: Arc<Object>,
     pub(in crate::diagnosis) node: Arc<Object>,
+    /// The ID of the rule that explains why the pod remains.
     pub(in crate::diagnosis) rule: &'static str,
     pub(in crate::diagnosis) why: Message,
     /// Whether it tolerates the node's taints without a time limit.
     pub(super) tolerates: bool,
 }
 
-/// The numbers of nodes that are ready and not ready.
+/// The numbers of ready and not ready nodes in each zone.
 type Zones = Map<ZoneKey, [u32; 2]>;
 
-/// The stranded pods by node. DaemonSet pods and mirror pods are meant to stay on their node.
+/// Finds the [`Stranded`] pods, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
 pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) -> Map<Name, Vec<Stranded>> {
     let (mut zones, mut failed) = (Zones::default(), Map::default());
     for node in cx.view.list(NODE) {
@@ -77,7 +78,7 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
     by_node
 }
 
-/// The reason, and whether the pod tolerates the taint indefinitely.
+/// Explains why the pod remains on a tainted node, and returns whether it tolerates the taint indefinitely. Returns
 /// `None` if the node lifecycle controller has not added its NoExecute taint.
 fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
     let fields = cx.view.fields(node);

@@ -8,10 +8,12 @@ use kubeloupe_core::controllers::kinds::CRD;
 use kubeloupe_core::object::{Name, Object};
 use std::sync::Arc;
 
-/// Prints metadata only, because the object may be a Secret.
+/// The `kubectl get` flag for checking a terminating object. It prints metadata only, because the object may be a
+/// Secret.
 pub(super) const COLUMNS: &str =
     "-o custom-columns=UID:.metadata.uid,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers";
 
+/// Explains objects that are stuck because no controller removes `finalizer`.
 pub(in crate::diagnosis) fn abandoned(
     cx: &Context<'_>,
     finalizer: Name,
@@ -22,6 +24,7 @@ pub(in crate::diagnosis) fn abandoned(
         finalizers: vec![finalizer],
     });
     let removals: Vec<Edit> = removals.collect();
+    // A repaired operator deletes the objects that it manages, and then removes its finalizer.
     let inventories = cx.inventories.get_or_init(|| cx.run.inventories());
     let inventories = || objects.iter().filter_map(|object| inventories.get(&object.key()));
     let cleanup = inventories()
@@ -57,6 +60,7 @@ pub(in crate::diagnosis) fn abandoned(
     ))
 }
 
+/// Explains recent deletions that wait for `finalizer`, whose controller is assumed to be working.
 pub(in crate::diagnosis) fn finalizing(
     cx: &Context<'_>,
     finalizer: Name,
@@ -71,6 +75,7 @@ pub(in crate::diagnosis) fn finalizing(
     }
 }
 
+/// Explains deletions that are proceeding normally.
 pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let checks = cx.check("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(

@@ -33,7 +33,10 @@ pub(super) struct Context<'a> {
     /// The finished baseline run, in which no deletion is requested.
     pub(super) run: &'a ForecastRun,
     pub(super) options: &'a DiagnosisOptions,
+    /// The problems found in the input that make API requests fail, such as an unreachable webhook.
     pub(super) obstacles: &'a [Obstacle],
+    /// Caches [`ForecastRun::inventories`]: for each terminating Argo CD or Flux object, the deletions that its
+    /// operator will make, and whether that list is complete.
     pub(super) inventories: OnceLock<Map<ObjectKey, (Vec<Edit>, bool)>>,
 }
 
@@ -51,13 +54,14 @@ impl Context<'_> {
             .filter(move |(_, obstacle)| obstacle.source().is_none_or(exists))
     }
 
-    /// Whether an operator is probably still working on a deletion of this age. Without a clock, the age of a deletion
-    /// in the input is only a lower bound, and does not count.
+    /// Whether an operator is probably still working on a deletion of this age. If the time of the snapshot is unknown,
+    /// the age is only a lower bound, so no deletion counts as recent.
     fn is_recent(&self, age: Duration) -> bool {
         self.is_snapshot() && self.options.time_is_known && age < FINALIZER_TIMEOUT
     }
 
-    /// Like `is_recent`, and also true for a deletion that had not started or was in its grace period.
+    /// Whether the object's deletion is probably still in progress: when the snapshot was taken, it was recent, had not
+    /// started, or was in its grace period.
     pub(super) fn is_finalizing(&self, object: &Object) -> bool {
         let found = self
             .view
@@ -131,7 +135,8 @@ impl Context<'_> {
     }
 }
 
-/// A second deletion replaces the propagation policy, so this repeats the one in effect.
+/// Builds an edit that deletes the object with the propagation policy that is already in effect, because a second
+/// DELETE would replace that policy.
 fn delete(object: &Arc<Object>, force: bool) -> Edit {
     let policies = [
         (Name::ORPHAN, Policy::Orphan),

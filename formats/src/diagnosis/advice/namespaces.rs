@@ -1,5 +1,5 @@
 //! What the conditions and `spec.finalizers` of a Namespace report. Removing the namespace controller's own finalizer
-//! is never offered: it leaves the content in storage.
+//! is never offered, because that leaves the content in storage.
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
@@ -11,6 +11,7 @@ use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::object::{Name, Object, ResourceCount, Time};
 use std::sync::Arc;
 
+/// Explains a Namespace whose conditions report remaining `resources` that the input does not include.
 pub(in crate::diagnosis) fn unseen_content(
     cx: &Context<'_>,
     namespace: &Arc<Object>,
@@ -78,6 +79,7 @@ pub(in crate::diagnosis) fn unseen_content(
     )
 }
 
+/// Explains a Namespace whose content the API server refuses to delete.
 pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
     let title = message!(
         advice_cause_content_error,
@@ -101,6 +103,7 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
     .then(Remedy::manual(message!(advice_fix_content_error), Vec::new()))
 }
 
+/// Explains Namespaces that are stuck because no controller removes `finalizer` from `spec.finalizers`.
 pub(in crate::diagnosis) fn spec_finalizer(
     cx: &Context<'_>,
     finalizer: Name,

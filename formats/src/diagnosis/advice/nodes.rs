@@ -13,7 +13,8 @@ use std::sync::Arc;
 
 pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
 
-/// `pods` are terminating and wait for the node's kubelet.
+/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet, and `stranded` have
+/// not been evicted.
 pub(in crate::diagnosis) fn failed(
     cx: &Context<'_>,
     node: Name,
@@ -61,9 +62,10 @@ pub(in crate::diagnosis) fn failed(
         "-o wide",
     ));
 
-    // A kubelet finishes a pod with the same request as a forced deletion.
+    // Simulate a repaired kubelet with forced deletions: a kubelet sends the same request once it has stopped a pod.
     let stops: Vec<Edit> = pods.iter().map(|pod| delete(pod, true)).collect();
-    // A stale Lease alone can be clock skew, so a pod on a Ready node gets its whole grace period.
+    // On a Ready node, offer to force-delete a pod only after its grace period, because a stale Lease alone can be due
+    // to clock skew.
     let forced = pods
         .iter()
         .filter(|pod| ready["status"] != "True" || age(pod).0 >= 0 || !cx.is_snapshot())

@@ -9,9 +9,10 @@ use kubeloupe_core::analyse::diagnosis::{
 };
 use kubeloupe_core::object::{Name, ObjectKey};
 
+/// The `kubectl get` flags that print an object's owner references.
 const OWNERS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
 
-/// The wait is one edge of a cycle of foreground deletions.
+/// Explains a cycle of foreground deletions that wait for each other. `wait` is one edge of the cycle.
 pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause {
     let (owner, dependent) = (&wait.object, wait.target.as_ref().unwrap_or(&wait.object));
     let blocking = dependent
@@ -48,7 +49,7 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
     }))
 }
 
-/// Each of `waits` leads to a dependent that the garbage collector cannot process.
+/// Explains an owner that waits for dependents that the garbage collector cannot process: the targets of `waits`.
 pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
     let checks = cx.check(
         "get",
@@ -70,7 +71,7 @@ pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait])
     ))
 }
 
-/// The findings have the same problem and outcome.
+/// Explains invalid owner references. All `findings` must have the same problem and outcome.
 pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
     let mut checks = cx.check("get", findings.iter().map(|finding| &finding.object), OWNERS);
@@ -109,7 +110,8 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
         ..RootCause::stuck(id, title, message!(advice_confirm_references), checks)
     };
     match id {
-        // This is every background deletion in progress, and every dump that a label selector has filtered.
+        // Offer no remedy: owners are also absent during any background deletion, and in any dump that was filtered by
+        // a label selector.
         "owner-absent" => cause,
         "ownership-cycle" => cause.then(remedy(
             FixGoal::Repairs,
@@ -161,7 +163,7 @@ fn owner_check(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     ))
 }
 
-/// The findings lack the same information.
+/// Explains findings that cannot be verified. All of them must lack the same information.
 pub(in crate::diagnosis) fn unverified(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
     let cause = match missing_command(cx.view.cluster, first) {
