@@ -1,4 +1,4 @@
-//! Root causes and their steps, independent of language.
+//! Root causes and their remedies, independent of language.
 
 use crate::text::Lang;
 use kubeloupe_core::analyse::diagnosis::{Edit, Fix, FixGoal, Outcome, TrialResult};
@@ -73,6 +73,8 @@ impl RootCause {
         self
     }
 
+    /// Appends a remedy. If it aims to remove objects, and is the first remedy or has a `simulated_only_deletion`, its
+    /// edits become the `resolution`.
     pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
             if remedy.aim == FixGoal::Frees
@@ -86,9 +88,11 @@ impl RootCause {
     }
 }
 
+/// One way to resolve a [`RootCause`]. The report shows it as a `fix` or `force` step.
 #[derive(Clone, Debug)]
 pub(super) struct Remedy {
     pub(super) instruction: Message,
+    /// Whether the remedy bypasses the cause instead of repairing it.
     pub(super) forces: bool,
     pub(super) risk: Option<Message>,
     pub(super) aim: FixGoal,
@@ -101,6 +105,7 @@ pub(super) struct Remedy {
     /// An object that `assumed` deletes only to simulate a repair, such as a webhook configuration. The real repair
     /// keeps it.
     pub(super) simulated_only_deletion: Option<ObjectKey>,
+    /// The result of simulating the remedy. `None` if it has not been simulated.
     pub(super) trial: Option<TrialResult>,
 }
 

@@ -128,7 +128,7 @@ impl Findings {
             warnings: Vec::new(),
             notes: Vec::new(),
         };
-        // No later step warns about the deletions that proceed on their own.
+        // Warn here about the data lost by deletions that need no remedy or have none, because no later step does.
         let findings = cause
             .findings
             .iter()
@@ -189,7 +189,8 @@ impl Findings {
         step
     }
 
-    /// Adds the warnings for deleting these objects, and returns the volumes and claims that they name.
+    /// Adds data loss warnings for the `deleted` objects and the `destroyed` volumes to `step`. Returns the volumes and
+    /// claims that the warnings name.
     fn warn(
         &self,
         step: &mut StepReport,
@@ -234,12 +235,12 @@ impl Findings {
                 finding.outcome == Outcome::Stuck || finding.problem == Problem::Terminating
             });
         let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
-        let now = || trial.removed.values().chain(trial.terminating.values());
-        let deleted: Vec<_> = now().chain(trial.later.values()).collect();
+        let immediate = || trial.removed.values().chain(trial.terminating.values());
+        let deleted: Vec<_> = immediate().chain(trial.later.values()).collect();
         let data_loss = self.warn(step, &deleted, &trial.destroyed, lang);
         let effects = EffectsReport {
-            frees: names(&mut now().filter(|object| stuck.contains(&object.key()))),
-            deletes: names(&mut now().filter(|object| !stuck.contains(&object.key()))),
+            frees: names(&mut immediate().filter(|object| stuck.contains(&object.key()))),
+            deletes: names(&mut immediate().filter(|object| !stuck.contains(&object.key()))),
             deletes_later: names(&mut trial.later.values()),
             data_loss,
         };

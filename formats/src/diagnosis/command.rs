@@ -73,7 +73,7 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
                 ))
             )
         }
-        // Re-creating an object deletes everything that depends on it.
+        // No command is offered for these. In particular, re-creating an object deletes all its dependents.
         Edit::Recreate(_) | Edit::RepairWholeDiscovery => return None,
     })
 }

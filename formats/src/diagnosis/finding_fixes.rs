@@ -1,4 +1,4 @@
-//! Derives the `fixes` of each finding from the vetted remedies of its causes.
+//! Derives the `fixes` of each finding from the remedies of its causes.
 
 use super::cause::RootCause;
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Fix, FixGoal};
@@ -6,12 +6,13 @@ use kubeloupe_core::object::Name;
 use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_core::{Map, Set};
 
-/// The indexes of the causes and remedies that one fix is made of.
+/// The remedies that one fix is made of, each as the index of a cause and the index of a remedy of that cause.
 pub(super) type Origins = Vec<(usize, usize)>;
 
 /// Replaces the fixes of every finding, and returns their origins.
 pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
-    // Edits of an object that is in no chain of blockers, such as an APIService, are keyed by the empty UID.
+    // Group the edits by cause index, remedy index and the UID of the edited object. Edits of a webhook configuration
+    // or an APIService use the empty UID, because these objects are in no chain of blockers.
     let mut edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
     let mut causes_of = vec![Vec::new(); findings.len()];
     for (cause_index, cause) in causes.iter().enumerate() {
@@ -31,7 +32,7 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
             causes_of[index].push(cause_index);
         }
     }
-    let origins = findings.iter_mut().zip(causes_of).map(|(finding, own)| {
+    let origins = findings.iter_mut().zip(causes_of).map(|(finding, own_causes)| {
         let (key, uid) = (finding.object.key(), finding.object.meta.uid);
         let targets = finding
             .chain
@@ -39,15 +40,17 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
             .filter_map(|link| Some(link.blocker.target()?.uid));
         let involved: Set<Name> = [Name::EMPTY, uid].into_iter().chain(targets).collect();
         let mut fixes: Vec<(Fix, Origins)> = Vec::new();
-        let mut freeing = (
+        // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
+        // object in the simulation.
+        let mut combined = (
             Fix {
                 aim: FixGoal::Frees,
                 edits: Vec::new(),
             },
             Origins::new(),
         );
-        let mut frees = finding.more_links == 0;
-        for cause_index in own {
+        let mut is_complete = finding.more_links == 0;
+        for cause_index in own_causes {
             let mut remedies = causes[cause_index].remedies.iter().enumerate();
             if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[cause_index].id) {
                 fixes.extend(remedies.filter_map(|(step, remedy)| {
@@ -68,24 +71,27 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
             }
             let chosen = remedies.find_map(|(step, remedy)| {
                 let trial = remedy.trial.as_ref()?;
-                let own: Vec<_> = involved
+                let own_edits: Vec<_> = involved
                     .iter()
                     .filter_map(|uid| edits.get(&((cause_index, step), *uid)))
                     .flatten()
                     .collect();
-                (!own.is_empty() && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
-                    .then_some((step, own))
+                (!own_edits.is_empty()
+                    && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
+                .then_some((step, own_edits))
             });
-            frees &= chosen.is_some();
-            if let Some((step, own)) = chosen {
-                own.into_iter()
-                    .for_each(|edit| merge_edit(&mut freeing.0.edits, edit));
-                freeing.1.push((cause_index, step));
+            is_complete &= chosen.is_some();
+            if let Some((step, own_edits)) = chosen {
+                own_edits
+                    .into_iter()
+                    .for_each(|edit| merge_edit(&mut combined.0.edits, edit));
+                combined.1.push((cause_index, step));
             }
         }
-        if frees && !freeing.1.is_empty() {
-            // A deletion changes the finalizers that a patch of the same object tests.
-            let patched: Set<_> = freeing
+        if is_complete && !combined.1.is_empty() {
+            // Delete an object only after patching it, because the deletion changes the finalizers that the patch
+            // tests.
+            let patched: Set<_> = combined
                 .0
                 .edits
                 .iter()
@@ -94,10 +100,10 @@ pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<
                 .map(|object| object.key())
                 .collect();
             sort_by_key(
-                &mut freeing.0.edits,
+                &mut combined.0.edits,
                 |edit| matches!(edit, Edit::Delete { object, .. } if patched.contains(&object.key())),
             );
-            fixes.insert(0, freeing);
+            fixes.insert(0, combined);
         }
         let origins;
         (finding.fixes, origins) = fixes.into_iter().unzip();

@@ -75,7 +75,8 @@ impl<'a> WaitGraph<'a> {
                 depths.insert(from, edge.map(|_| path.len()));
                 let Some(&(to, wait)) = edge else { continue };
                 path.push((from, next_edge + 1));
-                // An ephemeral claim waits for its pod only until the kubelet has stopped the pod.
+                // Ignore a wait for a pod in its grace period: an ephemeral claim waits for its pod only until the
+                // kubelet has stopped the pod.
                 if !is_reference(&wait)
                     && wait
                         .target

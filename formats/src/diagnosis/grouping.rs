@@ -1,4 +1,4 @@
-//! Assigns every finding to its root causes, and corrects its outcome with their evidence.
+//! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
 use super::advice::eviction::{Stranded, stranded};
 use super::advice::{Context, finalizers, references};
@@ -26,7 +26,7 @@ pub(super) const STRANDED: Problem = Problem::Follows(Reason::Evicted);
 pub(super) struct Grouping {
     /// The most urgent first.
     pub(super) causes: Vec<RootCause>,
-    /// Why each stranded pod has not been evicted.
+    /// For each pod that remains on a failed node, why it has not been evicted.
     pub(super) stranded: Map<ObjectKey, Message>,
     /// The number of findings outside the selected namespace.
     pub(super) hidden: usize,
@@ -97,6 +97,7 @@ pub(super) fn is_in(cluster: &kubeloupe_core::apiserver::Cluster, object: &Objec
         })
 }
 
+/// The sort key of a cause. 0 is the most urgent.
 fn urgency(cause: &RootCause) -> u8 {
     match (cause.outcome, cause.id) {
         (Outcome::Stuck, _) | (_, "node-down") => 0,
@@ -123,8 +124,8 @@ fn stranded_finding(stranded: &Stranded) -> Finding {
     }
 }
 
-/// Adds the input's Namespace conditions to the chains of blockers. The simulated namespace controller overwrites the
-/// conditions that explain an obstacle, so the chains lack them.
+/// Adds the input's Namespace conditions to the chains of blockers. The chains lack them, because the simulated
+/// namespace controller overwrites conditions that report something it does not simulate, such as a failing webhook.
 fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
     let holds = cx.active_obstacles().flat_map(|(_, obstacle)| {
         obstacle
@@ -217,6 +218,7 @@ fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(Roo
     }
 }
 
+/// Findings in the same group share a cause. See [`remaining_causes`].
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum Group {
     /// The problem's id, the outcome, and the owner's kind.
@@ -227,7 +229,7 @@ enum Group {
     InProgress,
 }
 
-/// The causes that are not in the wait graph.
+/// The causes that are not in the wait graph. `assigned` has the indexes of the findings that already have a cause.
 fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize>) -> Vec<RootCause> {
     let reference = |finding: &Finding| {
         let kind = match &finding.problem {

@@ -41,11 +41,12 @@ pub struct Findings {
     cluster: Cluster,
     diagnosis: Diagnosis,
     grouping: grouping::Grouping,
-    /// The origins of each fix of each finding.
+    /// For each fix of each finding, the remedies that it is made of.
     origins: Vec<Vec<finding_fixes::Origins>>,
     at_risk: data_loss::DataAtRisk,
     /// Whether the input has timestamps after the time of the snapshot.
     has_future_timestamps: bool,
+    /// Blockers that the input reveals but no simulated controller models, such as a failing webhook.
     obstacles: Vec<crate::snapshot::obstacles::Obstacle>,
     options: DiagnosisOptions,
 }
@@ -133,6 +134,7 @@ impl Findings {
         (remedy.trial.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.fix())
     }
 
+    /// The time of the snapshot in RFC 3339 format, if it is known.
     fn now(&self) -> Option<String> {
         Some(self.options.epoch?.timestamp(Time::START))
     }

@@ -11,7 +11,7 @@ use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::object::{Duration, Time};
 
-// How many of each are printed. The JSON report has all of them.
+// How many entries of each list are printed. The JSON report has all of them.
 const MAX_CAUSES: usize = 50;
 const MAX_FINDINGS: usize = 8;
 const MAX_COMMANDS: usize = 10;
@@ -36,6 +36,7 @@ impl ReportWriter {
         self.text.push('\n');
     }
 
+    /// Adds a line that counts the entries that are not shown, if there are any.
     fn omitted(&mut self, style: (&str, &str), total: usize, shown: usize) {
         if total > shown {
             self.line(

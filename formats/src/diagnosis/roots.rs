@@ -1,4 +1,4 @@
-//! Classifies the leaves and cycles of the wait graph.
+//! Finds the root causes of stuck deletions by classifying the leaves and cycles of the [`WaitGraph`].
 
 use super::advice::eviction::Stranded;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
@@ -13,12 +13,14 @@ use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
 use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
-/// Waits with the same root have one cause.
+/// What a chain of [`Wait`]s ends at. Waits with the same root share one [`RootCause`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Root {
-    /// An index into the obstacles.
+    /// A blocker that no simulated controller models, such as a failing webhook, by its index in `Context::obstacles`.
     Obstacle(usize),
+    /// No controller removes this finalizer.
     Finalizer(Name),
+    /// The deletion is recent, so this finalizer's controller is assumed to be working.
     Finalizing(Name),
     SpecFinalizer(Name),
     Node(Name),
@@ -28,15 +30,21 @@ enum Root {
         overdue: bool,
     },
     VolumeBound,
+    /// Discovery of one group version fails.
     Api(GroupFailure),
+    /// Discovery as a whole fails with this error.
     Discovery(Name),
+    /// Objects wait for each other. The number only distinguishes cycles.
     Cycle(usize),
+    /// This owner waits for dependents that the garbage collector cannot process.
     InvalidDependent(ObjectKey),
+    /// Only another DELETE request removes the object.
     Interrupted,
     Unexplained,
 }
 
-/// The causes of the waits and of the stranded pods, each with the objects that it blocks.
+/// The causes of `waits` and of the pods that remain on failed nodes (`stranded`, by node name). Each cause comes with
+/// the objects that it blocks.
 pub(super) fn causes(
     cx: &Context<'_>,
     waits: &[Wait],
@@ -45,7 +53,7 @@ pub(super) fn causes(
     let graph = WaitGraph::new(waits);
     let mut holds: Map<ObjectKey, Vec<(usize, HeldRequest)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
-        // A stalled controller is reported by its finalizer.
+        // Skip the updates of a stalled controller. It is reported through the finalizer that it does not remove.
         for (object, held) in obstacle
             .holds
             .iter()
@@ -96,7 +104,7 @@ pub(super) fn causes(
     causes.collect()
 }
 
-/// Whether the wait is only a symptom of the requests that an obstacle blocks.
+/// Whether `wait` is only a symptom of the failure of the request `held`.
 fn explains(held: HeldRequest, wait: &Wait) -> bool {
     match wait.blocker {
         Blocker::Finalizer(_) => held == HeldRequest::Update,

@@ -1,4 +1,4 @@
-//! Computes a diagnosis in slices.
+//! Computes a diagnosis in short slices of work, so that the caller can show progress.
 
 use super::advice::Context;
 use super::advice::nodes::LEASE;
@@ -79,7 +79,9 @@ impl DiagnosisRun {
         }
     }
 
-    /// Diagnoses a later state of the same simulation. It keeps the evidence that the simulated controllers overwrite.
+    /// Diagnoses a later state of the simulation that `earlier` diagnosed. Blockers that only the original input
+    /// reveals, such as a failing webhook, are taken from `earlier`, because the simulated controllers overwrite the
+    /// conditions that report them.
     pub fn after(baseline: ForecastRun, earlier: &Findings) -> Self {
         DiagnosisRun {
             obstacles: Some(earlier.obstacles.clone()),
@@ -135,7 +137,8 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace
         {
             let related = related(causes, cause_index, &findings.diagnosis.findings);
             let result = trial(baseline, &fix, &related, pace).await;
-            // Forcing often makes the same requests as the controller that it replaces.
+            // Reuse the result for all remedies with the same edits. Removing a finalizer by hand, for example, is the
+            // same edit as the one that simulates a repair of its controller.
             for remedy in causes[cause_index]
                 .remedies
                 .iter_mut()
@@ -152,7 +155,8 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace
     findings.origins = finding_fixes::assign(&mut findings.diagnosis.findings, causes);
 }
 
-/// Finds the problems of a finished run and their causes. Without `obstacles`, it looks for them in the input.
+/// Finds the problems of a finished run and their causes. `obstacles` are the blockers that no simulated controller
+/// models, such as a failing webhook. If it is `None`, they are looked for in the input.
 async fn analyse(
     run: &ForecastRun,
     mut options: DiagnosisOptions,
@@ -168,16 +172,16 @@ async fn analyse(
         .unwrap_or_default();
     let view = View::new(&cluster, run.objects(), &listed);
     pace.spend(count).await;
-    // Kubelets and leaders renew their Leases every few seconds. An older Lease is abandoned and does not indicate the
-    // time.
+    // A recently renewed Lease confirms the time of the snapshot, because kubelets and leaders renew theirs every few
+    // seconds. An older Lease is abandoned and confirms nothing.
     options.time_is_known |= view
         .list(LEASE)
         .filter_map(|lease| options.since(&view.fields(lease)["spec"]["renewTime"]))
         .any(|age| age <= Duration::from_secs(20));
     // A scenario has its own clock.
     options.time_is_known |= !run.world().config().is_snapshot();
-    let is_input = obstacles.is_none() && run.world().config().is_snapshot();
-    let obstacles = if is_input {
+    let is_original_snapshot = obstacles.is_none() && run.world().config().is_snapshot();
+    let obstacles = if is_original_snapshot {
         obstacles::find(&view)
     } else {
         obstacles.unwrap_or_default()
@@ -197,7 +201,7 @@ async fn analyse(
     let view = &cx.view;
     vetting::before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
     let at_risk = DataAtRisk::new(view, pace).await;
-    let has_future_timestamps = is_input
+    let has_future_timestamps = is_original_snapshot
         && view.objects().any(|object| {
             object.meta.creation_timestamp.max(
                 object

@@ -12,7 +12,8 @@ use kubeloupe_core::object::ObjectKey;
 /// time would be quadratic.
 const MAX_SIMULATED: usize = 50;
 
-/// Removes the remedies that the input does not justify. Commands are built from the objects as they are in the input.
+/// Removes the remedies that the input does not justify, before any is simulated. It also replaces the object in each
+/// edit with its state in the input, from which the commands are built.
 pub(super) fn before_trials(
     view: &View<'_>,
     findings: &[Finding],
@@ -46,7 +47,8 @@ pub(super) fn before_trials(
                 is_verified && !(changes_owners && unverified.contains(&found.key()))
             })
         });
-        // In a snapshot, a deletion that has not started may be an artefact of incomplete input.
+        // Offer no command to finish a deletion that has not started in the snapshot. It may be an artefact of
+        // incomplete input.
         let has_started = |key| !is_snapshot || view.get(key).is_some_and(|found| found.meta.is_deleting());
         let mut affected = cause.findings.iter().map(|index| &findings[*index]);
         let (is_real, is_webhook) = (
@@ -78,6 +80,7 @@ pub(super) fn before_trials(
 }
 
 /// Removes the commands that failed in the simulation. The rest of their remedy must then be simulated again.
+/// `survives` returns whether an object is kept even without a remedy.
 pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
     retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
         let Some(trial) = &remedy.trial else { return true };
@@ -94,7 +97,8 @@ pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) ->
     });
 }
 
-/// A remedy that loses all its commands is removed, and `reason` is added to the evidence.
+/// Removes the edits that `keep` rejects, and the remedies that lose all their edits. If any edit is removed, `reason`
+/// is added to the evidence.
 fn retain_edits(cause: &mut RootCause, reason: Message, keep: impl Fn(&Remedy, &mut Edit) -> bool) {
     let mut withheld = false;
     cause.remedies.retain_mut(|remedy| {

@@ -11,8 +11,8 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     let mut reader = Reader {
         tokens: Tokens::new(source, text, limits),
         peeked: None,
-        nodes: limits.get(Limit::Objects),
-        edges: limits.get(Limit::Objects).saturating_mul(8),
+        max_nodes: limits.get(Limit::Objects),
+        max_edges: limits.get(Limit::Objects).saturating_mul(8),
         graph: DotGraph::default(),
         uids: SortedMap::new(),
     };
@@ -60,8 +60,8 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
 struct Reader<'t> {
     tokens: Tokens<'t>,
     peeked: Option<(usize, Token)>,
-    nodes: u64,
-    edges: u64,
+    max_nodes: u64,
+    max_edges: u64,
     graph: DotGraph,
     /// Maps node ids to uids where the two differ.
     uids: SortedMap<String, String>,
@@ -82,10 +82,10 @@ impl Reader<'_> {
         }
     }
 
-    /// Consumes the next token if it equals `token`, and returns whether it did.
-    fn consume_if(&mut self, mark: &Token) -> Result<bool, LoadError> {
+    /// Consumes the next token if it equals `expected`, and returns whether it did.
+    fn consume_if(&mut self, expected: &Token) -> Result<bool, LoadError> {
         let next = self.take()?;
-        if next.as_ref().is_some_and(|(_, token)| token == mark) {
+        if next.as_ref().is_some_and(|(_, token)| token == expected) {
             return Ok(true);
         }
         self.peeked = next;
@@ -94,14 +94,14 @@ impl Reader<'_> {
 
     /// Reads a header such as `strict digraph full {`.
     fn header(&mut self) -> Result<(), LoadError> {
-        let mut seen = false;
+        let mut seen_digraph = false;
         loop {
             match self.expect()? {
-                (_, Token::Punctuation('{')) if seen => return Ok(()),
-                (_, Token::Text(word)) if seen || word == "strict" => {
-                    seen |= word == "digraph";
+                (_, Token::Punctuation('{')) if seen_digraph => return Ok(()),
+                (_, Token::Text(word)) if seen_digraph || word == "strict" => {
+                    seen_digraph |= word == "digraph";
                 }
-                (_, Token::Text(word)) if word == "digraph" => seen = true,
+                (_, Token::Text(word)) if word == "digraph" => seen_digraph = true,
                 (at, _) => return Err(self.tokens.syntax_error(at, "expected a digraph".to_owned())),
             }
         }
@@ -136,8 +136,8 @@ impl Reader<'_> {
             return Ok(true);
         }
         for pair in ends.windows(2) {
-            if self.graph.edges.len() as u64 >= self.edges {
-                return Err(self.tokens.limit_error(at, Limit::Objects, self.edges));
+            if self.graph.edges.len() as u64 >= self.max_edges {
+                return Err(self.tokens.limit_error(at, Limit::Objects, self.max_edges));
             }
             self.graph.edges.push(DotEdge {
                 dependent: pair[0].clone(),
@@ -216,8 +216,8 @@ impl Reader<'_> {
                     self.graph.vertices.insert(uid, vertex);
                 }
             }
-            None if self.graph.vertices.len() as u64 >= self.nodes => {
-                return Err(self.tokens.limit_error(at, Limit::Objects, self.nodes));
+            None if self.graph.vertices.len() as u64 >= self.max_nodes => {
+                return Err(self.tokens.limit_error(at, Limit::Objects, self.max_nodes));
             }
             None => {
                 self.graph.vertices.insert(uid, vertex);

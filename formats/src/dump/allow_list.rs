@@ -1,4 +1,4 @@
-//! Copies the fields that controllers declare into compact JSON while parsing. Everything else is skipped.
+//! Copies the fields that the simulated controllers read into compact JSON while parsing. Everything else is skipped.
 
 use crate::input::{Failed, MapReader, Seed, SeqReader, Token};
 use crate::json::write_text;
@@ -21,6 +21,7 @@ pub(super) const UNREAD_KEYS: &[&str] = &[
 #[derive(Default)]
 pub(super) struct Filter {
     children: Vec<(&'static str, Filter)>,
+    /// Only the presence of the value matters, so it is replaced with `{}`, `[]` or `null`.
     presence_only: bool,
     /// This field alone does not cause the enclosing array element to be kept.
     incidental: bool,
@@ -145,7 +146,7 @@ impl Captured {
         self.0.is_empty()
     }
 
-    /// Takes the object out, unless it is empty.
+    /// Returns the JSON object with its braces and clears `self`. Returns `None` if there are no fields.
     pub(super) fn take(&mut self) -> Option<String> {
         (!self.0.is_empty()).then(|| ["{", &std::mem::take(&mut self.0), "}"].concat())
     }
@@ -165,7 +166,8 @@ fn write_key(json: &mut String, key: &str) {
     json.push(':');
 }
 
-/// Appends the allowed part of a value. The result is whether it is worth keeping as an array element.
+/// Appends the allowed part of a value to a JSON string. Returns whether an enclosing array keeps the value, which it
+/// does unless the value has no allowed fields or only `incidental` ones.
 struct Copy<'a>(&'a Filter, &'a mut String);
 
 impl Seed for Copy<'_> {

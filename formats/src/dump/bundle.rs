@@ -24,6 +24,7 @@ pub(super) fn is_error_list(path: &str) -> bool {
 
 /// Sets the kind of the objects that have none, where the path of their file shows it.
 pub(super) fn complete_kinds(collector: &mut Collector, names: &Names, kinds: &Kinds) {
+    // The index of the last source, and the kind that its path implies.
     let mut file = None;
     for draft in collector
         .drafts

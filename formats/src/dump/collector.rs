@@ -26,6 +26,7 @@ pub(crate) struct Collector {
     pub(super) open: Option<PartialDocument>,
     /// The number of Nodes read. It is only counted if [`Options::nodes`](super::Options::nodes) is set.
     pub(super) nodes: usize,
+    /// The names of the sources, in order. The last is the current one.
     pub(super) sources: Vec<String>,
     pub(super) source: SourceNotes,
     pub(super) pages: Vec<Page>,
@@ -41,7 +42,7 @@ pub(crate) struct Collector {
     more_skipped: u64,
     /// For each reason to skip a file: the first such file, and the count.
     skipped_files: Vec<(FileSkipReason, String, u64)>,
-    /// The numbers of notes and drafts that are known not to need a line number.
+    /// How many notes and how many drafts, from the start, have a line number or need none.
     located: (usize, usize),
 }
 

@@ -44,7 +44,7 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     }
 
     fn unread_keys(&self) -> &'static [&'static str] {
-        // The workload controllers hash whole pod templates.
+        // Skip nothing if the workload controllers run, because they hash whole pod templates.
         if self.context.workloads { &[] } else { UNREAD_KEYS }
     }
 
@@ -221,6 +221,7 @@ impl Seed for Document<'_, '_> {
 /// A partly read document. Whether it is an object or a list is often known only at its end, because kubectl prints
 /// `items` before `kind`.
 pub(super) struct PartialDocument {
+    /// The indexes in the collector at which this document's drafts and notes begin.
     first_draft: usize,
     first_note: usize,
     api_version: Name,
@@ -357,7 +358,8 @@ impl PartialDocument {
         }
         let is_top_level_list = self.has_items && !named && (self.depth, item) == (0, 0);
         if context.yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
-            // A scenario may list a file that was written by hand in this form.
+            // This is an error in a dump, which is what `repairs_uids` indicates. In a file that a scenario lists, it
+            // is only a warning, because a hand-written list may omit its kind.
             if collector.repairs_uids {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }

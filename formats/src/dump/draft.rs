@@ -27,6 +27,7 @@ pub(crate) enum DraftFields {
 /// Where a draft was read, for notes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Origin {
+    /// An index into `Collector::sources`.
     pub(crate) source: u32,
     pub(crate) document: u32,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
@@ -42,6 +43,7 @@ impl Draft {
     }
 }
 
+/// The kind-specific fields of a [`Draft`], which become its [`Facts`](kubeloupe_core::object::Facts).
 #[derive(Default)]
 pub(crate) enum DraftFacts {
     #[default]
@@ -60,8 +62,10 @@ pub(crate) enum DraftFacts {
     /// Labels of the pod template of a ReplicationController or Job, sorted.
     Template(Vec<(Name, Name)>),
     Lease {
+        /// `spec.renewTime`.
         renewed: i64,
-        /// The node controllers read it, so it becomes a [`Facts::Lease`](kubeloupe_core::object::Facts::Lease).
+        /// Whether the node controllers run, in which case it becomes a
+        /// [`Facts::Lease`](kubeloupe_core::object::Facts::Lease).
         kept: bool,
     },
     /// An APIService that is not available.
@@ -87,6 +91,7 @@ pub(crate) struct DraftDefinition {
     pub(crate) kind: Name,
     pub(crate) plural: Name,
     pub(crate) namespaced: bool,
+    /// The name of each version, and whether it is served.
     pub(crate) versions: Vec<(Name, bool)>,
     pub(crate) short_names: Vec<Name>,
 }

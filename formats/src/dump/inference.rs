@@ -27,7 +27,8 @@ const KUBELET: &str = "kubeletVersion";
 const HASH: &str = "pod-template-hash";
 
 impl InferredVersion {
-    /// Combines the newest kubelet's minor with ReplicaSets' templates and hash labels, newest first.
+    /// Infers the version from the minor of the newest kubelet, and from the pod template and `pod-template-hash` label
+    /// of each ReplicaSet, newest first.
     ///
     /// Both are lower bounds: a kubelet is never newer than the API server, and a ReplicaSet keeps its label across
     /// upgrades. The higher bound wins.
@@ -39,9 +40,9 @@ impl InferredVersion {
         let hashed = replica_sets
             .take(REPLICA_SETS_EXAMINED)
             .filter_map(|(template, label)| {
-                let makers =
+                let sources =
                     find_hash_sources(&template, Form::Stored, label, DEFAULT_MAX_COLLISION_COUNT).ok()?;
-                Some((makers.last()?.minor, makers.first()?.minor))
+                Some((sources.last()?.minor, sources.first()?.minor))
             });
         let (minor, from) = match (kubelet, hashed.max()) {
             (Some(kubelet), Some((oldest, _))) if oldest > kubelet => (oldest, HASH),

@@ -8,6 +8,7 @@ const GRACE_NS: i64 = 50_000_000_000;
 #[derive(Default)]
 pub(super) struct Leases {
     newest: Option<i64>,
+    /// The name of each node, and when its Lease was last renewed.
     node_leases: Vec<(Name, i64)>,
 }
 
@@ -22,7 +23,7 @@ impl Leases {
 
     /// The nodes whose kubelets stopped renewing their leases.
     pub(super) fn silent(&self, now: crate::epoch::Epoch) -> Vec<Name> {
-        // A Lease that is newer than the dump comes from a fast clock.
+        // Limit the newest renewal to the time of the dump. A later one comes from a clock that runs fast.
         let newest = self
             .newest
             .unwrap_or_default()

@@ -67,12 +67,13 @@ pub struct Dump {
     /// Nodes whose kubelets had stopped renewing their Leases, and so confirm no pod deletions
     /// (`Config::silent_nodes`).
     pub silent_nodes: Vec<Name>,
-    /// Owner references whose uids were guessed by kind and name (`Config::guessed_owners`).
+    /// Pairs of a dependent's uid and an owner uid that was guessed from the reference's kind and name
+    /// (`Config::guessed_owners`).
     pub guessed_owners: Vec<(Name, Name)>,
 }
 
 impl Dump {
-    /// Adds the dump's silent nodes, unconfirmed pods and guessed owners to `config`.
+    /// Adds [`Self::silent_nodes`], [`Self::guessed_owners`] and the pods whose termination is overdue to `config`.
     pub fn config(&self, mut config: Config) -> Config {
         config.silent_nodes.extend(self.silent_nodes.iter().copied());
         config

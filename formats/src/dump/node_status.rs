@@ -27,7 +27,7 @@ fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
     })
 }
 
-/// Pod templates are not kept, so only kubelet versions are available.
+/// Infers the Kubernetes version from the kubelet versions alone, because pod templates are not kept.
 pub(super) fn infer_version(names: &Names, drafts: &[Draft]) -> Option<InferredVersion> {
     let minors = statuses(names, drafts)
         .filter_map(|status| parse_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));

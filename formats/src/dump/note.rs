@@ -155,9 +155,10 @@ impl Note {
     }
 }
 
-/// The decoded form of a [`Note`]; see [`Note::kind`].
+/// What a [`Note`] means; see [`Note::kind`]. `Note` cannot gain variants without breaking callers, so some notes are
+/// encoded in a variant that has another purpose.
 pub(crate) enum NoteKind {
-    /// The note encodes no newer kind. Match on its variant directly.
+    /// The note means what its variant says. Match on the variant directly.
     Basic,
     /// A file was read despite this issue.
     Warning(Issue),

@@ -20,7 +20,7 @@ pub(crate) struct Page {
 pub(super) fn incomplete(pages: &[Page]) -> Vec<(&Page, u64)> {
     let mut lists: BTreeMap<_, Vec<&Page>> = BTreeMap::new();
     for (index, page) in pages.iter().enumerate() {
-        // Without a resourceVersion, pages cannot be matched.
+        // A page without a resourceVersion cannot be matched to others, so it counts as a list of its own.
         let alone = (page.list.1 == 0).then_some(index);
         lists.entry((&page.list, alone)).or_default().push(page);
     }

@@ -86,10 +86,10 @@ impl<'a> DumpReader<'a> {
         self.feed.add(name.into(), bytes.into(), true);
     }
 
-    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. `found` is as for
-    /// [`Self::add_found`].
-    pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, found: bool) {
-        self.feed.add_streamed(name.into(), size, found);
+    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. With `skip_if_invalid`,
+    /// the source is treated as in [`Self::add_found`].
+    pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
+        self.feed.add_streamed(name.into(), size, skip_if_invalid);
     }
 
     /// The streamed source whose next chunk is needed to continue, numbered from 0 in the order in which they were
@@ -177,7 +177,7 @@ impl<'a> DumpReader<'a> {
         for drafts in self.collector.drafts.chunks(256) {
             let newest = super::node_status::newest(names, drafts);
             self.collector.newest = self.collector.newest.max(newest);
-            // Each Node's status is parsed.
+            // A chunk with Nodes counts as more work, because each Node's status is parsed.
             pace.spend(drafts.len() * if newest.is_some() { 32 } else { 1 })
                 .await;
         }

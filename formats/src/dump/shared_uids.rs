@@ -1,5 +1,7 @@
-//! The API server gives every object a uid of its own. Entries of a dump that share one are either one object that
-//! several API groups serve, or were anonymized.
+//! Repairs uids that several entries of a dump share.
+//!
+//! The API server gives every object a uid of its own. Entries that share one are either aliases (one object that
+//! several API groups serve), or had their uids overwritten when the dump was anonymized.
 
 use super::Note;
 use kubeloupe_core::job::Pace;
@@ -73,7 +75,8 @@ pub(super) async fn repair(
     for object in objects {
         pace.spend(4).await;
         let namespace = object.meta.namespace;
-        // A reference and its owner get the same uid, because both derive it from the owner's coordinates.
+        // Derive the new uid from the group, kind, namespace and name, so that a reference and its owner get the same
+        // one.
         let mut derive = |api_version, kind, name| {
             let namespaced = kinds
                 .known(api_version, kind)

@@ -18,7 +18,7 @@ pub(super) struct SourceNotes {
     /// The indexes of the notes that count its messages and stray lines.
     messages: Option<usize>,
     stray_lines: Option<usize>,
-    /// The failures that have a note, with its index. kubectl repeats them.
+    /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
     failures: SortedMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about its watch events.
@@ -75,7 +75,8 @@ impl Collector {
         self.watch_events.extend(index.map(|index| (index, event)));
     }
 
-    /// Records a list, which may be a page of a longer one. `remaining` is `Some` if it has a continue token.
+    /// Records a list, which may be a page of a longer one. `list` is its kind and resourceVersion. `remaining` is
+    /// `Some` if it has a continue token.
     pub(crate) fn page(&mut self, list: (&str, u64), items: u64, remaining: Option<u64>) {
         if remaining.is_some() || list.1 != 0 {
             self.pages.push(Page {

@@ -2,11 +2,12 @@
 
 use crate::catalogue::Lang;
 
-/// The decoded form of a [`Problem`](super::Problem); see [`Problem::kind`](super::Problem::kind).
+/// What a [`Problem`](super::Problem) means; see [`Problem::kind`](super::Problem::kind). `Problem` cannot gain
+/// variants without breaking callers, so some problems are encoded in a variant that has another purpose.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ProblemKind<'a> {
-    /// The problem encodes no newer kind. Match on its variant directly.
+    /// The problem means what its variant says. Match on the variant directly.
     Basic,
     Issue(Issue),
     /// A scenario's `scale` action names a kind that it does not support.

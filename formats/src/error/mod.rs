@@ -59,7 +59,8 @@ pub struct Place {
     pub column: u64,
 }
 
-/// The cause of a [`LoadError`]. Match on [`Problem::kind`] first.
+/// The cause of a [`LoadError`]. Match on [`Problem::kind`] first, because some variants also encode problems that have
+/// no variant of their own.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
     /// A scenario injects a node fault, but runs no node controller.
@@ -106,7 +107,7 @@ pub enum Problem {
     },
     /// A required field is missing.
     MissingField(&'static str),
-    /// An action has no verb, or more than one.
+    /// A scenario action has no verb, such as `create` or `delete`, or more than one.
     OneVerb,
     /// The API server could not parse this patch. Holds the reason.
     Patch(String),

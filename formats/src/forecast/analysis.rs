@@ -16,7 +16,7 @@ pub struct DeletionAnalysis {
     cluster: Cluster,
     delete: Vec<Arc<Object>>,
     impacts: Vec<Impact>,
-    /// Copies of the first stages, made on first use.
+    /// Copies of the `forecast` of each of `impacts`, made on first use.
     forecasts: OnceLock<Vec<Forecast>>,
     notes: Vec<Note>,
 }
@@ -50,7 +50,8 @@ impl DeletionAnalysis {
         })
     }
 
-    /// The forecasts with their second stages and caveats, in the order of the policies.
+    /// The forecasts, each with its caveats and what follows once operators remove their finalizers, in the order of
+    /// the policies.
     pub fn impacts(&self) -> &[Impact] {
         &self.impacts
     }
@@ -60,7 +61,8 @@ impl DeletionAnalysis {
         self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
     }
 
-    /// Whether a target, or an object that the deletion reaches, is stuck in either stage under any of the policies.
+    /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
+    /// after operators remove their finalizers.
     pub fn leaves_stuck(&self) -> bool {
         self.impacts
             .iter()
@@ -116,7 +118,7 @@ impl DeletionAnalysis {
     }
 }
 
-/// Computes a [`DeletionAnalysis`] in slices.
+/// Computes a [`DeletionAnalysis`] a few steps at a time, so that the caller can show progress.
 #[derive(Clone, Debug)]
 pub struct DeletionAnalysisRun {
     keys: Vec<ObjectKey>,
@@ -221,7 +223,7 @@ pub fn forecast_markdown(
     impact_markdown(delete, &impacts, lang)
 }
 
-/// Like [`forecast_markdown`], with second stages and caveats.
+/// Like [`forecast_markdown`], with the caveats and what follows once operators remove their finalizers.
 pub fn impact_markdown(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
     render(delete, impacts, lang, true)
 }

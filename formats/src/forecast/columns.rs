@@ -10,6 +10,7 @@ pub(super) struct Columns {
 const GAP: usize = 2;
 
 impl Columns {
+    /// Appends a row.
     pub(super) fn cells(&mut self, cells: Vec<String>) {
         self.rows.push(cells);
     }

@@ -25,6 +25,7 @@ pub struct Forecaster {
     settled: ForecastRun,
     /// The UIDs of placeholder objects for owners that are not in the dump.
     placeholders: Set<Name>,
+    /// What happens if nothing is deleted. Each forecast is compared with it.
     baseline: Baseline,
     short_names: Vec<(Name, KindId)>,
     notes: Vec<Note>,
@@ -106,7 +107,7 @@ impl Forecaster {
         &self.baseline
     }
 
-    /// Returns the forecast of a run, compared with the baseline.
+    /// Returns the forecast of a run, compared with what happens if nothing is deleted.
     pub fn finish(&self, run: &ForecastRun) -> Forecast {
         run.finish(Some(&self.baseline))
     }

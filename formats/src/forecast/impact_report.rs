@@ -1,4 +1,5 @@
-//! The JSON of a forecast: a [`Report`] with the summary and the second stage added to each policy.
+//! The JSON of a forecast: a [`Report`] in which each policy also has a summary, and what follows once operators remove
+//! their finalizers.
 
 use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy_report};
 use super::summary::{Summary, assumptions, warnings};

@@ -1,4 +1,4 @@
-//! Renders a forecast as plain text or Markdown: the headline, then the owner tree, then the assumptions.
+//! Renders a forecast as plain text or Markdown: the totals, then the owner tree, then the assumptions.
 
 use super::columns::Columns;
 use super::escape::{escape_markdown, sanitize};
@@ -19,7 +19,7 @@ const MAX_MARKDOWN_ROWS: usize = 200;
 /// The maximum number of warnings or assumptions that are listed.
 const MAX_SENTENCES: usize = 20;
 
-/// Renders the forecasts of one deletion. The headline describes the first.
+/// Renders the forecasts of one deletion, one per cascading policy. The title and the totals describe the first policy.
 pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, markdown: bool) -> String {
     let mut writer = ReportWriter {
         text: String::new(),
@@ -140,6 +140,7 @@ fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
     groups.into_values().collect()
 }
 
+/// Warnings about rejected deletions, targets that were already terminating, and a simulation that did not finish.
 fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<String> {
     let forecast = &impact.forecast;
 
@@ -197,6 +198,7 @@ impl ReportWriter {
         lines.for_each(|line| self.line("- ", "  ", &line));
     }
 
+    /// Adds a line that counts the entries beyond `limit`, if there are any.
     fn omitted(&mut self, total: usize, limit: usize) {
         if total > limit {
             self.line(
@@ -220,7 +222,8 @@ impl ReportWriter {
         }
     }
 
-    /// Adds a table that compares the policies after both stages.
+    /// Adds a table that compares the policies. A count that changes once operators remove their finalizers is shown as
+    /// `before → after`.
     fn comparison(&mut self, impacts: &[Impact]) {
         let mut columns = Columns::default();
         let mut add =

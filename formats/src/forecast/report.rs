@@ -273,6 +273,7 @@ pub(crate) fn why_report(cluster: &Cluster, because: &ExplanationStep, lang: Lan
 
 /// Formats object references, adding the UID where two objects of a forecast have the same reference.
 pub(super) struct References {
+    /// The references that several objects have, with the number of those objects.
     ambiguous: Map<String, usize>,
 }
 

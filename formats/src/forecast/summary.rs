@@ -1,4 +1,7 @@
-//! The headline of a forecast, and its warnings and assumptions.
+//! The headline of a forecast, which is the list of totals at its top, and its warnings and assumptions.
+//!
+//! A forecast has two stages: what the built-in controllers do, and what follows once operators remove their
+//! finalizers.
 
 use crate::reference::{identity_reference, key_reference, reference};
 use crate::text::{Lang, assumption};
@@ -127,7 +130,7 @@ impl Summary {
 pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(impact);
     let without_kind = |reference: &String| reference.split_once(' ').unwrap_or_default().1.to_owned();
-    // Users know a volume by the name of its claim.
+    // List the claims instead of the volumes, because users know a volume by the name of its claim.
     let claims = |test: fn(&Verdict) -> bool| -> Vec<String> {
         let claims = impact
             .caused()

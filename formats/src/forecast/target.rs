@@ -89,7 +89,7 @@ pub(super) fn resolve(
         }),
         several => Err(TargetError::Ambiguous {
             text: text.to_owned(),
-            candidates: several.iter().map(|object| written(world, object)).collect(),
+            candidates: several.iter().map(|object| target_text(world, object)).collect(),
         }),
     }
 }
@@ -127,18 +127,18 @@ impl<'t> Target<'t> {
 }
 
 /// Formats an object in the syntax of a target.
-fn written(world: &World, object: &Object) -> String {
+fn target_text(world: &World, object: &Object) -> String {
     let cluster = world.cluster();
     let kind = cluster.kinds.get(object.kind);
     let text = |name| cluster.names.text(name);
-    let mut written = text(kind.resource).to_owned();
+    let mut prefix = text(kind.resource).to_owned();
     if kind.group != Name::EMPTY {
-        written = format!("{written}.{}", text(kind.group));
+        prefix = format!("{prefix}.{}", text(kind.group));
     }
     if object.meta.namespace != Name::EMPTY {
-        written = format!("{written}/{}", text(object.meta.namespace));
+        prefix = format!("{prefix}/{}", text(object.meta.namespace));
     }
-    format!("{written}/{}", text(object.meta.name))
+    format!("{prefix}/{}", text(object.meta.name))
 }
 
 /// Suggests objects of `kinds` with a similar name, or else objects of other kinds with this exact name, or else any
@@ -152,7 +152,7 @@ fn similar_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
         near.extend(
             of_kinds()
                 .filter(|object| named(object, &word))
-                .map(|object| written(world, object)),
+                .map(|object| target_text(world, object)),
         );
     }
     if near.is_empty() {
@@ -161,14 +161,14 @@ fn similar_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
                 .api()
                 .objects()
                 .filter(|object| named(object, name))
-                .map(|object| written(world, object)),
+                .map(|object| target_text(world, object)),
         );
     }
     if near.is_empty() {
         near.extend(
             of_kinds()
                 .take(MAX_SUGGESTIONS)
-                .map(|object| written(world, object)),
+                .map(|object| target_text(world, object)),
         );
     }
     near.truncate(MAX_SUGGESTIONS);

@@ -1,4 +1,4 @@
-//! Arranges verdicts by what caused them, with replicas folded into one row.
+//! Arranges [`Verdict`]s in a tree by what caused them. Replicas share one row.
 
 use super::report::blockers;
 use super::summary::abbreviated_list;
@@ -10,7 +10,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
 
-/// Siblings that are not replicas are folded when there are more of them than this.
+/// Similar siblings that are not replicas share one row when there are more of them than this.
 const MAX_UNFOLDED: usize = 20;
 
 /// Deeper rows are not indented further.
@@ -45,7 +45,7 @@ pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row
     });
     let mut shown = vec![false; verdicts.len()];
     let mut rows = Vec::new();
-    // Verdicts that the roots do not reach are in an ownership cycle.
+    // Start from the roots, and then from each verdict that they did not reach, which is in an ownership cycle.
     for start in [roots]
         .into_iter()
         .chain((0..verdicts.len()).map(|index| vec![index]))

@@ -45,7 +45,8 @@ pub(crate) enum SourceDiagnostic {
     Issue(Issue),
 }
 
-/// How much an implementation of [`Documents`] has read, so that it can return to that state.
+/// How much an implementation of [`Documents`] has read, so that it can return to that state. Except for `newest`, the
+/// fields are counts.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Checkpoint {
     pub(crate) objects: usize,
@@ -57,7 +58,9 @@ pub(crate) struct Checkpoint {
     pub(crate) pages: usize,
     pub(crate) notes: usize,
     pub(crate) skipped: u64,
+    /// Skipped values that have no note of their own.
     pub(crate) more_skipped: u64,
+    /// The newest timestamp, in nanoseconds since 1970.
     pub(crate) newest: Option<i64>,
 }
 
@@ -188,7 +191,7 @@ impl<'n> Context<'n> {
         self.error.path.push(segment);
     }
 
-    /// Takes the pending error. `otherwise` is used if the error came from the parser itself.
+    /// Takes the pending error. `fallback` is used if the error came from the parser itself.
     pub(crate) fn take_error(&mut self, place: Place, fallback: Problem) -> LoadError {
         // The message already names an unknown field, so the path ends at its parent.
         let message_names_field = matches!(

@@ -174,7 +174,7 @@ struct Reader<'e> {
     /// The number of nodes started so far.
     nodes: u32,
     depth: u64,
-    /// Whether the current node is still untouched.
+    /// Whether no event of the current node has been read yet.
     unread: bool,
     stop: Option<Stop>,
 }
@@ -214,6 +214,7 @@ impl<'e> Reader<'e> {
         Failed::default()
     }
 
+    /// Counts a new node and returns its number, from 0.
     fn begin(&mut self) -> u32 {
         let number = self.nodes;
         self.nodes = number.saturating_add(1);

@@ -22,9 +22,11 @@ pub(crate) struct Feed<'a> {
     /// The current source's number among the streamed ones, and its size.
     stream: Option<usize>,
     size: u64,
+    /// The number of streamed sources added so far.
     streams: usize,
     /// Archives are rejected.
     single_file: bool,
+    /// The number of files begun so far, including those in archives.
     files: u64,
     /// The bytes of text of the finished files.
     text_bytes: u64,
@@ -42,8 +44,8 @@ struct Queued<'a> {
 #[derive(Debug)]
 struct Layer<'a> {
     name: String,
-    /// The file was found in a folder or an archive, so it is skipped if it is invalid or has no objects.
-    found: bool,
+    /// Whether the file is skipped if it is invalid or has no objects. This is set for files in folders and archives.
+    skip_if_invalid: bool,
     input: Buffer<'a>,
     /// The size of the input if it is known in advance, or 0.
     size: u64,
@@ -67,10 +69,10 @@ enum Stage {
 }
 
 impl<'a> Layer<'a> {
-    fn new(name: String, found: bool, input: Buffer<'a>, size: u64) -> Self {
+    fn new(name: String, skip_if_invalid: bool, input: Buffer<'a>, size: u64) -> Self {
         Layer {
             name,
-            found,
+            skip_if_invalid,
             input,
             size,
             stage: Stage::Detecting,
@@ -87,15 +89,18 @@ impl<'a> Layer<'a> {
 }
 
 impl<'a> Feed<'a> {
-    pub(crate) fn add(&mut self, name: String, bytes: Cow<'a, [u8]>, found: bool) {
+    pub(crate) fn add(&mut self, name: String, bytes: Cow<'a, [u8]>, skip_if_invalid: bool) {
         let size = bytes.len() as u64;
-        self.queue(Layer::new(name, found, Buffer::whole(bytes), size), None);
+        self.queue(
+            Layer::new(name, skip_if_invalid, Buffer::whole(bytes), size),
+            None,
+        );
     }
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown.
-    pub(crate) fn add_streamed(&mut self, name: String, size: u64, found: bool) {
+    pub(crate) fn add_streamed(&mut self, name: String, size: u64, skip_if_invalid: bool) {
         self.queue(
-            Layer::new(name, found, Buffer::default(), size),
+            Layer::new(name, skip_if_invalid, Buffer::default(), size),
             Some(self.streams),
         );
         self.streams += 1;
@@ -218,11 +223,12 @@ impl<'a> Feed<'a> {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
                 let work = (layer.input.position() - before) as usize;
                 if ended {
-                    // A failed export or a full disk leaves an empty file. A bundle's error list may be empty on
-                    // purpose.
-                    let is_lost =
-                        layer.found && layer.input.received() == 0 && !layer.name.ends_with("-errors.json");
-                    let outcome = if is_lost {
+                    // Report an empty file, which a failed export or a full disk leaves. The exception is the error
+                    // list of a support bundle, which may be empty on purpose.
+                    let is_unexpectedly_empty = layer.skip_if_invalid
+                        && layer.input.received() == 0
+                        && !layer.name.ends_with("-errors.json");
+                    let outcome = if is_unexpectedly_empty {
                         Err(Issue::EmptyFile.into())
                     } else {
                         documents.end_source(&layer.start)
@@ -270,7 +276,7 @@ impl<'a> Feed<'a> {
             unpacked: 0,
         };
         if !is_archive {
-            let inner = Layer::new(layer.name.clone(), layer.found, Buffer::default(), 0);
+            let inner = Layer::new(layer.name.clone(), layer.skip_if_invalid, Buffer::default(), 0);
             self.push(inner, documents);
         }
         Ok(())
@@ -328,7 +334,7 @@ impl<'a> Feed<'a> {
         self.layers.truncate(level + 1);
         let layer = &mut self.layers[level];
         let is_limit = matches!(error.problem, Problem::Limit { .. });
-        if level == 0 || layer.input.is_closed() || is_limit && !layer.found {
+        if level == 0 || layer.input.is_closed() || is_limit && !layer.skip_if_invalid {
             return self.skip_file(error, documents);
         }
         layer.input.consume(0);
@@ -336,10 +342,10 @@ impl<'a> Feed<'a> {
         Ok(())
     }
 
-    /// Skips the topmost file if it was found in a folder or an archive, and otherwise returns its error.
+    /// Skips the file of the last layer if it has `skip_if_invalid`, and otherwise returns its error.
     fn skip_file(&mut self, error: LoadError, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
         match self.layers.last() {
-            Some(layer) if layer.found => {
+            Some(layer) if layer.skip_if_invalid => {
                 documents.restore(&layer.start);
                 documents.skip_file(error);
                 self.pop();

@@ -17,9 +17,9 @@ impl Gzip {
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
     ) -> Result<Unpacked, Problem> {
-        let until = output.received() + CHUNK as u64;
-        let last = input.position() + CHUNK as u64;
-        while output.received() < until && input.position() < last && input.has(1) {
+        let output_limit = output.received() + CHUNK as u64;
+        let input_limit = input.position() + CHUNK as u64;
+        while output.received() < output_limit && input.position() < input_limit && input.has(1) {
             let bytes = input.unread();
             let Some(member) = &mut self.member else {
                 // bsdtar pads its output with zeros.

@@ -45,7 +45,7 @@ enum Expects {
     Value,
 }
 
-/// The text that has arrived, from the start of the current piece.
+/// The text that has arrived, from the start of the field, item or document that is being read.
 pub(super) struct Cursor<'a> {
     pub(super) bytes: &'a [u8],
     pub(super) offset: usize,
@@ -109,7 +109,8 @@ impl OpenDocument {
         let checkpoint = documents.checkpoint();
         if let Err(failure) = at.value(|input| documents.element(index, Input::Json(input))) {
             documents.restore(&checkpoint);
-            // serde_json looks for the closing bracket before it locates an error, so the next chunk can move it.
+            // Wait for more text if the error is at the end of what has arrived. serde_json looks for the closing
+            // bracket before it locates an error, so the next chunk can change the position.
             if !at.is_complete && failure.offset + 1 >= at.bytes.len() {
                 return Err(at.truncated());
             }
@@ -185,7 +186,7 @@ impl<'a> Cursor<'a> {
     ) -> Result<T, ParseError> {
         let mut input = Deserializer::from_slice(&self.bytes[self.offset..]);
         let value = read(&mut input).map_err(|error| self.locate_error(&Error::custom(error)))?;
-        // An iterator knows where it begins, which is where the value ends.
+        // Only the stream iterator exposes the byte offset, which is now at the end of the value.
         self.offset += input.into_iter::<IgnoredAny>().byte_offset();
         Ok(value)
     }

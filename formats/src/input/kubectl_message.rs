@@ -53,7 +53,8 @@ const FAILURES: &[&str] = &[
     "Unable to connect to the server",
 ];
 
-const PREFIXES: &[&str] = &[
+/// The prefixes of warnings and other messages.
+const OTHER_PREFIXES: &[&str] = &[
     "Warning: ",
     "WARNING: ",
     "warning: ",
@@ -71,6 +72,7 @@ const PREFIXES: &[&str] = &[
     "Please enter ",
 ];
 
+/// The phrases that precede a list of group versions whose discovery failed.
 const NO_DISCOVERY: &[&str] = &[
     "unable to retrieve the complete list of server APIs: ",
     "couldn't get resource list for ",
@@ -86,7 +88,7 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
         return Some(KubectlMessage::LogsBegin);
     }
     let line = std::str::from_utf8(line).ok()?.trim_end();
-    // PowerShell, scripts and colours put text before kubectl's.
+    // Skip any text before kubectl's error. PowerShell, scripts and colour codes add such text.
     let prefixed = line
         .find("Error from server (")
         .filter(|_| !super::pasted::may_be_yaml(line.as_bytes()));
@@ -95,7 +97,7 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
         .unwrap_or(0)..];
     let starts = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
     let is_failure = starts(FAILURES);
-    if !(is_failure || starts(PREFIXES) || is_klog(line)) {
+    if !(is_failure || starts(OTHER_PREFIXES) || is_klog(line)) {
         return line
             .starts_with("No resources found")
             .then_some(KubectlMessage::NoResources);

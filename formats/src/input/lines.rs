@@ -53,6 +53,7 @@ pub(super) fn has_marker(line: &[u8], marker: &[u8; 3]) -> bool {
         .is_some_and(|rest| rest.first().is_none_or(u8::is_ascii_whitespace))
 }
 
+/// The number of line breaks in `bytes`.
 pub(super) fn count(bytes: &[u8]) -> u64 {
     match bytes {
         [] => 0,

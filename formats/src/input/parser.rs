@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 /// Parses YAML text into the event stream that `kubeloupe_yaml` defines.
 pub type YamlParser = fn(&str, Request) -> Vec<u8>;
 
-/// It never changes once it is set, so the same text always gives the same result.
+/// The parser in use. It never changes once it is set, so the same text always gives the same result.
 static PARSER: OnceLock<YamlParser> = OnceLock::new();
 
 /// Installs the YAML parser for builds without the `yaml` feature. Only the first call has an effect.

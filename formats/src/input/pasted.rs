@@ -85,7 +85,7 @@ pub(super) fn is_plain_text(line: &[u8]) -> bool {
         || line.ends_with(b":")
         || line.ends_with(b",")
         || line.windows(2).any(|pair| matches!(pair, [b':', b' ' | b'\t']));
-    // This may be a key that was cut off.
+    // A single lowercase word is not plain text, because it may be a key that was cut off.
     let is_word =
         line.first().is_some_and(u8::is_ascii_lowercase) && line.iter().all(u8::is_ascii_alphanumeric);
     // Shells start the commands that they trace with a plus sign.

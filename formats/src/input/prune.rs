@@ -11,7 +11,7 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     while let Some(line) = lines.next_if(|_| true) {
         let (column, content) = line.after_dashes();
         let Some(key) = content.strip_suffix(':').filter(|key| is_plain_key(key)) else {
-            // The lines that may continue this line's value could be inside a string.
+            // Skip the lines that may continue this line's value, because they could be inside a string.
             let continues_from = match (has_key(content), line.is_item()) {
                 (true, _) => column + 1,
                 (false, true) => line.indent + 1,
@@ -32,7 +32,8 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         while let Some(child) = lines.next_if(is_child) {
             last = child;
         }
-        // kubectl lets a quoted string continue at any indentation, so the collection may not have ended.
+        // Stop pruning if a quote is still open. kubectl lets a quoted string continue at any indentation, so the
+        // collection may not have ended.
         if may_end_in_string(&text[line.end..last.end]) {
             break;
         }

@@ -101,7 +101,8 @@ impl Seed for Text<'_, '_> {
     }
 
     fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Name, Failed> {
-        // When asked for a string, YAML keeps the spelling of `1234e567`, which is infinite as a number.
+        // Request a string from YAML, by way of `Serde::visit_some`. The parser then keeps the spelling of a value such
+        // as `1234e567`, which is infinite as a number.
         if self.context.yaml {
             input.deserialize_option(Serde(self)).map_err(Failed::custom)
         } else {

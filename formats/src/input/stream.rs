@@ -29,6 +29,7 @@ pub(super) struct Stream {
     logs: Option<Vec<u8>>,
     /// The spaces that were skipped at the start of the current line.
     indent: usize,
+    /// The current line is in a Markdown code block.
     in_fence: bool,
     /// The last line was a document marker, so a scalar is a document.
     after_marker: bool,
@@ -37,15 +38,17 @@ pub(super) struct Stream {
     /// A JSON document ended on the current line.
     after_json: bool,
     json_seen: bool,
-    /// How much of the input had arrived when `partial_token` was measured, and its length.
+    /// A cache for [`Self::whole_tokens`]: the number of bytes received, and the length of the possibly incomplete
+    /// token at their end.
     partial_token: (u64, usize),
 }
 
 #[derive(Debug, Default)]
 enum State {
+    /// Between documents.
     #[default]
     Between,
-    /// With the line on which it began.
+    /// A JSON document that is parsed field by field, and the line on which it began.
     Json(OpenDocument, u64),
     /// A JSON document that is parsed in one piece.
     WholeJson,
@@ -102,7 +105,8 @@ impl Stream {
                     if buffered > MAX_PIECE_BYTES {
                         return Err(self.error(input, too_large()));
                     }
-                    // Doubling keeps the repeated attempts linear.
+                    // Wait until the buffer has doubled, so that the repeated attempts to parse it take linear time in
+                    // total.
                     self.lines
                         .wait_for(input, (buffered * 2).min(MAX_PIECE_BYTES) + 1);
                     break;
@@ -137,11 +141,12 @@ impl Stream {
         let Some(line) = next_line(input) else {
             return Ok(Step::Wait);
         };
-        // Output without a final line break is followed by the next prompt.
+        // Only a prompt or a code fence may follow JSON on the same line, as happens when output has no final line
+        // break.
         if self.after_json && !is_fence(line) && !is_prompt(line) {
             return Err(self.error(input, Problem::StrayText));
         }
-        // UTF-16 that was appended to UTF-8.
+        // A zero byte indicates UTF-16 that was appended to UTF-8.
         if line.iter().take(4).any(|byte| *byte == 0) {
             return Err(self.error(input, Problem::NotText));
         }

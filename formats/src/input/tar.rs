@@ -97,7 +97,7 @@ impl Tar {
             header.size = self.size.take().unwrap_or(header.size);
         }
         let size = header.size;
-        // The first bound keeps the sums below from overflowing.
+        // Limiting the size to 2^60 keeps the sums below from overflowing.
         if size > 1 << 60 || is_record && size > MAX_RECORD_BYTES {
             return Err(Problem::Damaged);
         }

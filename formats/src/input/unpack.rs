@@ -24,6 +24,7 @@ pub(super) enum Unpacker {
 /// The result of one step.
 #[derive(PartialEq, Eq, Debug)]
 pub(super) enum Unpacked {
+    /// Another step is needed.
     More,
     /// A file of an archive begins. The following steps write it to their output, and then close that.
     File {
@@ -64,7 +65,8 @@ impl Unpacker {
         })
     }
 
-    /// Whether it contains named files. Otherwise its output is the same file.
+    /// Whether the input contains named files. Otherwise the output is the same file, decompressed or converted to
+    /// UTF-8.
     pub(super) fn is_archive(&self) -> bool {
         matches!(self, Unpacker::Tar(_) | Unpacker::Zip(_))
     }
@@ -101,6 +103,6 @@ fn has_extension(name: &str, extensions: &[&str]) -> bool {
         .unwrap_or(name)
         .to_ascii_lowercase();
     let name = name.strip_suffix(".gz").unwrap_or(&name);
-    // macOS stores the attributes of each file in one with this prefix.
+    // Skip `._NAME`, in which macOS stores the attributes of the file `NAME`.
     !name.starts_with("._") && extensions.iter().any(|extension| name.ends_with(extension))
 }

@@ -13,6 +13,7 @@ const SPLIT_FROM: usize = 64 << 10;
 
 /// The top-level keys that show where one object ends and the next begins.
 const IDENTITY: [&[u8]; 4] = [b"apiVersion:", b"kind:", b"items:", b"metadata:"];
+// Indexes into `IDENTITY`.
 const ITEMS: usize = 2;
 const METADATA: usize = 3;
 
@@ -37,10 +38,11 @@ pub(super) struct YamlDocument {
     parsed: Option<u32>,
 }
 
+/// Where the current line is, relative to the document's top-level `items`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum List {
     /// Before `items:`.
-    Ahead,
+    BeforeItems,
     /// Before the first item.
     Opening,
     /// In items that have this indentation.
@@ -49,7 +51,7 @@ enum List {
     Unsplit,
 }
 
-/// What a line is to the current document.
+/// Whether a line belongs to the current document.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Line {
     Inside,
@@ -68,7 +70,7 @@ impl YamlDocument {
             start: None,
             margin: None,
             keys: [false; IDENTITY.len()],
-            list: List::Ahead,
+            list: List::BeforeItems,
             items: VecDeque::new(),
             parsed: None,
         }
@@ -85,7 +87,7 @@ impl YamlDocument {
         self.keys == [false; IDENTITY.len()] && !has(b"kind") && !has(b"kubeloupe")
     }
 
-    /// The numbers of its first line and of the line after it.
+    /// The line numbers of the text that is not parsed yet.
     pub(super) fn lines(&self) -> std::ops::Range<u64> {
         self.place.line..self.next_line
     }
@@ -122,7 +124,7 @@ impl YamlDocument {
             return Line::NoBreakSpace;
         }
         if indent > margin || self.start.is_none() {
-            // A code block in a Markdown list is indented.
+            // An indented fence ends prose too, because a code block in a Markdown list is indented.
             if is_fence(content)
                 && self.start.is_some()
                 && !may_be_yaml(self.text.trim_ascii_start())
@@ -132,7 +134,7 @@ impl YamlDocument {
             }
             return Line::Inside;
         }
-        // Output that was appended with `>>` repeats the top-level keys.
+        // A repeated top-level key begins a new document, as in output that was appended with `>>`.
         let repeats = identity(content).is_some_and(|key| key != METADATA && self.keys[key])
             && (self.keys[ITEMS] || self.keys[METADATA]);
         let ends_block = || {
@@ -169,8 +171,8 @@ impl YamlDocument {
         let is_item = || content[0] == b'-' && content.get(1).is_none_or(u8::is_ascii_whitespace);
         self.list = match self.list {
             List::Items(outer) if indent > outer => return,
-            List::Ahead if at_margin && content.trim_ascii_end() == IDENTITY[ITEMS] => List::Opening,
-            List::Ahead => List::Ahead,
+            List::BeforeItems if at_margin && content.trim_ascii_end() == IDENTITY[ITEMS] => List::Opening,
+            List::BeforeItems => List::BeforeItems,
             list if (list == List::Opening || list == List::Items(indent)) && is_item() => {
                 self.items.push_back((self.text.len(), number));
                 List::Items(indent)
@@ -192,7 +194,7 @@ impl YamlDocument {
                 break;
             };
             let piece = self.piece(done, end)?;
-            // A later item may refer to an anchor.
+            // Stop splitting at an anchor, because a later item may refer to it.
             if events::has_anchors(&piece, documents)
                 || next == 0 && !documents.begin(self.place.document, false)
             {

@@ -152,7 +152,7 @@ fn directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Problem> 
         });
         limits.check(Limit::Files, entries.len() as u64)?;
     }
-    // Writers without Zip64 let the count wrap around.
+    // Compare the counts modulo 2^16, because writers without Zip64 let the count wrap around.
     if count % (1 << 16) != archive.entries_hint() % (1 << 16) {
         return Err(Problem::Damaged);
     }

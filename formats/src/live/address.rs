@@ -3,7 +3,8 @@
 use crate::catalogue::Lang;
 use std::fmt::{self, Write as _};
 
-/// The path prefix of the API on the page's own origin. It has no trailing slash, and is empty for the root.
+/// The path prefix of the API. A browser resolves it against the origin of the web page. It has no trailing slash, and
+/// is empty for the root.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Base(String);
 
@@ -120,17 +121,17 @@ impl Base {
 
 /// Percent-encodes all bytes except RFC 3986's unreserved characters and those in `allowed`.
 fn percent_encode(text: &str, allowed: &str) -> String {
-    let mut percent_encode = String::with_capacity(text.len());
+    let mut encoded = String::with_capacity(text.len());
     for byte in text.bytes() {
         let c = char::from(byte);
         if c.is_ascii_alphanumeric() || "-._~".contains(c) || allowed.contains(c) {
-            percent_encode.push(c);
+            encoded.push(c);
         } else {
             // Writing into a string cannot fail.
-            let _ = write!(percent_encode, "%{byte:02X}");
+            let _ = write!(encoded, "%{byte:02X}");
         }
     }
-    percent_encode
+    encoded
 }
 
 #[cfg(test)]

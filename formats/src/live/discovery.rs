@@ -28,7 +28,9 @@ pub(super) struct ApiResource {
     pub(super) kind: String,
     pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
+    /// It can be listed and deleted.
     pub(super) listed: bool,
+    /// The garbage collector monitors it: it can be listed, watched and deleted.
     pub(super) monitored: bool,
 }
 

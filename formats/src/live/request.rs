@@ -3,7 +3,7 @@
 pub struct Request {
     /// Pass this to [`LiveReader::handle_reply`](super::LiveReader::handle_reply) with the response.
     pub ticket: RequestId,
-    /// Path and query on the page's own origin.
+    /// The path and query, without a scheme or host.
     pub path: String,
     /// The Accept header.
     pub accept: &'static str,

@@ -87,14 +87,14 @@ fn group_of_text(group_version: &str) -> &str {
 /// but takes its scope, plural and served versions from the server.
 pub(super) fn register_kinds(
     resources: &[Resource],
-    complete_groups: impl Fn(&str) -> bool,
+    is_fully_discovered: impl Fn(&str) -> bool,
     names: &mut Names,
     kinds: &mut Kinds,
 ) -> Vec<KindId> {
     // A built-in version is only served if discovery lists it, or if discovery of its group failed.
     for id in kinds.ids() {
         let group = names.text(kinds.get(id).group).to_owned();
-        if complete_groups(&group) {
+        if is_fully_discovered(&group) {
             for version in &mut kinds.get_mut(id).versions {
                 version.served = false;
             }

@@ -4,7 +4,7 @@ use super::reply::Reply;
 
 /// The default of `Request.MaxRetries`.
 const MAX_RETRIES: u32 = 10;
-/// client-go has no such limit, but a user is waiting here.
+/// The longest delay before a retry. client-go has no such limit, but here a user is waiting for the result.
 const MAX_DELAY_S: u32 = 10;
 
 /// The milliseconds to wait before a request that was retried `retries` times is sent again, or `None` if `reply` is
@@ -20,7 +20,7 @@ pub(super) fn retry_delay_ms(reply: &Reply, retries: u32) -> Option<u32> {
     };
     let delay_s = match (status, retry_after_s) {
         (429 | 500.., Some(delay_s)) if retries < MAX_RETRIES => delay_s,
-        // client-go requires `Retry-After`. Load balancers often omit it, so they get one retry.
+        // client-go retries only with `Retry-After`. Load balancers often omit that header, so retry once without it.
         (429 | 503, None) if retries == 0 => 1,
         _ => return None,
     };

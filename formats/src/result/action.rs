@@ -130,7 +130,8 @@ fn node_action(cluster: &Cluster, action: NodeAction) -> String {
     }
 }
 
-/// The node, pod or zones that a node controller's choice concerns. Empty if it concerns the whole pass.
+/// The node, pod or zones that a node controller's step concerns. Empty if it concerns a whole pass of the node monitor
+/// over all nodes.
 pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
     let text = |name: Name| cluster.names.text(name);
     match choice {

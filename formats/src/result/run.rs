@@ -33,7 +33,7 @@ pub struct ScenarioRun<'s> {
     schedule: Schedule,
     world: World,
     observer: Observer,
-    course: ScenarioProgress,
+    progress: ScenarioProgress,
     steps: u64,
     end: Option<End>,
     /// The time of the most recent action from the scenario file.
@@ -100,7 +100,7 @@ impl<'s> ScenarioRun<'s> {
             scenario,
             observer: Observer::new(&world),
             world,
-            course: ScenarioProgress::default(),
+            progress: ScenarioProgress::default(),
             steps: 0,
             end: None,
             acted_at: Time::START,
@@ -200,7 +200,7 @@ impl<'s> ScenarioRun<'s> {
             self.scenario.until,
             &self.world,
             self.schedule,
-            &mut self.course,
+            &mut self.progress,
         ) {
             NextStep::Own(action) => self.apply(&action),
             NextStep::Asked(action) => {

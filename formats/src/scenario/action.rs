@@ -46,6 +46,7 @@ pub(super) struct DraftTarget {
 #[derive(Default)]
 pub(super) struct DraftPatch {
     pub(super) form: PatchForm,
+    /// Whether the `status` subresource is patched.
     pub(super) status: bool,
     /// `metadata`, `spec` and `status`. Other fields are `null`.
     pub(super) body: Map<String, Value>,
@@ -64,6 +65,7 @@ enum ActionField {
     Fault(#[serde(with = "OneFault")] DraftFault),
 }
 
+/// Returns the only element of `verbs`. Fails if there is none, or more than one.
 pub(super) fn only_verb<T>(mut verbs: Vec<T>) -> Result<T, Failed> {
     verbs
         .pop()

@@ -23,12 +23,13 @@ use std::{fmt, iter, mem};
 struct State {
     names: Names,
     limits: Limits,
+    /// The context's `yaml`, `workloads` and `keep_nodes`.
     options: (bool, bool, bool),
     error: PendingError,
     objects: Objects,
 }
 
-/// The content of `objects`.
+/// The content of the scenario's `objects` field.
 #[derive(Default)]
 pub(super) struct Objects {
     pub(super) collector: Collector,
@@ -195,6 +196,7 @@ impl Error for UnknownName {
     }
 }
 
+/// A mapping with one invalid key. A derived type that reads it fails with the list of its valid names.
 type Probe = MapAccessDeserializer<MapDeserializer<'static, iter::Once<(&'static str, ())>, UnknownName>>;
 
 /// The field or variant names that a derived `deserialize` function accepts.
@@ -305,7 +307,8 @@ pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T
     read_record(input).map_err(Error::custom)
 }
 
-/// Reads each entry of a mapping as a variant of the derived enum `T`, and passes it on with its key.
+/// Reads each entry of a mapping as a variant of the derived enum `T`, and passes it to the callback with its key. The
+/// vocabulary is what error messages call the keys, if not fields.
 pub(super) struct Variants<'f, T>(
     pub(super) Option<Vocabulary>,
     pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), Failed>,

@@ -12,6 +12,7 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum DraftFault {
+    /// Any node or zone fault. [`DraftNodeFault::complete`] records which key was used.
     #[serde(rename = "zoneOutage", alias = "zoneRecovers")]
     #[serde(alias = "nodeOutage", alias = "nodeRecovers")]
     #[serde(alias = "leaseStops", alias = "leaseResumes")]

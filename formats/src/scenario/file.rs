@@ -23,6 +23,7 @@ use std::sync::Arc;
 pub(super) struct File {
     pub(super) title: String,
     pub(super) config: Config,
+    /// The Kubernetes version, switches and feature gates.
     pub(super) choice: VersionChoice,
     pub(super) seed: Option<u64>,
     pub(super) schedule: Option<Schedule>,
@@ -35,7 +36,7 @@ pub(super) struct File {
     pub(super) max_steps: Option<u64>,
     pub(super) expectations: Vec<Expectation>,
     pub(super) collector: Collector,
-    version: bool,
+    has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
     snapshot: bool,
     pub(super) flags: Vec<Flags>,
@@ -46,7 +47,7 @@ pub(super) fn read(
     loader: Loader<'_>,
     limits: Limits,
     version: &VersionChoice,
-    reconcilers: bool,
+    allow_reconcilers: bool,
 ) -> Result<Scenario, LoadError> {
     let mut names = Names::default();
     let limits = limits.for_scenario();
@@ -65,7 +66,7 @@ pub(super) fn read(
             file.snapshot,
         );
     }
-    if !reconcilers {
+    if !allow_reconcilers {
         file.config.disable_reconcilers();
     }
     context.workloads = file.config.runs_workloads() && !file.snapshot;
@@ -75,7 +76,7 @@ pub(super) fn read(
         document: 1,
         ..Place::default()
     };
-    if !file.version {
+    if !file.has_format_version {
         let problem = Problem::MissingField("kubeloupe");
         return Err(LoadError::of_document(place, problem));
     }
@@ -120,7 +121,7 @@ pub(super) fn files_needed(source: Source<'_>, limits: Limits) -> Result<Vec<Str
     Ok(File::read(source, &mut context)?.files)
 }
 
-/// Loads and reads the dumps listed under `files`.
+/// Loads and reads the dumps listed under `files`. `bytes` is the size of the input so far.
 fn read_files(
     context: &mut Context<'_>,
     file: &mut File,
@@ -157,6 +158,7 @@ fn read_files(
 }
 
 impl File {
+    /// Parses a scenario file. If JSON repeats a key, it is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         Self::read_once(source, context).or_else(|error| {
             let repeats =
@@ -179,7 +181,7 @@ impl File {
 
     fn add(&mut self, field: Field) -> Result<(), Failed> {
         match field {
-            Field::Kubeloupe(()) => self.version = true,
+            Field::Kubeloupe(()) => self.has_format_version = true,
             Field::Title(title) => self.title = title,
             Field::Kubernetes(minor) => self.choice.minor = Some(minor),
             Field::Switches(switches) => self.choice.switches.extend(without_nulls(switches)),

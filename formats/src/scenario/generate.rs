@@ -86,13 +86,13 @@ impl Topology {
         self.nodes().saturating_mul(self.pods_per_node)
     }
 
-    fn sets(self) -> u32 {
+    fn replica_set_count(self) -> u32 {
         if self.replica_sets { self.pods_per_node } else { 0 }
     }
 
     fn object_count(self) -> u32 {
         self.nodes()
-            .saturating_add(self.sets())
+            .saturating_add(self.replica_set_count())
             .saturating_add(self.pods())
     }
 
@@ -106,6 +106,7 @@ impl Topology {
         let (node_facts, pod_facts) = (ready_node(), ready_pod(names, self.toleration_seconds));
         let width = self.nodes_per_zone.to_string().len().max(2);
         let mut nodes = Vec::new();
+        // The labels and owner references that each ReplicaSet gives to its pods.
         let mut sets: Vec<(List<_>, List<_>)> = Vec::new();
         (0..self.object_count()).map_while(move |index| {
             let mut meta = ObjectMeta {
@@ -124,7 +125,7 @@ impl Topology {
                 meta.labels = vec![(Name::ZONE_LABEL, names.intern(&zone))].into();
                 nodes.push(meta.name);
                 (node_kind?, node_facts.clone())
-            } else if index < self.nodes() + self.sets() {
+            } else if index < self.nodes() + self.replica_set_count() {
                 let name = format!("app-{}", sets.len() + 1);
                 meta.name = names.intern(&name);
                 meta.labels = vec![(app, meta.name)].into();
@@ -142,7 +143,7 @@ impl Topology {
                     workload_facts(names, kinds, set_kind?, Epoch::DEFAULT, &self.replica_set(&name))?,
                 )
             } else {
-                let index = index - self.nodes() - self.sets();
+                let index = index - self.nodes() - self.replica_set_count();
                 let (mut facts, slot) = (pod_facts.clone()?, index % self.pods_per_node);
                 facts.node = nodes[(index / self.pods_per_node) as usize];
                 meta.name = names.intern(&format!("{}-pod-{}", names.text(facts.node), slot + 1));

@@ -1,5 +1,8 @@
 //! Resolves the actions whose request depends on the state of the cluster when they run: each [`ExtendedAction`], and
-//! the Pod references `replicaset/NAME/INDEX` and `replicaset/NAME/deleted`.
+//! two forms of Pod name.
+//!
+//! `replicaset/NAME/INDEX` is one of the [`active_pods`] of that ReplicaSet. `replicaset/NAME/deleted` is its most
+//! recently deleted Pod whose deletion the workload controllers have not yet observed.
 
 use kubeloupe_core::apiserver::{Change, Request, Target, Verb};
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};

@@ -9,7 +9,7 @@ use kubeloupe_core::nodes::RefusedVerb;
 use kubeloupe_core::object::{ConditionStatus, Duration, Name};
 use serde::Deserialize;
 
-/// Every node fault accepts all of these fields.
+/// A parsed node or zone fault. Every such fault accepts all of these fields.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct DraftNodeFault {

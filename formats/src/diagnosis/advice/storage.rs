@@ -14,7 +14,8 @@ use std::sync::Arc;
 pub(in crate::diagnosis) const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 pub(in crate::diagnosis) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
-/// Each wait leads from a claim to a pod that is not being deleted.
+/// Explains the claims that `pod` keeps in use. Each of `waits` is a terminating claim that waits for a pod that is not
+/// being deleted.
 pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: &[&Wait]) -> RootCause {
     let uses = || {
         waits
@@ -69,6 +70,7 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
     }))
 }
 
+/// Explains terminating claims that keep their protection finalizer although no pod in the input uses them.
 pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
     let title = message!(advice_cause_claim_users_unknown);
     let cause = RootCause::stuck(

@@ -84,6 +84,7 @@ impl Assembly<'_> {
     /// Fills in owner references that lack a uid. Each gets the uid of the object with that kind and name, or a
     /// generated uid if there is no such object.
     pub(super) fn complete_references(&mut self) {
+        // The uid generated for each absent owner, by apiVersion, kind, namespace and name.
         let mut absent: Map<(Name, Name, Name, Name), Name> = Map::default();
         for index in 0..self.objects.len() {
             let meta = &self.objects[index].meta;

@@ -80,9 +80,9 @@ pub(super) async fn assemble_in_slices(
         leases: Leases::default(),
         guessed_owners: Vec::new(),
     };
-    let found: Vec<Option<KindId>> = drafts.iter().map(|draft| assembly.resolve_kind(draft)).collect();
+    let resolved: Vec<Option<KindId>> = drafts.iter().map(|draft| assembly.resolve_kind(draft)).collect();
     pace.spend(count).await;
-    for ((draft, kind), defined) in drafts.into_iter().zip(found).zip(defined) {
+    for ((draft, kind), defined) in drafts.into_iter().zip(resolved).zip(defined) {
         pace.spend(4).await;
         if let Some(kind) = kind {
             assembly.add(draft, kind, defined);
@@ -205,6 +205,7 @@ struct Assembly<'a> {
     /// The index of each object in `objects`.
     indexes: Map<ObjectKey, usize>,
     noted_objects: NotedObjects,
+    /// The group versions whose APIServices are unavailable.
     failures: Vec<GroupFailure>,
     generated_uids: u64,
     leases: Leases,
@@ -330,7 +331,8 @@ impl Assembly<'_> {
         }
     }
 
-    /// Fields are looked up by uid, so objects that share one keep only their metadata.
+    /// Stores each object's allow-listed fields under its uid. Objects that share a uid are skipped, and so keep only
+    /// their metadata.
     fn record_fields(&mut self) {
         let shared: Set<ObjectKey> = self.noted_objects.shared_uid.iter().copied().collect();
         for (object, fields) in self.objects.iter().zip(&self.fields) {

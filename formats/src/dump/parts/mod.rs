@@ -1,4 +1,4 @@
-//! Extracts the fields of `spec` and `status` that become an object's facts.
+//! Extracts the fields of `spec` and `status` that become an object's [`DraftFacts`].
 
 mod nested;
 
@@ -20,10 +20,12 @@ pub(crate) enum KindClass {
     /// The kind is not known yet, so the fields of all kinds are read.
     #[default]
     Any,
+    /// A kind that has no [`DraftFacts`]. Only its allow-listed fields are read.
     Nothing,
     Pod,
     Node,
     Namespace,
+    /// A CustomResourceDefinition.
     Definition,
     IpAddress,
     Lease,
@@ -89,7 +91,7 @@ impl KindClass {
         }
     }
 
-    fn is(self, kind: KindClass) -> bool {
+    fn may_be(self, kind: KindClass) -> bool {
         self == kind || self == KindClass::Any
     }
 }
@@ -291,7 +293,7 @@ fn pod_phase(text: &str) -> PodPhase {
     }
 }
 
-/// `spec` or `status`: sends each field to the allow-list, to the reader of facts, or to both.
+/// Reads `spec` or `status`. Each field is copied if it is allow-listed, parsed if [`DraftFacts`] needs it, or both.
 struct Section<'p> {
     parts: &'p mut Parts,
     name: &'static str,
@@ -320,7 +322,7 @@ impl Fields for Section<'_> {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let class = self.parts.class;
-        // Facts keep more of a condition than the allow-list does.
+        // Where conditions become `DraftFacts`, bypass the allow-list, which keeps fewer of their fields.
         let for_facts = key == "conditions"
             && !(class == KindClass::Template
                 || matches!(class, KindClass::Pod | KindClass::Node) && !context.keep_nodes);
@@ -334,7 +336,7 @@ impl Fields for Section<'_> {
         let json = self.parts.section.read(key, filter, map)?;
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
             || key == "tolerations" && context.keep_nodes
-            || key == "template" && class.is(KindClass::Template))
+            || key == "template" && class.may_be(KindClass::Template))
         {
             return Ok(());
         }
@@ -356,49 +358,49 @@ impl Fields for Spec<'_> {
         let class = parts.class;
         parts.keeps_nodes = context.keep_nodes;
         if context.keep_nodes
-            && (class.is(KindClass::Pod) || class.is(KindClass::Node))
+            && (class.may_be(KindClass::Pod) || class.may_be(KindClass::Node))
             && parts.nodes.get_or_insert_default().read_spec(context, key, map)?
         {
             return Ok(());
         }
         match key {
-            "nodeName" if class.is(KindClass::Pod) => {
+            "nodeName" if class.may_be(KindClass::Pod) => {
                 parts.node = map.read(LooseText::new(context))?.unwrap_or_default();
             }
-            "terminationGracePeriodSeconds" if class.is(KindClass::Pod) => {
+            "terminationGracePeriodSeconds" if class.may_be(KindClass::Pod) => {
                 parts.termination_grace_period_s = map.read(LooseInteger)?;
             }
-            "finalizers" if class.is(KindClass::Namespace) => {
+            "finalizers" if class.may_be(KindClass::Namespace) => {
                 map.read(Elements::loose(context, &mut parts.finalizers, Limit::Finalizers))?;
             }
-            "group" if class.is(KindClass::Definition) || class.is(KindClass::ApiService) => {
+            "group" if class.may_be(KindClass::Definition) || class.may_be(KindClass::ApiService) => {
                 parts.definition.group = map.read(LooseText::new(context))?.unwrap_or_default();
             }
-            "names" if class.is(KindClass::Definition) => {
+            "names" if class.may_be(KindClass::Definition) => {
                 map.read(Mapping::loose(
                     context,
                     &mut DefinitionNames(&mut parts.definition),
                 ))?;
             }
-            "scope" if class.is(KindClass::Definition) => {
+            "scope" if class.may_be(KindClass::Definition) => {
                 let scope = map.read(LooseText::new(context))?.unwrap_or_default();
                 parts.definition.namespaced = context.names.text(scope) == "Namespaced";
             }
-            "versions" if class.is(KindClass::Definition) => {
+            "versions" if class.may_be(KindClass::Definition) => {
                 let mut versions = Versions::default();
                 map.read(Elements::loose(context, &mut versions, Limit::Versions))?;
                 parts.definition.versions = versions.0;
             }
-            "version" if class.is(KindClass::ApiService) => {
+            "version" if class.may_be(KindClass::ApiService) => {
                 parts.version = map.read(LooseText::new(context))?.unwrap_or_default();
             }
-            "parentRef" if class.is(KindClass::IpAddress) => {
+            "parentRef" if class.may_be(KindClass::IpAddress) => {
                 map.read(Mapping::loose(context, &mut parts.parent))?;
             }
-            "template" if class.is(KindClass::Template) => {
+            "template" if class.may_be(KindClass::Template) => {
                 map.read(Mapping::loose(context, &mut parts.template))?;
             }
-            "renewTime" if class.is(KindClass::Lease) => {
+            "renewTime" if class.may_be(KindClass::Lease) => {
                 let renewed = map.read(LooseText::new(context))?.unwrap_or_default();
                 parts.renewed = crate::epoch::parse_timestamp(context.names.text(renewed))
                     .ok()
@@ -422,7 +424,7 @@ impl Fields for Status<'_> {
         let parts = &mut *self.0;
         let class = parts.class;
         match key {
-            "phase" if class.is(KindClass::Pod) || class.is(KindClass::Namespace) => {
+            "phase" if class.may_be(KindClass::Pod) || class.may_be(KindClass::Namespace) => {
                 parts.phase = map.read(LooseText::new(context))?.unwrap_or_default();
             }
             "conditions" if context.keep_nodes && matches!(class, KindClass::Pod | KindClass::Node) => {
@@ -431,7 +433,7 @@ impl Fields for Status<'_> {
                     .get_or_insert_default()
                     .read_conditions(context, map)?;
             }
-            "conditions" if class.is(KindClass::Namespace) || class.is(KindClass::ApiService) => {
+            "conditions" if class.may_be(KindClass::Namespace) || class.may_be(KindClass::ApiService) => {
                 map.read(Elements::loose(context, &mut parts.conditions, Limit::Conditions))?;
             }
             _ => map.ignore()?,

@@ -11,7 +11,8 @@ use crate::live::reply::Reply;
 use crate::live::resource::Resource;
 use kubeloupe_core::controllers::needs_body;
 
-/// Groups and resources with typed facts outside metadata. [`needs_body`] covers the allow-listed fields.
+/// The group and name of each resource whose `spec` or `status` becomes [`DraftFacts`]. [`needs_body`] identifies the
+/// other kinds of which controllers read more than metadata.
 const WITH_FACTS: [(&str, &str); 5] = [
     ("", "nodes"),
     ("", "pods"),
@@ -57,8 +58,8 @@ impl LiveReader {
             Next::Page(_) | Next::Done => {}
         }
         let listing = &mut self.listings[index];
-        let can_narrow = self.fallback.is_some() && self.resources[index].namespaced && !listing.narrowed;
-        if can_narrow && listing.outcome == Some(Err(NotListed::Forbidden)) {
+        let can_fall_back = self.fallback.is_some() && self.resources[index].namespaced && !listing.narrowed;
+        if can_fall_back && listing.outcome == Some(Err(NotListed::Forbidden)) {
             *listing = Listing::new(true);
             listing.narrowed = true;
             self.queued.push_back(Attempt::first(Task::List(index)));

@@ -40,6 +40,7 @@ pub struct Progress {
 /// [`LiveReader::handle_reply`] in any order.
 pub struct LiveReader {
     options: LiveOptions,
+    /// The namespace to list when listing all namespaces is forbidden.
     fallback: Option<Namespace>,
     skip_secrets: bool,
     chosen_minor: Option<u32>,
@@ -51,6 +52,7 @@ pub struct LiveReader {
     next_id: u32,
     /// The discovery results of `/api` and `/apis`.
     roots: [DiscoveryRoot; 2],
+    /// Discovery is complete, and the list requests have been queued.
     planned: bool,
     resources: Vec<Resource>,
     /// One for each resource.
@@ -58,14 +60,21 @@ pub struct LiveReader {
     objects: usize,
     bytes: u64,
     notes: Vec<Note>,
+    /// The newest timestamp read, in nanoseconds since 1970.
     newest: Option<i64>,
 }
 
+/// What a request fetches.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Task {
     Version,
+    /// `/api` (0) or `/apis` (1).
     DiscoveryRoot(usize),
-    GroupVersion { root: usize, index: usize },
+    GroupVersion {
+        root: usize,
+        index: usize,
+    },
+    /// The next page of the resource at this index.
     List(usize),
 }
 
@@ -98,7 +107,8 @@ const METADATA_PAGE_SIZE: u32 = 500;
 const WHOLE_OBJECT_PAGE_SIZE: u32 = 200;
 
 const PLAIN_JSON: &str = "application/json";
-/// Has no fallback type, so that a server without support for it returns 406 instead of whole objects.
+/// The Accept header for metadata. It has no fallback type, so that a server without support for it returns 406 instead
+/// of whole objects.
 const METADATA_ONLY: &str = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
 impl LiveReader {

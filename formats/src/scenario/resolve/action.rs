@@ -67,7 +67,8 @@ impl Resolver<'_> {
                 if self.names.text(kind) != "StatefulSet" {
                     return Ok(ExtendedAction::Scale(replicas).on(target, self.names));
                 }
-                // A StatefulSet's replicas are among the fields of its reconciler, which a patch can change.
+                // Scale a StatefulSet with a merge patch, because its replicas are stored among the allow-listed JSON
+                // fields, which a patch can change.
                 let patch = DraftPatch {
                     form: PatchForm::Merge,
                     status: false,
@@ -121,7 +122,7 @@ impl Resolver<'_> {
         }
         let namespaced = self.kinds.get(kind).is_namespaced();
         if namespaced && object.meta.namespace == Name::EMPTY {
-            // As kubectl does.
+            // Use the `default` namespace, as kubectl does.
             object.meta.namespace = self.names.intern("default");
         }
         let target = Target {

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 /// The nodes and zones that exist or will be created, which node faults can refer to.
 pub(super) struct KnownNodes {
     pub(super) names: BTreeSet<Name>,
-    /// `None` if a Node is patched, which could move it to any zone.
+    /// The region and name of each zone. `None` if a Node is patched, which could move it to any zone.
     pub(super) zones: Option<BTreeSet<(Name, Name)>>,
 }
 
@@ -148,7 +148,7 @@ impl Resolver<'_> {
         draft: &DraftNodeFault,
     ) -> Result<NodeFault, LoadError> {
         if draft.zone_to_expand().is_some() {
-            // `read_action` returns a single action.
+            // Only `read_action` gets here. It returns a single action, so it cannot expand a zone into its nodes.
             return Err(self.error_at(field, Problem::MissingField("node")));
         }
         let (node, kind) = (draft.node, draft.kind);

@@ -206,7 +206,8 @@ pub(super) fn resolve_action(
     resolver.action("", draft.verb, None)
 }
 
-/// Drops a draft's full JSON unless an enabled controller reads it. Otherwise, records the minor to hash it for.
+/// Drops a draft's full JSON unless an enabled controller reads it. If it is kept, the simulated minor is added,
+/// because the hash of a pod template depends on the version.
 fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
@@ -221,7 +222,8 @@ fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     }
 }
 
-/// Drops the facts that only the node controllers read. Reconcilers read taints.
+/// Drops the [`Facts`] of Leases and Nodes, for a scenario without node controllers. Nodes keep theirs if `reconcilers`
+/// is set, because those controllers read taints.
 fn drop_node_facts(object: &mut Object, reconcilers: bool) {
     if matches!(
         (&object.facts, reconcilers),
@@ -284,7 +286,8 @@ struct Resolver<'a> {
     epoch: Epoch,
     place: Place,
     notes: Vec<Note>,
-    /// Whether request bodies carry allow-listed fields.
+    /// Whether any reconciler runs ([`Config::runs_reconcilers`]). Request bodies then keep the JSON fields that those
+    /// controllers read.
     reconcilers: bool,
     /// `None` if no node controller runs.
     nodes: Option<KnownNodes>,
