@@ -12,7 +12,7 @@ use kubeloupe_core::versions::{Evidence, Gate, Overrides, SUPPORTED_MINORS, Swit
 pub struct VersionChoice {
     /// The minor version, such as 37 for 1.37. `None` selects the newest.
     pub minor: Option<u32>,
-    /// Switches, in the order in which they were set.
+    /// Version-dependent behaviours that are forced on or off, in the order in which they were set.
     pub switches: Vec<(Switch, bool)>,
     /// Feature gates, in the order in which they were set.
     pub gates: Vec<(Gate, bool)>,

@@ -25,7 +25,8 @@ use kubeloupe_core::sim::Schedule;
 use kubeloupe_core::versions::{Gate, Switch};
 use serde::Deserialize;
 
-/// This is an enum because a JSON file can repeat a field such as `actions` to extend it.
+/// One top-level field and its value. This is not a struct, because a JSON file can repeat a field such as `actions` to
+/// extend it.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) enum Field {
@@ -75,6 +76,7 @@ pub(super) struct Latency {
 
 impl Record for Latency {}
 
+/// One value of `finalizers`: a controller that removes the finalizer after a delay.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct FinalizerController {
@@ -143,7 +145,7 @@ readers! {
 fn minor(token: Token<'_>) -> Result<u32, Failed> {
     match token {
         Token::Text(text) => parse_supported_minor(text).map_err(fail),
-        // As a number, 1.30 would be 1.3.
+        // Reject an unquoted version, because the number 1.30 would be read as 1.3.
         other => Err(wrong_type(Expected::Version, other)),
     }
 }
@@ -155,6 +157,7 @@ fn until(token: Token<'_>) -> Result<Until, Failed> {
     }
 }
 
+/// Checks a key of `finalizers`, and the `count` of keys, against the limits. Returns the interned key.
 fn finalizer(name: &str, count: usize) -> Result<Name, Failed> {
     check(Limit::NameBytes, name.len())?;
     check(Limit::Finalizers, count)?;

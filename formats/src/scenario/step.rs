@@ -60,22 +60,23 @@ pub fn next_step(
     let due = match next {
         Some(Action::Advance) => world.next_due(),
         Some(action) => return NextStep::Own(action),
-        // Idle nodes still send heartbeats, which must not be skipped.
+        // While waiting for the next action, stop at each timer, because idle nodes still send heartbeats.
         None if pending.is_some() && world.nodes().is_some() => world.next_due(),
         None => None,
     };
     let is_idle = next.is_none() && pending.is_none();
     // Advance the clock to the next timer, the next action or the end, whichever comes first.
-    let later =
+    // A time of `None` means never.
+    let is_later =
         |time: Option<Time>, than: Option<Time>| than.is_some_and(|than| time.is_none_or(|time| than < time));
-    if later(due, until) && later(pending, until) {
+    if is_later(due, until) && is_later(pending, until) {
         let until = until.unwrap_or_default();
         progress.ended = true;
         NextStep::End {
             sleep: (until > world.now()).then_some(Action::Fault(Fault::Sleep(until))),
             quiescent: is_idle,
         }
-    } else if later(due, pending) {
+    } else if is_later(due, pending) {
         NextStep::Own(Action::Fault(Fault::Sleep(pending.unwrap_or_default())))
     } else if due.is_some() {
         NextStep::Own(Action::Advance)

@@ -30,7 +30,7 @@ pub fn locate(source: Source<'_>, field: &str) -> Place {
     }
 }
 
-/// Fails at the end of a path, because the parsers report positions only for errors.
+/// Follows a field path and deliberately fails at its end, because the parsers report positions only for errors.
 struct FailAt<'p>(&'p str);
 
 impl Seed for FailAt<'_> {

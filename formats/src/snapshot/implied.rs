@@ -11,8 +11,10 @@ use kubeloupe_core::workloads::controller_reference;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// Assumes that the custom kinds in owner references are served, unless the dump shows otherwise. Every served group
-/// version has an APIService, so only a dump with CRDs and APIServices can show that.
+/// Registers the custom kinds in owner references as served, unless the dump shows that they are not.
+///
+/// Only a dump with APIServices can show that: the kind's group version has no APIService, or the dump has CRDs of its
+/// group and none defines the kind.
 pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
     let defined = objects.iter().filter_map(|object| match object.facts {
         Facts::Crd(facts) => Some(cluster.kinds.get(facts.defines?).group),
@@ -25,7 +27,8 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
     let api_services: Set<String> = api_services
         .map(|object| cluster.names.text(object.meta.name).to_owned())
         .collect();
-    let shows_served = |api_version: &str, group: Name| {
+    // `v1.` is the APIService of the core group, so it is present whenever APIServices were dumped.
+    let dump_is_conclusive = |api_version: &str, group: Name| {
         let name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
         api_services.contains("v1.") && (defined.contains(&group) || !api_services.contains(&name))
     };
@@ -34,7 +37,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
         .filter(|kind| kind.known_from == KindSource::BuiltIn)
         .map(|kind| kind.group)
         .collect();
-    // The owner of a cluster-scoped object is cluster-scoped, so those objects decide first.
+    // The owner of a cluster-scoped object is cluster-scoped, so infer scopes from those objects first.
     for scope in [Scope::Cluster, Scope::Namespaced] {
         let dependents = objects
             .iter()
@@ -52,7 +55,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
             let group = group_of(names, api_version);
             if built_in.contains(&group)
                 || !names.text(group).contains('.')
-                || shows_served(names.text(api_version), group)
+                || dump_is_conclusive(names.text(api_version), group)
             {
                 continue;
             }
@@ -82,7 +85,7 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
     }
 }
 
-/// Adds an active Namespace to `added` for each namespace that holds objects and is not among them.
+/// Adds an active Namespace to `added` for each namespace that `objects` use but that has no Namespace object.
 pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], added: &mut Vec<Arc<Object>>) {
     let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
         return;
@@ -123,8 +126,8 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
     }
 }
 
-/// Gives each assumed ReplicaSet named `DEPLOYMENT-HASH` that Deployment as its owner, so that a cascade reaches its
-/// pods.
+/// Makes a Deployment the owner of each placeholder ReplicaSet in `added` that is named `<deployment>-<hash>`, so that
+/// deleting the Deployment cascades to the pods.
 pub(super) fn link_replica_sets(cluster: &Cluster, objects: &[Arc<Object>], added: &mut [Arc<Object>]) {
     let deployments = objects
         .iter()

@@ -28,13 +28,14 @@ pub struct Snapshot {
     pub world: World,
     /// The given objects in their order, followed by the assumed ones.
     pub objects: Vec<Arc<Object>>,
-    /// Uids of the assumed owners and Namespaces.
+    /// UIDs of the owners and Namespaces that are not in the dump but are assumed to exist.
     pub assumed: Set<Name>,
 }
 
 impl Snapshot {
-    /// `listed` has the kinds of which `objects` is known to hold every object. Unless [`Config::is_snapshot`] is true,
-    /// this only adds the owners of kinds that were not dumped.
+    /// Prepares `objects` for simulation. `listed` has the kinds whose objects are all known to be in `objects`.
+    ///
+    /// Unless [`Config::is_snapshot`] is true, this only adds placeholders for owners whose kinds were not dumped.
     pub fn new(
         cluster: Cluster,
         objects: Vec<Arc<Object>>,
@@ -52,7 +53,7 @@ impl Snapshot {
         ))
     }
 
-    /// [`Snapshot::new`] for a [`Job`](kubeloupe_core::job::Job).
+    /// Like [`Snapshot::new`], but pauses regularly so that it can run as a [`Job`](kubeloupe_core::job::Job).
     pub async fn in_slices(
         mut cluster: Cluster,
         mut objects: Vec<Arc<Object>>,
@@ -78,7 +79,7 @@ impl Snapshot {
                 }
                 pace.spend(view::PARSING).await;
             }
-            // The kubelet is not at fault if its request to remove the pod is refused.
+            // If a webhook rejects the final DELETE of a pod, do not also treat its kubelet as unresponsive.
             for (pod, _) in obstacles
                 .iter()
                 .flat_map(|obstacle| &obstacle.holds)

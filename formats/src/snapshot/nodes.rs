@@ -1,4 +1,4 @@
-//! Derives what the node controllers read from the allow-listed fields of a dump.
+//! Derives what the node controllers read from the fields that were kept from a dump ([`Names::fields`]).
 
 use super::view::{fields, items, string};
 use super::workloads::reader;
@@ -21,12 +21,12 @@ pub struct NodeSnapshot {
     /// No pod has tolerations, so all get the default ones.
     pub assumes_tolerations: bool,
     epoch: Epoch,
-    /// Pods with equal fields share one detail.
+    /// Parsed pod details, keyed by [`Names::fields_name`] so that pods with equal fields share one.
     details: Map<Option<Name>, Option<Arc<PodDetail>>>,
 }
 
 impl NodeSnapshot {
-    /// Finds what the dump as a whole lacks.
+    /// Checks whether any Node in the dump has conditions, and whether any pod has tolerations.
     pub fn new<'a>(
         names: &Names,
         kinds: &Kinds,
@@ -53,7 +53,7 @@ impl NodeSnapshot {
         }
     }
 
-    /// The new facts of an object, or `None` if it needs no change.
+    /// The new [`Facts`] of an object, or `None` if it needs no change.
     pub fn facts(&mut self, names: &mut Names, kinds: &Kinds, object: &Object) -> Option<Facts> {
         let kind = kinds.get(object.kind);
         match (names.text(kind.group), names.text(kind.kind), &object.facts) {
@@ -115,6 +115,7 @@ impl NodeSnapshot {
     }
 }
 
+/// Whether a Node already has its conditions, or a pod its tolerations.
 fn is_prepared(object: &Object) -> bool {
     match &object.facts {
         Facts::Node(node) => !node.conditions.is_empty(),

@@ -1,5 +1,5 @@
-//! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. Without a hold, the
-//! simulated controllers would complete them.
+//! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. The simulated
+//! controllers would complete them, so each gets a *hold*, which makes the API server fail the requests that it needs.
 
 use super::view::View;
 pub(crate) use super::webhooks::{Backend, Webhook};
@@ -14,9 +14,11 @@ use std::sync::Arc;
 /// How long a deletion can wait for a controller of Kubernetes or a storage driver before that is suspicious.
 pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
 
+/// Something outside the simulation that blocks deletions.
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacle {
     pub(crate) kind: ObstacleKind,
+    /// The affected objects, each with the type of request that fails for it.
     pub(crate) holds: Vec<(Arc<Object>, HeldRequest)>,
 }
 
@@ -32,7 +34,7 @@ pub(crate) enum ObstacleKind {
 }
 
 impl Obstacle {
-    /// The object whose deletion removes the obstacle.
+    /// The webhook configuration that causes the obstacle, if any. Deleting it removes the obstacle.
     pub(crate) fn source(&self) -> Option<&Arc<Object>> {
         match &self.kind {
             ObstacleKind::Webhook(webhook) => webhook.configuration.as_ref(),
@@ -49,7 +51,8 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             holds: vec![(object.clone(), held)],
         })
     };
-    // The plural of a kind without a CRD is a guess, so any resource of its group may be that kind.
+    // Map a kind to its group and resource. Without a CRD the resource name is a guess, so use `None`, which stands for
+    // any resource of the group.
     let resource = |kind: KindId| {
         let kind = view.cluster.kinds.get(kind);
         (
@@ -65,7 +68,7 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         .filter(|object| !terminating.is_empty() && terminating.contains(&object.meta.namespace))
         .map(|object| (object.meta.namespace, resource(object.kind)))
         .collect();
-    let present: Set<_> = view
+    let dumped_finalizers: Set<_> = view
         .objects()
         .filter(|object| object.meta.is_deleting())
         .flat_map(|object| {
@@ -86,11 +89,11 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
                 HeldRequest::ContentDeletion,
             );
         }
-        let all_present = remaining_finalizers(namespace)
-            .all(|finalizer| present.contains(&(namespace.meta.name, finalizer)));
+        let all_finalizers_dumped = remaining_finalizers(namespace)
+            .all(|finalizer| dumped_finalizers.contains(&(namespace.meta.name, finalizer)));
         let has = |resource| listed.contains(&resource) || dumped.contains(&(namespace.meta.name, resource));
         let is_dumped = |count: &&ResourceCount| {
-            has((count.group, Some(count.resource))) || all_present && has((count.group, None))
+            has((count.group, Some(count.resource))) || all_finalizers_dumped && has((count.group, None))
         };
         let unseen: Vec<_> = remaining_resources(namespace)
             .filter(|count| !is_dumped(count))

@@ -1,4 +1,4 @@
-//! Looks up the objects of a snapshot and their allow-listed fields.
+//! Looks up the objects of a snapshot and the fields that were kept from their manifests ([`Names::fields`]).
 
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::GroupKind;
@@ -9,10 +9,10 @@ use std::iter::Copied;
 use std::slice;
 use std::sync::{Arc, OnceLock};
 
-/// The work of [`fields`], in the units of a [`Pace`](kubeloupe_core::job::Pace).
+/// The cost of one call of [`fields`], in the units of a [`Pace`](kubeloupe_core::job::Pace).
 pub(crate) const PARSING: usize = 64;
 
-/// The allow-listed fields of an object; `null` if only its metadata is known.
+/// The fields that were kept from an object's manifest; `null` if only its metadata is known.
 pub(crate) fn fields(names: &Names, object: &Object) -> Value {
     names
         .fields(object.meta.uid)
@@ -30,6 +30,7 @@ pub(crate) fn string(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
+/// The objects of a snapshot, indexed by kind and key.
 pub(crate) struct View<'a> {
     pub(crate) cluster: &'a Cluster,
     /// The kinds of which every object is present.

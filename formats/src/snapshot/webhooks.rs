@@ -19,8 +19,9 @@ pub(crate) struct Webhook {
     pub(crate) name: String,
     /// `None` if only a namespace's condition names the webhook.
     pub(crate) configuration: Option<Arc<Object>>,
-    /// Namespace and name.
+    /// The namespace and name of the Service that serves the webhook.
     pub(crate) service: Option<(String, String)>,
+    /// Why that Service cannot respond, if the snapshot shows a reason.
     pub(crate) backend: Option<Backend>,
 }
 
@@ -32,6 +33,7 @@ pub(crate) enum Backend {
 }
 
 impl Backend {
+    /// Returns why a Service cannot respond, or `None` if it can or the snapshot does not show it.
     pub(crate) fn of(view: &View<'_>, namespace: &str, name: &str) -> Option<Self> {
         let Some(service) = view.named(SERVICE, namespace, name) else {
             return covers(view, SERVICE, namespace).then_some(Backend::NoService);
@@ -80,7 +82,7 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
             reported.entry(name).or_default().insert(namespace.meta.name);
         }
     }
-    let content = |namespaces: Set<Name>| {
+    let content_holds = |namespaces: Set<Name>| {
         namespaces
             .into_iter()
             .map(|name| (Arc::clone(terminating[&name]), HeldRequest::ContentDeletion))
@@ -111,7 +113,7 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
                     }
                 }
             }
-            holds.extend(content(namespaces));
+            holds.extend(content_holds(namespaces));
             let webhook = Webhook {
                 name: name.to_owned(),
                 configuration: Some(configuration.clone()),
@@ -129,7 +131,7 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
             name: name.to_owned(),
             ..Webhook::default()
         }),
-        holds: content(namespaces).collect(),
+        holds: content_holds(namespaces).collect(),
     }));
     found
 }

@@ -1,8 +1,8 @@
-//! Derives what the ReplicaSet and Deployment controllers read from allow-listed fields, for the workloads that a dump
-//! holds completely.
+//! Derives what the ReplicaSet and Deployment controllers read from the fields that were kept from a dump
+//! ([`Names::fields`]). Workloads whose spec, ReplicaSets or pods are missing are marked as incomplete instead.
 //!
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
-//! current ReplicaSet, and the hash state is recovered from that ReplicaSet's `pod-template-hash`.
+//! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
 use super::view::{PARSING, fields};
 use crate::epoch::Epoch;
@@ -22,6 +22,7 @@ use kubeloupe_core::{Map, Set};
 use serde_json::Value;
 use std::sync::Arc;
 
+/// Sets the [`Facts`] of the Nodes, pods, ReplicaSets and Deployments. Returns what the dump lacks.
 pub(super) async fn prepare(
     cluster: &mut Cluster,
     objects: &mut [Arc<Object>],
@@ -52,7 +53,7 @@ pub(super) async fn prepare(
     if pods.is_empty() && !pod.is_some_and(|kind| listed.contains(&kind)) {
         gaps.missing_pods = objects.iter().map(|object| object.meta.namespace).collect();
     }
-    // By Deployment uid; `None` for an incomplete ReplicaSet.
+    // The ReplicaSets of each Deployment, keyed by its UID. An incomplete ReplicaSet is `None`.
     let mut replica_sets: Map<Name, Vec<Option<Arc<ReplicaSetFacts>>>> = Map::default();
     for object in objects
         .iter_mut()
@@ -126,7 +127,7 @@ pub(super) fn reader(names: &mut Names, uid: Name) -> WorkloadReader<'_, impl Te
     }
 }
 
-/// Gives pods their readiness, and counts them by the uid of their controller.
+/// Sets each pod's `Ready` condition. Returns the number of pods of each controller, keyed by its UID.
 async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut Pace) -> Map<Name, u64> {
     let mut counts: Map<Name, u64> = Map::default();
     let mut details: Map<Option<Name>, Option<Arc<PodDetail>>> = Map::default();
@@ -203,6 +204,7 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
             .and_then(safe_decode)
             .unwrap_or_default(),
     );
+    // The label also hashes the collisionCount, so undo that step to get the state after the template alone.
     if let Some(count) = facts.status.collision_count {
         state.unwrite(&u64::from(count.cast_unsigned()).to_le_bytes());
     }
@@ -215,7 +217,7 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
         hash_state: state.0,
         ..PodTemplate::clone(&current.spec.template)
     });
-    // A missed deadline changes only a condition, but would keep the run going for ten minutes.
+    // Remove the deadline: missing it changes only a condition, but would keep the run going for ten minutes.
     facts.spec.progress_deadline_seconds = None;
     Some(Facts::Deployment(Arc::new(facts)))
 }

@@ -1,4 +1,4 @@
-//! The pod templates of an input, with the evidence for its Kubernetes version.
+//! The pod templates of an input, and the kubelet versions that help to infer its Kubernetes version.
 
 use super::TemplateObject;
 use super::lineage::{Lineage, owner_groups};
@@ -14,8 +14,9 @@ use kubeloupe_core::sorted::sort_by_key;
 #[derive(Debug, Default)]
 pub struct Templates {
     objects: Vec<TemplateObject>,
-    /// Parallel to `objects`.
+    /// The lineage of each entry of `objects`, at the same index.
     lineages: Vec<Lineage>,
+    /// The highest minor version of any kubelet in the input.
     newest_kubelet: Option<u32>,
     notes: Vec<Note>,
 }
@@ -86,7 +87,7 @@ impl Templates {
         self.lineages.truncate(length);
     }
 
-    /// Keeps the objects that remain after these watch events.
+    /// Keeps the objects that remain after these watch events. Each event is paired with the index of its object.
     pub(super) fn replay(&mut self, events: &[(usize, WatchEvent)]) {
         if events.is_empty() {
             return;

@@ -14,6 +14,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct CollisionReport {
+    /// The version of the report format.
     pub(super) kubeloupe: &'static str,
     pub(super) kubernetes: String,
     #[serde(rename = "ref")]
@@ -22,12 +23,14 @@ pub struct CollisionReport {
     pub(super) hash: String,
     /// The annotation that makes the second template collide.
     pub(super) annotation: &'static str,
+    /// The value of that annotation.
     pub(super) value: String,
     pub(super) image: String,
     /// The ReplicaSet name of the first template, which the second would also get.
     pub(super) first: String,
     /// The ReplicaSet name of the second template, with collisionCount 1 (HS-9).
     pub(super) second: String,
+    /// The second template.
     pub(super) template: serde_json::Value,
 }
 

@@ -45,7 +45,7 @@ type Fields = Vec<(Box<str>, Value)>;
 #[derive(Default)]
 pub(super) struct ReaderState {
     pub(super) templates: Templates,
-    /// Collects only notes, never objects.
+    /// The collector of the dump reader, used here only for its notes and watch events.
     pub(super) log: Collector,
     /// The document that is being streamed field by field.
     open: Option<PartialDocument>,
@@ -85,11 +85,11 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
     }
 
     fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        let presumed = self.found.open.as_mut().map(|open| {
+        let assumed_kind = self.found.open.as_mut().map(|open| {
             open.items = Some(u64::from(index) + 1);
             open.item_kind().to_owned()
         });
-        Document::new(self.context, self.found, presumed).read(input)
+        Document::new(self.context, self.found, assumed_kind).read(input)
     }
 
     fn end(&mut self) -> Result<(), Failed> {
@@ -147,7 +147,9 @@ struct PartialDocument {
     items: Option<u64>,
     /// Whether it has an `object` field, as a watch event does.
     has_object: bool,
+    /// The number of templates that had been found when this document began.
     first_template: usize,
+    /// The length of `ReaderState::untyped` when this document began.
     first_untyped: usize,
 }
 
@@ -205,12 +207,12 @@ impl PartialDocument {
         Ok(())
     }
 
-    /// Finishes the document. `presumed` is as in [`Document`].
+    /// Finishes the document. `assumed_kind` is as in [`Document`].
     fn close(
         mut self,
         context: &mut Context<'_>,
         found: &mut ReaderState,
-        presumed: Option<String>,
+        assumed_kind: Option<String>,
     ) -> Result<(), Failed> {
         if let Some(event) = WatchEvent::of_type(self.text("type")).filter(|_| self.has_object) {
             let has_template = found.templates.objects().len() == self.first_template + 1;
@@ -221,7 +223,7 @@ impl PartialDocument {
         }
         let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
         if let Some(items) = self.items {
-            if context.yaml && presumed.is_none() && is_cut_off(api_version, kind) {
+            if context.yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
             self.close_list(found, items);
@@ -229,7 +231,7 @@ impl PartialDocument {
             found.log.status(self.text("message"));
             return Ok(());
         }
-        match presumed.filter(|_| self.get("kind").is_none()) {
+        match assumed_kind.filter(|_| self.get("kind").is_none()) {
             Some(kind) if kind.is_empty() => found.untyped.push(self.fields),
             Some(kind) => {
                 self.fields.push(("kind".into(), Value::text(&kind)));
@@ -254,7 +256,7 @@ impl PartialDocument {
         found
             .log
             .page(list, items, (!text("continue").is_empty()).then_some(remaining));
-        found.type_items(self.first_untyped, self.item_kind());
+        found.assign_kind(self.first_untyped, self.item_kind());
     }
 }
 
@@ -268,8 +270,9 @@ impl ReaderState {
         }
     }
 
-    /// Adds the untyped items from `first` on. Without `kind`, the path of a support bundle's file may show it.
-    fn type_items(&mut self, first: usize, kind: &str) {
+    /// Assigns `kind` to the items of `untyped` from index `first` on, and adds them. If `kind` is empty, it is
+    /// inferred from the file's path in a support bundle.
+    fn assign_kind(&mut self, first: usize, kind: &str) {
         let resource = bundle_resource(self.log.source_name()).unwrap_or_default();
         let singular = resource.strip_suffix('s').unwrap_or_default();
         let of_path = BUNDLE_KINDS
@@ -288,15 +291,15 @@ struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
     found: &'c mut ReaderState,
     /// `Some` for an item of a list: the kind to assume if the item has none, or empty if that is unknown.
-    presumed: Option<String>,
+    assumed_kind: Option<String>,
 }
 
 impl<'c, 'n> Document<'c, 'n> {
-    fn new(context: &'c mut Context<'n>, found: &'c mut ReaderState, presumed: Option<String>) -> Self {
+    fn new(context: &'c mut Context<'n>, found: &'c mut ReaderState, assumed_kind: Option<String>) -> Self {
         Document {
             context,
             found,
-            presumed,
+            assumed_kind,
         }
     }
 }
@@ -316,14 +319,14 @@ impl Seed for Document<'_, '_> {
                 return Err(error);
             }
         }
-        open.close(self.context, self.found, self.presumed)
+        open.close(self.context, self.found, self.assumed_kind)
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), Failed> {
         let first = self.found.untyped.len();
-        let kind = self.presumed.unwrap_or_default();
+        let kind = self.assumed_kind.unwrap_or_default();
         Items(Document::new(self.context, self.found, Some(kind))).list(list)?;
-        self.found.type_items(first, "");
+        self.found.assign_kind(first, "");
         Ok(())
     }
 }
@@ -342,7 +345,7 @@ impl Seed for Items<'_, '_> {
         let Items(item) = self;
         let mut index = 0;
         loop {
-            match list.read(Document::new(item.context, item.found, item.presumed.clone())) {
+            match list.read(Document::new(item.context, item.found, item.assumed_kind.clone())) {
                 Ok(Some(())) => index += 1,
                 Ok(None) => return Ok(index as u64),
                 Err(error) => {
@@ -386,7 +389,7 @@ impl Seed for ValueSeed<'_, '_> {
                 Ok(value) => Value::Int(value),
                 Err(_) => Value::Number(value.to_string().into()),
             }),
-            // `.inf` and `.nan`, which kubectl cannot convert to JSON.
+            // Reject `.inf` and `.nan`, which kubectl cannot convert to JSON.
             Token::Float(value) if !value.is_finite() => {
                 Err(context.wrong_type(Expected::Text, error::Found::Number))
             }

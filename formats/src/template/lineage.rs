@@ -7,7 +7,7 @@ use serde_json::json;
 
 const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
 
-/// The metadata that places an object in a revision history. The default belongs to no history.
+/// The metadata that places an object in a revision history. The default value belongs to no history.
 #[derive(Clone, Debug, Default)]
 pub struct Lineage {
     /// The controller of a ReplicaSet, or a Deployment itself.
@@ -108,7 +108,8 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
             .partition(|(.., index)| objects[*index].0.kind == "Deployment");
         for sets in sets.chunk_by(|a, b| a.0 == b.0) {
             let owner = sets[0].0;
-            // Overlapping files list a ReplicaSet more than once. A rollback raises its revision in the later file.
+            // Overlapping files list a ReplicaSet more than once. Keep the copy with the highest revision, which is the
+            // newest because a rollback raises the revision.
             let mut replica_sets: Vec<usize> = sets
                 .chunk_by(|a, b| a.1 == b.1)
                 .filter_map(|copies| {

@@ -25,8 +25,8 @@ pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<Temp
     Ok(found)
 }
 
-/// Reads pod templates in slices. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader) and has the
-/// same methods.
+/// Reads pod templates incrementally. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader) and has
+/// the same methods.
 pub struct TemplateReader<'a> {
     /// The name of the first source.
     name: Option<String>,
@@ -76,7 +76,8 @@ impl<'a> TemplateReader<'a> {
         self.feed.add(name, bytes.into(), true);
     }
 
-    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown.
+    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. If `found` is
+    /// true, the source is from a folder, as in [`Self::add_found`].
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, found: bool) {
         let name = self.remember_first_name(name.into());
         self.feed.add_streamed(name, size, found);

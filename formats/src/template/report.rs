@@ -87,7 +87,9 @@ pub(super) struct HashRow {
     pub(super) name: Option<String>,
     /// The 32-bit FNV sum, before encoding.
     pub(super) sum: u32,
+    // Whether recordings of the API server back this hash.
     pub(super) certain: bool,
+    // Whether the hash depends on the controller manager's time zone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) depends_on_zone: bool,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -102,6 +104,7 @@ pub(super) struct HashRow {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashLabel"))]
 pub(super) struct LabelReport {
     pub(super) label: String,
+    // The largest collisionCount that was tried.
     pub(super) tried_counts: i32,
     pub(super) made_by: Vec<LabelMatch>,
 }
@@ -133,6 +136,7 @@ pub(super) struct Dump {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplatePart"))]
 pub(super) struct PartRow {
     pub(super) field: String,
+    // The field's path in the Go types.
     pub(super) go: String,
     pub(super) start: usize,
     pub(super) end: usize,
@@ -150,6 +154,7 @@ pub(super) struct Comparison {
     pub(super) second: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) same_hash: Option<bool>,
+    // Whether the Deployment controller's `EqualIgnoreHash` treats the templates as equal.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) equal_for_api: Option<bool>,
     pub(super) differences: Vec<DifferenceRow>,
@@ -161,6 +166,7 @@ pub(super) struct Comparison {
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateDifference"))]
 pub(super) struct DifferenceRow {
     pub(super) field: String,
+    // The field's path in the Go types.
     pub(super) go: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) first: Option<String>,
@@ -293,11 +299,11 @@ impl TemplateReport {
             self.dump = Some(dump(minor, explained));
         }
         if let Some(label) = &object.hash_label {
-            let makers = find_hash_sources(&template, Form::Stored, label, options.most)?;
+            let sources = find_hash_sources(&template, Form::Stored, label, options.most)?;
             self.label = Some(LabelReport {
                 label: label.clone(),
                 tried_counts: options.most,
-                made_by: makers.into_iter().map(maker).collect(),
+                made_by: sources.into_iter().map(label_match).collect(),
             });
         }
         Ok(())
@@ -336,11 +342,11 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
     }
 }
 
-fn maker(maker: HashSource) -> LabelMatch {
+fn label_match(source: HashSource) -> LabelMatch {
     LabelMatch {
-        kubernetes: version(maker.minor),
-        collision_count: maker.collision_count,
-        minor: maker.minor,
+        kubernetes: version(source.minor),
+        collision_count: source.collision_count,
+        minor: source.minor,
     }
 }
 

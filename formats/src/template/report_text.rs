@@ -15,12 +15,12 @@ impl HashReport {
     /// The report as plain text.
     pub fn text(&self, lang: Lang) -> String {
         let mut lines = Vec::new();
-        let is_dump = self.templates.len() > 1 && !self.histories.is_empty();
+        let shows_histories = self.templates.len() > 1 && !self.histories.is_empty();
         for template in &self.templates {
             if !lines.is_empty() {
                 lines.push(String::new());
             }
-            template.lines(lang, !is_dump, &mut lines);
+            template.lines(lang, !shows_histories, &mut lines);
         }
         if let Some(comparison) = &self.comparison
             && self
@@ -31,7 +31,7 @@ impl HashReport {
             lines.push(String::new());
             comparison.lines(lang, &mut lines);
         }
-        if is_dump {
+        if shows_histories {
             history_lines(&self.histories, lang, &mut lines);
         }
         lines.join("\n")
@@ -216,8 +216,8 @@ impl LabelReport {
             let (same, others): (Vec<&LabelMatch>, Vec<&LabelMatch>) = rest
                 .iter()
                 .copied()
-                .partition(|maker| maker.collision_count == count);
-            let versions = version_ranges(same.iter().map(|maker| maker.minor));
+                .partition(|found| found.collision_count == count);
+            let versions = version_ranges(same.iter().map(|found| found.minor));
             lines.push(format!(
                 "  {}",
                 match count {

@@ -143,7 +143,7 @@ fn changes(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange
 }
 
 fn template_change(change: FieldChange) -> TemplateChange {
-    // The second encoding removes Go's escapes for `&`, `<` and `>`, which are common in commands.
+    // Parse and encode the JSON again to remove Go's escapes for `&`, `<` and `>`, which are common in commands.
     let json = |value: Value| {
         let text = go_json(&value, Integers::Exact);
         serde_json::from_str::<serde_json::Value>(&text).map_or(text, |value| crate::json::to_json(&value))

@@ -386,6 +386,7 @@ impl StatusFormatter<'_> {
         )
     }
 
+    /// Formats names as a JSON array of strings.
     fn texts(&self, list: &[Name]) -> String {
         let texts: Vec<&str> = list.iter().map(|&name| self.text(name)).collect();
         to_json(&texts)

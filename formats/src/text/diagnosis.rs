@@ -86,7 +86,7 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
     }
 }
 
-/// `actual` names the objects that the reference partly matches, if any.
+/// Describes what is wrong with an owner reference. `actual` names the objects that it partly matches, if any.
 fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang: Lang) -> String {
     match (fault, !actual.is_empty()) {
         (ReferenceFault::OtherNamespace, _) => tr!(

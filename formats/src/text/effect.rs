@@ -111,7 +111,11 @@ impl Formatter<'_> {
                 why,
                 ..
             } => {
-                let (item, queue, why) = (self.item(item), self.queue(*queue), why_text(*why, self.lang));
+                let (item, queue, why) = (
+                    self.item(item),
+                    self.queue(*queue),
+                    queue_reason_text(*why, self.lang),
+                );
                 let due = due.map(|due| time(due.0));
                 match (due, failures) {
                     (None, _) => parts!(self.lang, step_queued, [item = item, queue = queue], reason = why),
@@ -154,7 +158,7 @@ impl Formatter<'_> {
                 )
             }
             Effect::Forgotten { queue, item, why, .. } => {
-                let why = why_text(*why, self.lang);
+                let why = queue_reason_text(*why, self.lang);
                 parts!(
                     self.lang,
                     step_forgotten,
@@ -226,7 +230,7 @@ impl Formatter<'_> {
             } => {
                 let owner = [owner(self.names, reference, item.namespace)];
                 let class = class_text(*class, self.lang);
-                let because = because_text(*because, self.lang);
+                let because = class_reason_text(*because, self.lang);
                 parts!(
                     self.lang,
                     step_classified,
@@ -253,7 +257,7 @@ impl Formatter<'_> {
                 )
             }
             Effect::Nodes { effect, .. } => node_effect(effect, self.names, self.lang),
-            Effect::DiscoveryRound { round, .. } => vec![text(round_text(*round, self.lang))],
+            Effect::DiscoveryRound { round, .. } => vec![text(discovery_round_text(*round, self.lang))],
             Effect::MapperReset { .. } => parts!(self.lang, step_mapper_reset, []),
             Effect::MonitorsStarted { count, .. } => {
                 parts!(self.lang, step_monitors_started, [], count = count)
@@ -368,7 +372,7 @@ fn event_text(change: GraphChangeKind, lang: Lang) -> &'static str {
     }
 }
 
-fn round_text(round: Round, lang: Lang) -> &'static str {
+fn discovery_round_text(round: Round, lang: Lang) -> &'static str {
     match round {
         Round::NothingFound => tr!(lang, step_discovery_finds_nothing),
         Round::Unchanged | Round::Resting => tr!(lang, step_discovery_unchanged),
@@ -397,7 +401,7 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
     }
 }
 
-fn why_text(why: QueueReason, lang: Lang) -> &'static str {
+fn queue_reason_text(why: QueueReason, lang: Lang) -> &'static str {
     match why {
         QueueReason::VirtualOwner => tr!(lang, step_why_virtual_owner),
         QueueReason::BadCoordinates => tr!(lang, step_why_bad_coordinates),
@@ -432,7 +436,7 @@ fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
     }
 }
 
-fn because_text(because: ClassReason, lang: Lang) -> &'static str {
+fn class_reason_text(because: ClassReason, lang: Lang) -> &'static str {
     match because {
         ClassReason::CachedAbsent => tr!(lang, step_because_cached_absent),
         ClassReason::NotFound => tr!(lang, step_because_not_found),

@@ -48,7 +48,7 @@ fn pod_name(names: &Names, record: &EventRecord) -> String {
     format!("Pod {}/{}", names.text(pod.namespace), names.text(pod.name))
 }
 
-/// The type, reason and message of an Event, exactly as the controller writes them. `name` is the involved object's.
+/// The type, reason and message of an Event about the object called `name`, exactly as the controller writes them.
 pub fn workload_event(
     context: MessageContext<'_>,
     name: &str,

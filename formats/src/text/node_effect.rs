@@ -137,8 +137,8 @@ fn state_text(state: ZoneState, lang: Lang) -> &'static str {
     }
 }
 
-fn rate_text(qps: Rate, swapped: bool, lang: Lang) -> String {
-    match (qps.get() > 0.0, swapped) {
+fn rate_text(qps: Rate, limiter_replaced: bool, lang: Lang) -> String {
+    match (qps.get() > 0.0, limiter_replaced) {
         (true, true) => tr!(lang, node_zone_rate, rate = qps.get().to_string()),
         (true, false) => tr!(lang, node_zone_rate_same, rate = qps.get().to_string()),
         (false, _) => tr!(lang, node_zone_paused).to_owned(),

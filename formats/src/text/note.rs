@@ -1,4 +1,4 @@
-//! Describes the notes about an input.
+//! Describes each [`Note`]: something that was skipped, assumed or ignored in an input.
 
 use super::Lang;
 use super::switch::switch;
@@ -249,7 +249,7 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
             *counts.entry((&place.source, why.as_str())).or_default() += 1;
         }
     }
-    // Missing input comes first, so that harmless files do not crowd it out.
+    // List missing input first, so that notes about harmless files do not use up the limit of `MAX_NAMED`.
     let (missing, others): (Vec<_>, Vec<_>) = notes.iter().partition(|note| note.is_missing_input());
     let mut with_duplicates = 0;
     for note in missing.into_iter().chain(others) {

@@ -14,7 +14,7 @@ pub enum Part {
     /// An object, which can be rendered as a link.
     Object {
         text: String,
-        /// An owner has the namespace of its dependent.
+        /// For an owner reference, the namespace is that of the dependent.
         identity: Identity,
     },
 }

@@ -49,7 +49,7 @@ pub fn rule_entry(id: &str, lang: Lang) -> Option<RuleEntry> {
     })
 }
 
-/// Returns the clause that a forecast prints for a reconciler's rule.
+/// Returns the reason that a forecast prints for a change made under this rule, if the rule has its own.
 pub(super) fn forecast_reason(id: &str, lang: Lang) -> Option<&'static str> {
     Some(translate(find(REASONS, id)?, lang))
 }

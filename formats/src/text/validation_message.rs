@@ -5,7 +5,8 @@ use kubeloupe_core::apiserver::NameForm;
 pub(super) const DNS_LABEL_PATTERN: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const NAME_PART_PATTERN: &str = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]";
 
-/// `unit` is `characters` for names and `bytes` for labels, although the API server counts bytes in both cases.
+/// The message for an overlong value. `unit` is `characters` for names and `bytes` for labels,
+/// although the API server counts bytes in both cases.
 pub(super) fn too_long(max: usize, unit: &str) -> String {
     format!("must be no more than {max} {unit}")
 }

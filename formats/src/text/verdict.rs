@@ -1,4 +1,4 @@
-//! Describes the fates, reasons and assumptions of a forecast.
+//! Describes a forecast's verdicts: the outcome for each object ([`Fate`]), its reasons and its assumptions.
 
 use super::Lang;
 use super::part::{Part, join, object, parts, separated, text};
@@ -48,7 +48,7 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     }
 }
 
-/// Like [`reason`], but a reconciler's write is explained by its rule.
+/// Like [`reason`], but prefers the more specific reason of the step's rule, if it has one.
 pub fn explanation(because: &ExplanationStep, lang: Lang) -> &'static str {
     super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
 }

@@ -55,7 +55,7 @@ fn readonly(body: &str, separator: &str) -> String {
                 optional = token.ends_with("?:");
                 output += &format!("{separator}readonly {}", token.replace('"', ""));
             } else if optional && token == "null," {
-                // A `None` that serde skips is never written as `null`.
+                // Drop `| null` from an optional field, because serde omits it instead of writing `null`.
                 output = format!("{},", output.trim_end_matches(" |"));
             } else {
                 output += &format!(
@@ -71,7 +71,7 @@ fn readonly(body: &str, separator: &str) -> String {
     output
 }
 
-/// Writes a one-line comment on one line.
+/// Collapses a JSDoc block with one line of text to `/** text */`.
 fn comment(docs: &str) -> String {
     match docs.lines().collect::<Vec<_>>()[..] {
         [_, line, _] => format!("/*{} */", line.trim()),

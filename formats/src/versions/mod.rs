@@ -1,4 +1,4 @@
-//! Reports the differences between Kubernetes minor versions, as JSON or text.
+//! Reports the differences between Kubernetes minor versions, as JSON or text. Each difference is a [`Switch`].
 
 mod table;
 

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 pub fn body(names: &Names, verb: &Verb) -> Option<Value> {
     match verb {
         Verb::Get | Verb::List | Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => None,
-        // Only some fields of such a body are stored.
+        // The body is a whole object, which cannot be reproduced from the few fields that are simulated.
         Verb::Update(_) | Verb::UpdateStatus(_) => None,
         Verb::Create(create) => {
             Some(json!({ "metadata": metadata(names, &create.object.meta, |_| Value::Bool(true)) }))

@@ -1,5 +1,5 @@
 //! Converts requests, objects and errors to and from the JSON of the Kubernetes API, in the format that the recordings
-//! use.
+//! of real clusters use (see `docs/recordings.md`).
 
 mod body;
 mod create;

@@ -6,13 +6,14 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Kind, KindSource, Name, NamespacePhase, Object, PodPhase, Scope, Time};
 use serde_json::{Value, json};
 
-/// The `renewTime` of a silent node's Lease. It is older than any grace period in practical use.
+/// The `renewTime` in the Lease of a node without heartbeats. It is older than any grace period in practical use.
 const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 
 /// Serializes the stored fields of an object as the API would return them at time 0.
 ///
-/// Reading the result gives the same object and the same cluster state. For example, the Leases of the nodes in
-/// `silent` are written as expired. For workloads and Nodes, only metadata and allow-listed fields are written.
+/// Reading the result gives the same object and the same cluster state. For example, `silent` names the nodes that send
+/// no heartbeats, and their Leases are written as expired. For workloads and Nodes, only the metadata and the fields in
+/// [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
 pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));

@@ -15,7 +15,7 @@ use std::sync::Arc;
 /// The default of `revisionHistoryLimit`.
 const HISTORY_LIMIT: i32 = 10;
 
-/// Reads the facts of a StatefulSet, or of a DaemonSet if `is_daemon` is true.
+/// Reads the simulated fields of a StatefulSet, or of a DaemonSet if `is_daemon` is true.
 pub(super) fn read_revised_set(
     names: &mut Names,
     minor: u32,
@@ -51,7 +51,8 @@ pub(super) fn read_revised_set(
     })
 }
 
-/// Reads the facts of a ControllerRevision. Null fields in `data` are preserved, because they affect its bytes.
+/// Reads the simulated fields of a ControllerRevision. Null fields in `data` are preserved, because they affect its
+/// bytes.
 pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts, WireError> {
     let number = JsonField::new(object, "").get("revision").integer()?.unwrap_or(0);
     let data = &object["data"];

@@ -18,9 +18,9 @@ pub(super) const POD_DELETION_COST: &str = "controller.kubernetes.io/pod-deletio
 /// The hashes that are stored in place of a whole pod template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HashedTemplate {
-    /// The 32-bit state of its `pod-template-hash` before any collision count is added (HS-3).
+    /// The FNV state after hashing the template, before any collision count is added (HS-3).
     pub state: u32,
-    /// A digest of its content, which is equal for semantically equal templates (HS-6).
+    /// A digest of the template's content, which is equal for semantically equal templates (HS-6).
     pub content: u128,
 }
 

@@ -1,4 +1,5 @@
-//! Reads and serializes the fields of ReplicaSets, Deployments and pods that the workload controllers use.
+//! Reads and serializes the fields of ReplicaSets, Deployments and pods that the workload controllers use. The
+//! simulation stores them as [`Facts`].
 
 use super::json_field::JsonField;
 use super::metadata::string_array;
@@ -118,7 +119,7 @@ pub fn read_deployment<T: TemplateHasher>(
     })
 }
 
-/// Reads the facts of a pod, including the detail that the workload controllers need.
+/// Reads the facts of a pod, including the [`PodDetail`] that the workload controllers need.
 pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result<PodFacts, WireError> {
     let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
@@ -288,10 +289,10 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
     output.collect()
 }
 
-/// The key of an extra top-level field, not part of the API, that selects the minor for which templates are hashed.
+/// The key of an extra top-level field, not part of the API, that selects the minor version for hashing.
 pub(crate) const MINOR: &str = "minor";
 
-/// The minor used if [`MINOR`] is absent. The template is then only validated, so any minor would do.
+/// The minor version used if [`MINOR`] is absent. The template is then only validated, so any version would do.
 const NEWEST_MINOR: u32 = 37;
 
 /// Whether a workload controller reads the annotation `key`. Only those annotations are kept.

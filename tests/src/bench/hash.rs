@@ -21,7 +21,7 @@ pub struct HashCost {
     pub collision_seconds: f64,
 }
 
-/// Measures the first template in the hash vectors whose ID starts with `id`.
+/// Measures the first template in `pod-template-hash-real.json` whose ID starts with `id`.
 pub fn hash(id: &str) -> HashCost {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/hash/pod-template-hash-real.json");
     let text = std::fs::read_to_string(path).expect("the vectors are readable");

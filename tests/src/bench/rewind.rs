@@ -15,7 +15,7 @@ pub struct RewindCost {
 /// Runs up to `target_steps` steps of garbage collection, then seeks to positions throughout the history.
 pub fn rewind(target_steps: usize) -> RewindCost {
     let mut cluster = empty_cluster();
-    // Deleting a Deployment of 50 pods takes about 350 steps: deliver, graph, attempt, deliver and graph per object.
+    // Create enough Deployments to reach `target_steps`. Deleting one with 50 pods takes about 350 steps.
     let count = u32::try_from(target_steps / 300 + 1).expect("a small number");
     let stored = deployments(&mut cluster, count, 50);
     let owners: Vec<_> = stored

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 /// How long the recorder waited for another write before it ended a step.
 const QUIET_PERIOD: Duration = Duration::from_millis(1200);
-/// How many random orders are tried after the serial one. Some recordings match only if two attempts interleave.
+/// How many random orders are tried after the serial one. Some recordings match only if two workers interleave.
 const MAX_RANDOM_ORDERS: u64 = 400;
 const MAX_STEPS: u32 = 100_000;
 /// The namespaces that exist at the start of every recording.
@@ -290,7 +290,8 @@ fn sorted(mut objects: Vec<Value>) -> Value {
     objects.into()
 }
 
-/// Finds the UID symbol of the object created by `request`, which is at index `number` in the first of `steps`.
+/// Finds the recording's placeholder (such as `u1`) for the UID of the object that `request` creates. The request is at
+/// index `number` in the first of `steps`.
 ///
 /// Responses are not recorded, so this searches the remaining objects, then the writes to the object, then the owner
 /// references to it.

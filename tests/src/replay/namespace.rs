@@ -50,6 +50,7 @@ struct Replay {
     symbols: SymbolTable,
     /// The ADDED events of the two initial namespaces, which are recorded with the first Namespace request.
     added: Vec<WatchEvent>,
+    /// Whether this version deletes pods before all other content (ordered deletion).
     pods_first: bool,
     now: Time,
 }
@@ -390,7 +391,7 @@ impl Calls {
         let first = self.0.iter().position(is_content).unwrap_or(self.0.len());
         let length = self.0[first..].iter().take_while(|call| is_content(call)).count();
         let content = &mut self.0[first..first + length];
-        // With ordered deletion, the leading pod calls stay in place, so a pod call made later is a difference.
+        // With ordered deletion, the leading pod calls stay in place, so a later pod call fails the comparison.
         let pods = content
             .iter()
             .take_while(|call| pods_first && resource(call) == "pods")

@@ -14,7 +14,9 @@ pub struct SymbolTable {
 
 #[derive(Default, Debug)]
 struct Bindings {
+    /// The simulated value of each symbol.
     actual: BTreeMap<String, String>,
+    /// The symbol of each simulated value.
     symbol: BTreeMap<String, String>,
 }
 

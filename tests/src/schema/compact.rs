@@ -104,6 +104,7 @@ fn merge(tables: &Tables, name: &str) -> Vec<Row> {
     rows
 }
 
+/// Renders the `Kind` of a named Go type other than a struct.
 fn named_kind(definition: &Definition, indexes: &mut TypeIndexes) -> String {
     match definition.kind.as_str() {
         "slice" => format!("Slice({})", indexes.index_of(&definition.element)),
@@ -115,6 +116,7 @@ fn named_kind(definition: &Definition, indexes: &mut TypeIndexes) -> String {
     }
 }
 
+/// Renders the `Kind` of a Go type that has no definition, such as `*T`, `[]T` or `string`.
 fn unnamed_kind(name: &str, indexes: &mut TypeIndexes) -> String {
     if let Some(target) = name.strip_prefix('*') {
         format!("Pointer({})", indexes.index_of(target))

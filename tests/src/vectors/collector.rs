@@ -305,8 +305,8 @@ impl Harness {
             _ => None,
         };
         for _ in 0..MAX_STEPS {
-            // Delayed retries change nothing in an idle cluster, but they still run if they are due within the
-            // duration.
+            // A cluster with only delayed retries counts as idle. If a duration is given, still run the retries that
+            // are due within it.
             let action = match (self.world.next(Schedule::Fair), until) {
                 (Some(action), _) => action,
                 (None, Some(_)) if self.world.next_due().is_some() => Action::Advance,

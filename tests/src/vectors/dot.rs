@@ -1,7 +1,8 @@
 //! Runs vectors for the DOT dump of the garbage collector's graph (GC-62).
 //!
 //! Each of `nodes` is `{uid, apiVersion, kind, namespace, name, owners: [{uid, apiVersion, kind, name}], flags}`.
-//! Dependents are derived from the owners.
+//! Dependents are derived from the owners. The flags are `B` (beingDeleted), `F` (deletingDependents) and `V`
+//! (virtual).
 //!
 //! A `write` step dumps the graph in the `form` `upstream` or `corrected`, optionally only the part reachable from
 //! `uids`. An `assert` step checks `lines`, `edges`, `nodes` or `contains`.

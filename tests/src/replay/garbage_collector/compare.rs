@@ -17,6 +17,7 @@ impl Replay {
     ) -> Result<(), String> {
         let mut recorded = recorded.to_vec();
         let mut calls: Vec<Value> = calls.iter().map(|call| self.render_call(call)).collect();
+        // Upstream patches the dependents in parallel, so compare those calls in sorted order.
         if queue == QueueName::AttemptToOrphan {
             for calls in [&mut recorded, &mut calls] {
                 let patches = calls.len() - count_finalizer_calls(calls);
@@ -63,7 +64,7 @@ impl Replay {
             check_eq(listed, self.queued_items(queue), strings(&step[listed]))?;
             let simulated = self.render_delayed(queue);
             let mut recorded = step[delayed].as_array().cloned().unwrap_or_default();
-            // Items are recorded in the order in which they were requeued, which breaks ties between equal due times.
+            // Use a stable sort: items are recorded in requeue order, which breaks ties between equal due times.
             recorded.sort_by_key(|item| item["dueMs"].as_i64());
             check_eq(delayed, simulated, recorded)?;
         }
@@ -181,7 +182,7 @@ impl Replay {
         let quiet = gc.graph_changes_len() == 0
             && gc.delayed_items().next().is_none()
             && queues.iter().all(|queue| !gc.can_take(*queue));
-        // The recorded flag can be set although the last step shows a queued item; see docs/recordings.md.
+        // Ignore a recorded `quiet: true` if the last step still shows a queued item; see docs/recordings.md.
         let last = recording["steps"].as_array().and_then(|steps| steps.last());
         let queued = last.is_some_and(|step| {
             ["attemptToDelete", "attemptToOrphan"]

@@ -38,6 +38,7 @@ struct Replay {
     symbols: SymbolTable,
     /// The rendered graph after the previous step, keyed by UID symbol.
     graph: BTreeMap<String, Value>,
+    /// The rendered absent owner cache after the previous step.
     absent_owners: Vec<String>,
 }
 
@@ -49,6 +50,7 @@ struct StepEffects {
     events: Vec<EventRecord>,
     /// Groups of items that were enqueued together, in an order that upstream does not define.
     unordered_groups: Vec<BTreeSet<NodeId>>,
+    /// What the worker did with its queue item: `forget` or `requeue`.
     outcome: Option<&'static str>,
 }
 
@@ -59,8 +61,8 @@ impl Replay {
             Some(version) => super::minor_of(&json!({ "kubernetes": version }))?,
             None => minor,
         };
-        // The recorder holds back watch events and releases one per `deliver` step, so an informer never processes
-        // more than one at a time, however many are pending.
+        // Make informers process one event at a time, because the recorder holds back watch events and releases one
+        // per `deliver` step.
         let mut overrides = Overrides::default();
         overrides.set(Switch::InformerStrictOrder, true);
         overrides.set(Switch::InformerBatches, false);
@@ -230,8 +232,8 @@ impl Replay {
         Ok((informer, next.map(|(_, event)| event)))
     }
 
-    /// Runs one `attemptToDelete` or `attemptToOrphan`, call by call, with the recorded interrupts and injected faults.
-    /// Dependents are orphaned in the recorded order.
+    /// Runs one `attemptToDelete` or `attemptToOrphan`, call by call, with the recorded faults and `interrupts` (client
+    /// requests between two calls). Dependents are orphaned in the recorded order.
     fn attempt(&mut self, queue: QueueName, step: &Value) -> Result<StepEffects, String> {
         let worker = WorkerId { queue, number: 0 };
         let head = self.world.gc().head(queue);

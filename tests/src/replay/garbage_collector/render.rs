@@ -124,7 +124,7 @@ impl Replay {
         }
     }
 
-    /// Formats a node as its UID symbol, followed by `!` if the graph no longer contains it.
+    /// Formats a node as the symbol of its UID (such as `u1`), followed by `!` if the graph no longer contains it.
     pub(super) fn format_node(&self, node: NodeId) -> String {
         let graph = self.world.gc().graph();
         let mark = if graph.contains(node) { "" } else { "!" };

@@ -13,7 +13,7 @@ pub fn replay_equality(recording: &Value) -> Result<usize, String> {
     for (field, form) in [("stored", Form::Manifest), ("direct", Form::Decoded)] {
         let prepare = |template| prepare(template, form, NEWEST_MINOR).map_err(|error| format!("{error:?}"));
         let (mut a, mut b) = (prepare(&a)?, prepare(&b)?);
-        // Unlike all others, these recordings were made on a machine with `/etc/localtime` set to UTC (SP-12).
+        // Only these recordings were made on a machine with `/etc/localtime` set to UTC (SP-12).
         (a.zone, b.zone) = (Zone::LocaltimeUtc, Zone::LocaltimeUtc);
         let recorded = &recording[field];
         let text = |name: &str| recorded[name].as_str().unwrap_or_default().to_owned();

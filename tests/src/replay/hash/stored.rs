@@ -21,6 +21,7 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     Ok(1)
 }
 
+/// Removes the field at a path such as `spec.containers[0].name`.
 fn remove(value: &mut kubeloupe_core::hash::Value, field: &str) {
     use kubeloupe_core::hash::Value;
     let (segment, rest) = match field.split_once('.') {

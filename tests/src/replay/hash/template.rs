@@ -4,7 +4,8 @@ use super::{as_i32, check_eq, minor_of, template_of, value_of};
 use kubeloupe_core::hash::{Form, HashError, Prepared, form_of, prepare};
 use serde_json::Value;
 
-/// Compares a template's stored form, dump and hashes. Returns the number of comparisons, or the first difference.
+/// Compares a template's stored form, hashed text (the *dump*) and hashes. Returns the number of comparisons, or the
+/// first difference.
 pub fn replay_template(recording: &Value) -> Result<usize, String> {
     let minor = minor_of(recording)?;
     let mut compared = 0;
@@ -34,7 +35,7 @@ pub fn replay_template(recording: &Value) -> Result<usize, String> {
         compared += 2 + compare_hashes(&prepared, recording)?;
     }
     if recording["environmentDependent"] == true && recording.get("rawTemplate").is_some() {
-        // JSON cannot distinguish a pointer to the zero time from a nil pointer (SP-12).
+        // Skip the stored template, whose JSON cannot distinguish a pointer to the zero time from nil (SP-12).
         return Ok(compared);
     }
     // The stored template must give the same hashes without being defaulted again.
@@ -64,7 +65,7 @@ fn compare_decode_error(prepared: Result<Prepared, HashError>, recording: &Value
         }
     };
     let error = recording["decodeError"].as_str().unwrap_or_default();
-    // Errors from types with their own `UnmarshalJSON` do not name the field.
+    // Check that the recorded error names the field. Those from types with their own `UnmarshalJSON` never do.
     let last = field.rsplit(['.', '[']).next().unwrap_or_default();
     if error.contains("Go struct field")
         && last.parse::<u32>().is_err()

@@ -1,6 +1,7 @@
 //! Replays recordings of the node lifecycle controller.
 //!
-//! A recording interleaves inputs with *runs*: monitor passes, taint ticks, and node or pod work items.
+//! A recording interleaves inputs with *runs*: monitor passes (`monitorNodeHealth`), taint ticks
+//! (`doNoExecuteTaintingPass`), and node or pod work items.
 
 use super::compare::{check_eq, parse_micros, render_time};
 use super::lifecycle_outputs::Expected;
@@ -27,6 +28,7 @@ pub(super) struct Replay<'r> {
     pub(super) last_lease: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
     pub(super) last_sync_empty: bool,
+    /// The index of the current or next monitor pass.
     pass: usize,
     compared: usize,
     /// Set for test vectors, in which only the `expect` steps are compared.
@@ -37,9 +39,13 @@ pub(super) struct Config {
     flags: NodeFlags,
     switches: NodeSwitches,
     zone_order: ZoneOrder,
+    /// The order in which a pass evaluates nodes: `name`, `reverse` or `shuffle`.
     node_order: String,
-    eval_step: Duration,
+    /// How far the clock advances after a pass evaluates one node.
+    time_per_node: Duration,
+    /// Taint ticks that interrupt a pass: the index of the pass, and of the node after which the tick runs.
     ticks_in_pass: Vec<(usize, usize)>,
+    /// Whether the recording includes the controller's node health map.
     pub(super) health_recorded: bool,
     /// How API calls were recorded: `full`, `noBodies` or `counts`.
     pub(super) calls_recorded: String,
@@ -185,7 +191,7 @@ impl Config {
                 _ => ZoneOrder::AbsentFirst,
             },
             node_order: config["nodeOrder"].as_str().unwrap_or("name").to_owned(),
-            eval_step: period("evalStep")?,
+            time_per_node: period("evalStep")?,
             ticks_in_pass: ticks.map(|tick| (number(&tick[0]), number(&tick[1]))).collect(),
             health_recorded: config["healthRecorded"] == true,
             calls_recorded: config["callsRecorded"].as_str().unwrap_or("full").to_owned(),
@@ -280,7 +286,7 @@ impl Replay<'_> {
             if self.crashed() {
                 break;
             }
-            self.model.now = self.model.now + self.config.eval_step;
+            self.model.now = self.model.now + self.config.time_per_node;
             if self.config.ticks_in_pass.contains(&(self.pass, index)) {
                 let controller = &mut self.controller;
                 self.model

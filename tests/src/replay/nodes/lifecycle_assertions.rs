@@ -75,7 +75,7 @@ impl Replay<'_> {
         Value::Object(simulated)
     }
 
-    /// Returns the value of `field` for each zone, keyed by the zone key without its NUL character.
+    /// Returns the value of `field` for each zone, keyed by upstream's zone key without its NUL separator.
     fn zone_values(&self, field: &str) -> Value {
         let names = &self.model.cluster.names;
         let mut simulated = Map::new();
@@ -109,8 +109,8 @@ impl Replay<'_> {
 
 fn count_occurrences(keys: impl Iterator<Item = String>) -> BTreeMap<String, u64> {
     let mut counts = BTreeMap::new();
-    for string_field in keys {
-        *counts.entry(string_field).or_default() += 1;
+    for key in keys {
+        *counts.entry(key).or_default() += 1;
     }
     counts
 }

@@ -228,9 +228,10 @@ impl Replay<'_> {
             unschedulable: node["unschedulable"] == true,
             ..NodeFacts::default()
         };
-        if let Some(std) = node["std"].as_array() {
-            let status = ConditionStatus::parse(std[0].as_str().unwrap_or_default());
-            let at = parse_micros(&std[1])?;
+        // `std` abbreviates a kubelet's four standard conditions as `[Ready status, time]`.
+        if let Some(standard) = node["std"].as_array() {
+            let status = ConditionStatus::parse(standard[0].as_str().unwrap_or_default());
+            let at = parse_micros(&standard[1])?;
             facts.conditions = self.kubelet_conditions(status, at, |_, _| at);
         } else if node["cond"].is_array() {
             facts.conditions = self.conditions(&node["cond"])?;

@@ -20,7 +20,9 @@ pub(super) struct Expected {
     queues: Json,
     metrics: Json,
     health: Json,
+    /// The names of the nodes that the controller will retry.
     retry: Value,
+    /// The resourceVersion of the Lease in the consistency store, or `null`.
     store: Value,
     /// The controller has restarted, so it may lack entries that were recorded earlier.
     restarted: bool,
@@ -46,10 +48,10 @@ impl Expected {
 impl Replay<'_> {
     /// Compares all outputs with the recorded run.
     pub(super) fn compare_outputs(&mut self, recorded: &Value) -> Result<(), String> {
-        let silent = self.model.calls.is_empty() && recorded.is_null();
+        let has_no_output = self.model.calls.is_empty() && recorded.is_null();
         self.compare_calls(recorded)?;
         self.compare_events(recorded)?;
-        if silent {
+        if has_no_output {
             // Without API calls, only the queues can have changed.
             return if self.expected.awaits_pass {
                 Ok(())

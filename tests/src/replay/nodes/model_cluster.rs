@@ -30,11 +30,13 @@ pub(super) struct Caches {
     pub(super) nodes: Map<Name, Arc<Object>>,
     pub(super) leases: Map<Name, Arc<Object>>,
     pub(super) pods: Map<PodId, Arc<Object>>,
+    /// The lease informer's last synced resourceVersion.
     pub(super) last_sync: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
     pub(super) last_sync_reads_empty: bool,
-    /// Injected failures of the node lister and the pod lister: the node name and the remaining count.
+    /// Injected failures of the node lister: the node name and the remaining count.
     pub(super) node_reads: Vec<(Name, u64)>,
+    /// Injected failures of the pod lister, in the same form.
     pub(super) pod_lists: Vec<(Name, u64)>,
 }
 
@@ -146,8 +148,8 @@ impl ModelCluster {
 
     /// Deletes an object as another client would.
     pub(super) fn remove(&mut self, key: ObjectKey) {
-        // The recorded API model uses one resourceVersion per deletion. An API server uses two for a pod,
-        // unless its grace period is already over.
+        // End a pod's grace period first, so that its deletion uses one resourceVersion, as in the recordings.
+        // Otherwise the API server would use two.
         if let Some(stored) = self.api.get(&key).filter(|_| key.kind == self.kinds.pod) {
             let mut pod = Object::clone(stored);
             pod.meta.deletion_timestamp = Some(self.now.as_stored());

@@ -86,8 +86,8 @@ impl Replay {
         added
     }
 
-    /// Replays one call of `Try`. Recordings of many ticks omit the idle ones and give the time of each other
-    /// in `tick`.
+    /// Replays one call of `Try`. Long recordings omit the calls that did nothing, and give the time of each
+    /// remaining call in `tick`.
     fn try_all(&mut self, step: &Value) -> Result<(), String> {
         if let Some(tick) = step["tick"].as_i64() {
             self.now = Time(tick);

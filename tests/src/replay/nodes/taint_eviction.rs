@@ -1,4 +1,6 @@
 //! Replays recordings of the taint eviction controller.
+//!
+//! A recording interleaves inputs with *runs*: node or pod work items, fired timers and batches of deletions.
 
 use super::compare::{check_eq, parse_micros, render_optional_time, render_time, text};
 use super::model_cluster::{ModelCluster, format_taint, parse_taint};
@@ -22,12 +24,18 @@ struct Replay<'r> {
     controller: TaintEviction,
     /// The recorded runs that have not been compared yet.
     runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
+    /// The rendered timers after the previous run. A run records them only if they changed.
     timers: Value,
+    /// The rendered tainted nodes after the previous run, also recorded only if they changed.
     tainted: Value,
+    /// Pod work items are processed before node work items.
     pods_first: bool,
+    /// Deletions run after all queued work items, instead of after each one.
     deletions_last: bool,
+    /// No work items are processed.
     items_paused: bool,
     deletions_paused: bool,
+    /// The pod cache receives no updates.
     pods_frozen: bool,
     compared: usize,
 }
@@ -71,7 +79,7 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         replay.model.now = replay.model.now.max(at);
         for (number, input) in group.iter().enumerate() {
             if number + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
-                // In this recording, the last input reached the caches after the pod was processed.
+                // Process the earlier inputs first: here the last one reached the caches after the pod was processed.
                 replay.settle()?;
             }
             replay
@@ -159,12 +167,12 @@ impl Replay<'_> {
             if nodes + pods == 0 {
                 return Ok(());
             }
-            let parts = if self.pods_first {
+            let is_node_queue = if self.pods_first {
                 [false, true]
             } else {
                 [true, false]
             };
-            for is_node in parts {
+            for is_node in is_node_queue {
                 for _ in 0..if is_node { nodes } else { pods } {
                     if is_node {
                         self.process_node()?;
@@ -200,12 +208,12 @@ impl Replay<'_> {
 
     fn after_item(&mut self, run: Value, start: Time) -> Result<(), String> {
         if !self.deletions_last && !self.deletions_paused {
-            self.run_started();
+            self.run_started_deletions();
         }
         self.compare(run, start)
     }
 
-    fn run_started(&mut self) -> usize {
+    fn run_started_deletions(&mut self) -> usize {
         let mut count = 0;
         while let Some((_, elapsed)) = self.model.run(|cx| self.controller.run_started(cx)) {
             self.model.now = self.model.now + elapsed;
@@ -217,7 +225,7 @@ impl Replay<'_> {
     /// Runs the started deletions, and compares them as a run of their own.
     fn run_deletions(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let count = self.run_started();
+        let count = self.run_started_deletions();
         if count == 0 {
             return Ok(());
         }

@@ -19,6 +19,7 @@ pub fn replay_token_bucket(recording: &Value) -> Result<usize, String> {
     let mut bucket = TokenBucket::new(f64::from(qps), burst.ok_or("no burst")?);
     let mut now = Time::START;
     let steps = recording["steps"].as_array().ok_or("no steps")?;
+    // A step is `[nanoseconds to advance, whether a token was taken, tokens, time of the last take]`.
     for (number, step) in steps.iter().enumerate() {
         now = now + Duration(step[0].as_i64().ok_or("no advance")?);
         let taken = bucket.try_take(now);

@@ -91,7 +91,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
                 response
             } else {
                 rechecks += 1;
-                live(&mut codec, &recording["live"], &controller)
+                live_response(&mut codec, &recording["live"], &controller)
             };
             responses.push(response);
         }
@@ -118,7 +118,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
     let errors: Vec<String> = claimed
         .errors
         .iter()
-        // Unlike the controllers' getters, the recorder's omits the kind and namespace from this message.
+        // Remove the kind and namespace from this message: real controllers include them, but the recorder did not.
         .map(|error| sync_error(&codec.cluster, EPOCH, error).replace(&qualified_prefix, "original "))
         .collect();
     check_eq("errors", &errors.into(), &out["errors"])?;
@@ -148,14 +148,14 @@ fn controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, Owner
 }
 
 /// Returns the response to the uncached read of the controller that precedes an adoption.
-fn live(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> Response {
+fn live_response(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> Response {
     let mut object = Object::clone(controller);
     match live.as_str() {
         Some("same") => {}
         Some("deleting") => object.meta.deletion_timestamp = Some(Time::START),
         Some("otheruid") => object.meta.uid = codec.intern("uid-new"),
         other => {
-            // The recorded getter was always that of a ReplicaSet.
+            // The recorder's errors always name a ReplicaSet, whatever the controller's kind.
             let kind = codec.replica_sets;
             return fault_error(codec, other.unwrap_or_default(), kind, controller.meta.name);
         }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// The time at which every recording starts.
 pub(super) const EPOCH: Epoch = Epoch { unix_s: 946_684_800 };
 
-/// The first of the resource versions that represent non-numeric strings. No API server reaches it.
+/// Non-numeric resourceVersions are mapped to numbers from this one upwards. No API server counts this high.
 const FIRST_NON_NUMERIC_VERSION: u64 = 1 << 63;
 
 /// Converts the objects of one recording. It owns the cluster, and the data that simulated objects do not retain.

@@ -61,7 +61,7 @@ impl Simulation {
         };
         let cache = &recording["cache"];
         let meta = &cache["deployment"]["metadata"];
-        // Without a cached Deployment, any well-formed key is missing from the cache.
+        // If no Deployment is cached, any key tests the cache miss, so default to `ns/web`.
         simulation.key = format!(
             "{}/{}",
             meta["namespace"].as_str().unwrap_or("ns"),

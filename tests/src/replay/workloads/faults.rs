@@ -14,6 +14,7 @@ pub(super) struct Fault {
     from: u64,
     to: Option<u64>,
     pub(super) error: String,
+    /// The number of matching calls so far.
     calls: u64,
     /// If not empty, only the calls with these numbers fail.
     listed: Vec<u64>,
@@ -57,6 +58,7 @@ impl Fault {
         }
     }
 
+    /// Counts the call if it matches, and returns whether it must fail.
     pub(super) fn fires(
         &mut self,
         verb: &str,
@@ -86,8 +88,8 @@ pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Na
         group => format!("{}.{group}", codec.text(kind_info.resource)),
     };
     let object_name = codec.text(name).to_owned();
-    // Pod calls run concurrently, so the recorder gives all of them the same message.
-    let rendered = if resource == "pods" { "any" } else { &object_name };
+    // Pod calls run concurrently, so the recorder's messages say `any` instead of the pod's name.
+    let name_in_message = if resource == "pods" { "any" } else { &object_name };
     let mut causes = Vec::new();
     let (reason, text) = match error {
         "NotFound" => (
@@ -100,15 +102,17 @@ pub(super) fn fault_error(codec: &mut Codec, error: &str, kind: KindId, name: Na
         ),
         "Conflict" => (
             Some(Reason::Conflict),
-            format!("Operation cannot be fulfilled on {resource} {rendered:?}: the object has been modified"),
+            format!(
+                "Operation cannot be fulfilled on {resource} {name_in_message:?}: the object has been modified"
+            ),
         ),
         "Invalid" => (
             Some(Reason::Invalid),
-            format!("{resource} {rendered:?} is invalid"),
+            format!("{resource} {name_in_message:?} is invalid"),
         ),
         "Forbidden" => (
             Some(Reason::Forbidden),
-            format!("{resource} {rendered:?} is forbidden: exceeded quota"),
+            format!("{resource} {name_in_message:?} is forbidden: exceeded quota"),
         ),
         "InternalError" => (
             Some(Reason::InternalError),

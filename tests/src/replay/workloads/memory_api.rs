@@ -17,8 +17,11 @@ pub(super) struct MemoryApi {
     pub(super) objects: BTreeMap<ObjectKey, Arc<Object>>,
     pub(super) faults: Vec<Fault>,
     pub(super) calls: Vec<Value>,
+    /// The number of calls for each verb and resource.
     counts: BTreeMap<(String, String), u64>,
+    /// The latest resourceVersion.
     pub(super) version: u64,
+    /// The number of objects created, from which new UIDs are derived.
     created: u64,
     generated_names: u64,
 }

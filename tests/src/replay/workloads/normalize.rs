@@ -62,8 +62,8 @@ pub(super) fn sorted(list: &Value) -> Value {
     elements.into()
 }
 
-/// Puts calls in the form of the recordings: the claim calls as GETs and then patches by name, deletions by name, and
-/// equal pod creations merged.
+/// Rearranges calls as the recordings do. The leading calls that adopt or release pods are sorted by name, with GETs
+/// before patches. Consecutive deletions are sorted by name, and equal pod creations are merged.
 pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
     let mut rendered: Vec<Value> = Vec::new();
     let mut deletions: Vec<Value> = Vec::new();

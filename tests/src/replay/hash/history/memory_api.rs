@@ -126,7 +126,8 @@ impl Replay {
                 .position(|revision| revision["metadata"]["name"] == name)
                 .ok_or_else(|| "NotFound".to_owned())
         };
-        let read = |meta: &Value| json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
+        let get_result =
+            |meta: &Value| json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
         match call {
             HistoryCall::GetParent => {
                 let meta = &self.live_set["metadata"];
@@ -135,7 +136,7 @@ impl Replay {
                     deleted_s: sortable_time(&meta["deletionTimestamp"]),
                     collision_count: as_i32(&self.live_set["status"]["collisionCount"]),
                 };
-                Ok((200, Some(read(meta)), HistoryResponse::Parent(live)))
+                Ok((200, Some(get_result(meta)), HistoryResponse::Parent(live)))
             }
             HistoryCall::WriteCount(count) => {
                 let version = self.next_version();
@@ -151,7 +152,7 @@ impl Replay {
                 let index = index(&self.live, name)?;
                 let revision = &self.live[index];
                 let response = HistoryResponse::Revision(self.parse_revision(revision));
-                Ok((200, Some(read(&revision["metadata"])), response))
+                Ok((200, Some(get_result(&revision["metadata"])), response))
             }
             HistoryCall::Create(revision) => {
                 if index(&self.live, &revision.name).is_ok() {
@@ -253,7 +254,7 @@ impl Replay {
 
     /// Returns the body of an update: the latest known object with the controller's changes.
     fn updated_body(&self, revision: &Revision) -> Value {
-        // The response to an earlier update is newer than the cache.
+        // After a successful update, start from the live object, which is newer than the cached one.
         let has_name = |object: &&Value| object["metadata"]["name"] == revision.name.as_str();
         let was_updated = self.calls.iter().any(|call| {
             call["verb"] == "update" && call["name"] == revision.name.as_str() && call["code"] == 200
@@ -290,7 +291,7 @@ fn failure(error: &str, resource: &str, name: &str) -> (u16, String, FailureReas
     } else {
         format!("{resource}.apps")
     };
-    let rendered = if resource == "pods" { "any" } else { name };
+    let name_in_message = if resource == "pods" { "any" } else { name };
     match error {
         "NotFound" => (
             404,
@@ -305,7 +306,7 @@ fn failure(error: &str, resource: &str, name: &str) -> (u16, String, FailureReas
         "Conflict" => (
             409,
             format!(
-                "Operation cannot be fulfilled on {qualified} \"{rendered}\": the object has been modified"
+                "Operation cannot be fulfilled on {qualified} \"{name_in_message}\": the object has been modified"
             ),
             FailureReason::Conflict,
         ),

@@ -26,14 +26,21 @@ pub fn replay_history(recording: &Value) -> Result<usize, String> {
 /// The recorder's in-memory API, the controller's caches, and the calls made so far.
 struct Replay {
     kind: String,
+    /// The StatefulSet or DaemonSet in the controller's cache.
     set: Value,
+    /// The ControllerRevisions in the controller's cache.
     cached: Vec<Value>,
+    /// The ControllerRevisions in the API.
     live: Vec<Value>,
+    /// The StatefulSet or DaemonSet in the API.
     live_set: Value,
     pods: Vec<Value>,
+    /// Each recorded fault, with the number of calls that have matched it.
     faults: Vec<(Value, u64)>,
     calls: Vec<Value>,
+    /// The latest resourceVersion.
     version: u64,
+    /// The number of objects created, from which new UIDs are derived.
     created: u64,
 }
 
@@ -215,7 +222,7 @@ impl Replay {
         let Some(HistoryError::Claim(errors)) = error else {
             return Err(format!("error: simulated {error:?}, recorded {recorded}"));
         };
-        // `CannotAdopt` holds the cause, but not the revision that upstream's message names.
+        // Remove the revision's name from upstream's message, because `CannotAdopt` holds only the cause.
         let without_revision = |message: &str| match message.split_once("): ") {
             Some((prefix, cause)) if prefix.starts_with("can't adopt ControllerRevision ") => {
                 format!("can't adopt ControllerRevisions: {cause}")
