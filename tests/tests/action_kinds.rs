@@ -1,4 +1,5 @@
-//! The actions and effect details that have no variant of their own: their decoding, encoding and description.
+//! `Action` and `Effect` cannot gain variants, so newer actions are encoded in existing variants and decoded as an
+//! [`ActionKind`], and newer information about an effect is an [`EffectDetail`]. These tests cover both.
 
 use kubeloupe_core::informer::EventLoss;
 use kubeloupe_core::sim::{Action, ActionKind, Agent, Effect, EffectDetail, ExtendedAction, Fault, Schedule};
@@ -60,6 +61,7 @@ fn scale_is_an_extended_action_until_it_is_bound() {
     );
 }
 
+/// A fault that loses one type of event is encoded as `Fault::LoseEvents` with a reserved `count`.
 #[test]
 fn selective_loss_keeps_its_reserved_count() {
     for (fault, expected, reserved, text) in [

@@ -16,7 +16,7 @@
 //! - `ready`: the final status of the Ready condition, by node.
 //! - `evictions`: all added NoExecute taints in order, as `[node, earliest second, latest second]`.
 //! - `zones`: the last evaluation of each zone (`state`, `qps`, `notReady`, `size`).
-//! - `passed`: states that a zone was in at some point, by zone.
+//! - `passed`: states that a zone must have been in at some point, by zone.
 //! - `pods`: the final number of pods, by prefix of the node name.
 //! - `turns`: how often a node became Unknown, as `[minimum, maximum]`, by node.
 
@@ -31,7 +31,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-/// How many random schedules each case runs under, in addition to the fair one.
+/// How many random schedules each case runs under, in addition to the deterministic [`Schedule::Fair`].
 const RANDOM_ORDERS: u64 = 8;
 
 #[test]

@@ -5,7 +5,7 @@ use kubeloupe_tests::replay::{
     Order, read_recordings, replay_controller_manager, replay_controller_manager_in_order,
 };
 
-/// Recordings whose final state the serial order does not reach.
+/// Recordings whose final state the simulator reaches only in an order of steps other than [`Order::Serial`].
 const NEED_ANOTHER_ORDER: [&str; 12] = [
     "real-0022",
     "real-0041",

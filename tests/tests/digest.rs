@@ -1,5 +1,7 @@
-//! Native and WebAssembly builds reach the same final state. This test checks the native digests against
-//! `tests/digests/expected.txt`, and a test of the npm package checks its digests against the same file.
+//! Native and WebAssembly builds reach the same final state, compared by its digest (a hash of the whole state).
+//!
+//! This test checks the native digests against `tests/digests/expected.txt`, and a test of the npm package checks its
+//! digests against the same file.
 
 use crate::support::{data_path, read_data};
 use expect_test::expect_file;
@@ -13,6 +15,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use std::fmt::Write as _;
 
+/// The dump and the object to delete.
 const FORECASTS: &[(&str, &str)] = &[
     ("dumps/shop-cluster/everything.json", "deploy/shop/web"),
     ("dumps/shop-cluster/everything.json", "database/data/orders"),
@@ -22,6 +25,7 @@ const FORECASTS: &[(&str, &str)] = &[
     ("dumps/stuck-cluster/everything.json", "ns/data"),
 ];
 
+/// The scenario file, the schedule and the seed.
 const RUNS: &[(&str, &str, u64)] = &[
     ("digests/shop.scenario.yaml", "fair", 1),
     ("digests/shop.scenario.yaml", "random", 7),

@@ -11,8 +11,9 @@ use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::{LoadError, Problem, Source};
 
-/// A ReplicaSet, its pod and a missing owner, as the debug endpoint prints them. Upstream repeats the missing
-/// owner's node and attaches an extra edge to it.
+/// A ReplicaSet, its pod and a missing owner, as the debug endpoint prints them. Because of an upstream bug (GC-62),
+/// the missing owner's node appears twice, and an edge can be misdirected to it. The parser marks such edges as
+/// doubtful, and `edges_put_right` counts those that a comparison corrected.
 const DUMP: &str = r#"strict digraph full {
   // Node definitions.
   "p" [

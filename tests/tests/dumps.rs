@@ -142,7 +142,7 @@ fn real_dumps_have_the_expected_object_counts() {
     ] {
         let loaded = read_file(name);
         assert_eq!(loaded.dump.objects.len(), count, "{name}");
-        let assumed = loaded
+        let other_notes = loaded
             .dump
             .notes
             .iter()
@@ -150,7 +150,7 @@ fn real_dumps_have_the_expected_object_counts() {
             .count();
         // The stuck cluster has one note, from its unavailable APIService or the namespace that reports it.
         let expected = usize::from(name.contains("stuck-cluster"));
-        assert_eq!(assumed, expected, "{name}: {:?}", loaded.dump.notes);
+        assert_eq!(other_notes, expected, "{name}: {:?}", loaded.dump.notes);
     }
 }
 
@@ -466,7 +466,7 @@ fn missing_fields_are_filled_in_and_noted() {
         owner_uid("Pod qa/cron-2-fghij"),
         loaded.object("Job qa/cron-2").meta.uid
     );
-    // The guess is recorded, so that results that depend on it can report it.
+    // The owner was guessed by name. The dump records this, so that results can list it as an assumption.
     let guessed = (
         loaded.object("Pod qa/cron-2-fghij").meta.uid,
         owner_uid("Pod qa/cron-2-fghij"),

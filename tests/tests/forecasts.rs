@@ -71,7 +71,7 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
         let key = forecaster.object(target, None).expect(target);
         forecaster.forecast(&[key], cascade).unchanged.contains(&key)
     };
-    // The rows of API-16.
+    // A second DELETE has an effect only if its policy changes the garbage collector's finalizer (API-16).
     for (target, cascade, expected) in [
         ("cm/a/held", Cascade::Background, true),
         ("cm/a/held", Cascade::ApiDefault, true),

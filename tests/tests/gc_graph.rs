@@ -19,7 +19,7 @@ const KINDS: [(&str, &str); 5] = [
 const NAMES: [&str; 4] = ["w", "x", "y", "z"];
 const STEPS: usize = 600;
 
-/// A world and a generator of random actions on it.
+/// A simulated cluster and a generator of random actions on it.
 struct Fuzzer {
     world: World,
     random: Random,
@@ -232,7 +232,7 @@ fn graph_stays_consistent_under_random_interleavings() {
         let mut replica = fuzzer.world.clone();
         for step in 0..STEPS {
             let action = fuzzer.action();
-            // Generating a request interns names, which the copy needs too.
+            // Generating a request interns names, so copy them to the replica.
             *replica.cluster_mut() = fuzzer.world.cluster().clone();
             fuzzer
                 .world

@@ -1,4 +1,4 @@
-//! Runs the garbage collector vectors in `tests/vectors/gc`.
+//! Runs the garbage collector's test vectors in `tests/vectors/gc`.
 
 use crate::support::data_path;
 

@@ -22,7 +22,7 @@ actions:
 - {at: 1s, delete: {kind: ReplicaSet, namespace: shop, name: c}}
 ";
 
-/// Returns the settled world and the scenario's actions, which have not been applied yet.
+/// Returns the cluster once its controllers are idle, and the scenario's actions, which have not been applied yet.
 fn world(kubernetes: &str) -> (World, Vec<Action>) {
     let source = Source {
         name: "test.yaml",
@@ -71,7 +71,7 @@ fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
     (event.expect("something was delivered"), store, cached)
 }
 
-/// Applies all actions at once, then delivers the resulting events.
+/// Applies all actions at once, then returns the result of [`deliver`] for each of the four events.
 fn run(kubernetes: &str, watcher: Watcher) -> Vec<(String, usize, usize)> {
     let (mut world, actions) = world(kubernetes);
     for action in &actions {

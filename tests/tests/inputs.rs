@@ -1,5 +1,5 @@
 //! Reads each case of `tests/inputs/*.json` at once, in slices and as a stream of chunks. Every method must give the
-//! objects, notes and omissions that the case lists.
+//! objects, notes and skipped parts that the case lists.
 //!
 //! Fields of a case:
 //!
@@ -11,7 +11,7 @@
 //! - `notes`: a substring of each expected note.
 //! - `first`: a substring of the first note.
 //! - `silent`: there are no notes other than `notes` and `leftOut`.
-//! - `leftOut`: all omissions. Only the given fields are compared.
+//! - `leftOut`: all parts of the input that are skipped. Only the given fields are compared.
 //! - `failing`: the group versions whose discovery fails.
 //! - `graphs`: the names of the inputs that are DOT graphs.
 //! - `limits`: limits to override.
@@ -32,12 +32,13 @@ use kubeloupe_tests::replay::recorded_metadata;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-/// The slice sizes that every input is read with.
+/// Every input is read with each of these slice sizes, which limit the bytes that one call of `advance` reads.
 const SLICES: [usize; 4] = [1, 97, 4_096, usize::MAX];
 
 struct Input {
     name: String,
     bytes: Vec<u8>,
+    /// The file was found in a folder instead of being named by the user.
     found: bool,
 }
 
@@ -482,7 +483,8 @@ fn tar_entry(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
     [&header, content, &vec![0; padding]].concat()
 }
 
-/// Describes `text` as read element by element and as read whole. An unused anchor forces the latter.
+/// Reads the YAML list `text` twice, element by element and as a whole document, and describes both results. Adding
+/// an unused anchor forces the reader to parse the whole document.
 fn read_by_element_and_whole(text: &str) -> [String; 2] {
     let describe = |text: &str| {
         let mut results: Vec<String> = Vec::new();

@@ -30,7 +30,8 @@ fn api_error_messages_match_recordings() {
                 continue;
             };
             let recorded = &request["status"];
-            // Recorded uids and resourceVersions are placeholders that are not resolved here, so some responses differ.
+            // Skip responses with another reason or other causes. They differ because recorded uids and
+            // resourceVersions are placeholders, which are not resolved here.
             let same_field = |key: &str| comparable(&status[key]) == comparable(&recorded[key]);
             let Some(recorded) = recorded["message"]
                 .as_str()

@@ -110,6 +110,7 @@ impl Harness {
         self.apply(Action::Take(WORKER));
     }
 
+    /// Makes the worker's next API call. If `answer` is set, the call fails with that reason.
     fn call(&mut self, answer: Option<Reason>) {
         let answer = answer.map(|reason| Injected { reason });
         self.apply(Action::Call {
@@ -234,7 +235,7 @@ fn empty_namespace_is_deleted() {
         ]
     );
     assert!(harness.get("namespaces", "", "a").is_none());
-    // The sync that the status update queued ends without a call, because the informer no longer has the namespace.
+    // The status update queued another sync. It makes no call, because the informer no longer has the namespace.
     assert!(harness.world.now() >= Time::from_secs(5));
     assert_eq!(harness.world.namespaces().delayed_items().count(), 0);
 }

@@ -1,5 +1,5 @@
-//! Compares forecasts with deletions recorded on a real cluster. Every object must get its recorded fate, and no
-//! other object may be affected.
+//! Compares forecasts with deletions recorded on a real cluster. Every object must get its recorded outcome
+//! ([`Fate`]), and no other object may be affected.
 
 use crate::support::read_data;
 use kubeloupe_core::analyse::{Cascade, Fate, Forecast, ForecastRun, Verdict};
@@ -22,7 +22,7 @@ type Fates = BTreeMap<String, String>;
 
 #[derive(Clone)]
 struct Recorded {
-    /// The deleted object in target syntax, or `None` if nothing was deleted.
+    /// The deleted object as `KIND/[NAMESPACE/]NAME`, or `None` if nothing was deleted.
     target: Option<String>,
     cascade: Cascade,
     fates: Fates,
@@ -59,6 +59,7 @@ fn parse_key(key: &str) -> (Option<String>, Cascade) {
         _ => panic!("invalid key: {key}"),
     };
     let (kind, name) = target.split_once('/').expect("KIND/NAME");
+    // The recording calls the Deployment's old ReplicaSet `OLD`.
     let name = if name == "OLD" { "web-c77b46694" } else { name };
     let target = namespace.map_or_else(
         || format!("{kind}/{name}"),
@@ -237,7 +238,7 @@ fn deletions_that_happen_regardless_of_the_target_are_marked() {
     }
 }
 
-/// Each object in a partial dump must get its recorded fate, unless its verdict lists an assumption.
+/// Each object in a partial dump must get its recorded fate, unless its [`Verdict`] lists an assumption.
 fn check_partial_dump(file: &str) {
     let forecaster = forecaster(file);
     let in_dump: Vec<String> = forecaster
@@ -254,7 +255,7 @@ fn check_partial_dump(file: &str) {
         let mut actual = deletion.fates.clone();
         actual.retain(|object, _| in_dump.contains(object));
         let mut predicted = forecast_fates(&forecaster, &run, &forecast);
-        // A target that the dump only implies has a verdict too.
+        // Ignore a target that is not in the dump but is implied by it, such as the namespace of its objects.
         predicted.retain(|object, _| in_dump.contains(object));
         for verdict in forecast
             .verdicts

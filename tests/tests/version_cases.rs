@@ -1,12 +1,15 @@
 //! Runs each `tests/versions/SWITCH.scenario.yaml` with the switch off and on: once by choosing a version, and once
 //! by overriding the switch in the newest version.
 //!
+//! A [`Switch`] is one behavior that differs between Kubernetes versions.
+//!
 //! Fields of `off` and `on` in `SWITCH.expect.json`:
 //!
 //! - `kubernetes`: the last version without the switch, or the first with it.
-//! - `fates`: by reference. `untouched` also matches objects that are not in the result.
-//! - `at`: the time of the fate, by reference.
-//! - `final`: metadata by reference. Only the given fields are compared.
+//! - `fates`: the outcome of each object, by `Kind namespace/name`. `untouched` also matches objects that are not in
+//!   the result.
+//! - `at`: the time of that outcome, by object.
+//! - `final`: the final metadata, by object. Only the given fields are compared.
 //! - `codes`: the status codes of the client's requests.
 //! - `before: delete`: the scenario's actions run just before the garbage collector's first DELETE.
 

@@ -1,4 +1,5 @@
-//! Version switches and feature gates: their tables, the code that reads them, and how scenarios set them.
+//! Version switches and feature gates: their tables, the code that reads them, and how scenarios set them. A
+//! [`Switch`] is one behavior that differs between Kubernetes versions.
 
 use crate::support::repo_root;
 use kubeloupe_core::versions::{COMPARED_MINORS, Gate, GateState, Switch};

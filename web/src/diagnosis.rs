@@ -15,6 +15,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
+    /// The parts of the input that were skipped.
     pub(crate) left_out: Vec<SkippedInput>,
     pub(crate) findings: Option<Findings>,
     pub(crate) provenance: Provenance,
@@ -60,7 +61,7 @@ impl DiagnosisHandle {
             .annotate_text(self.findings()?.markdown(lang), lang))
     }
 
-    /// Whether the diagnosis found a problem. A finding that is only unknown does not count.
+    /// Whether the diagnosis found a problem. A finding that cannot be verified does not count.
     #[wasm_bindgen(js_name = isAnythingWrong)]
     pub fn is_anything_wrong(&self) -> Result<bool, JsValue> {
         Ok(self.findings()?.is_anything_wrong())

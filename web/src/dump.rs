@@ -38,7 +38,9 @@ pub struct DumpHandle {
 
 enum Stage {
     Reading(Box<DumpReader<'static>>),
+    /// All input is read, and the objects are being combined into a [`Dump`].
     Assembling(Job<(Cluster, Result<Dump, LoadError>)>),
+    /// The objects are being loaded into the simulated cluster, and its controllers are starting.
     Preparing(Box<Preparation>),
     Ready(Rc<Forecaster>),
     /// An input was invalid.
@@ -144,7 +146,7 @@ impl DumpHandle {
         let forecaster = self.ready()?;
         let lang = Lang::of_tag(language);
         let mut notes = self.question.version.ineffective_settings();
-        // The provenance names all forbidden resources in one sentence.
+        // Omit the notes on single forbidden resources, because `Provenance::describe` lists them all in one sentence.
         let forbidden = self
             .provenance
             .access
@@ -253,7 +255,7 @@ impl DumpHandle {
     #[wasm_bindgen(js_name = diagnoseIn)]
     pub fn diagnose_in(&self, namespace: Option<String>) -> Result<DiagnosisHandle, JsValue> {
         let (forecaster, lang) = (self.ready()?, self.question.lang);
-        // Discovery reports which kinds a live cluster serves.
+        // `access` is set only for a live cluster, which counts as complete because discovery reports all its kinds.
         let coverage = if self.provenance.access.is_some() {
             Coverage::Cluster
         } else {

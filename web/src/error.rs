@@ -7,7 +7,7 @@ use kubeloupe_formats::{LoadError, Problem, tr};
 use wasm_bindgen::JsValue;
 
 /// The error for invalid input. Its `code` is `yaml` if the input needs the YAML parser and none is registered, and
-/// otherwise `input`. Its `place` has the known ones of `source`, `document`, `line`, `column` and `field`.
+/// otherwise `input`. Its `place` has `source`, `document`, `line`, `column` and `field`, where they are known.
 pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
     let code = match error.problem {
         Problem::YamlNotBuiltIn => "yaml",
@@ -69,7 +69,7 @@ pub(crate) fn invalid_option(option: &str, value: &str, choices: &[&str], lang: 
 }
 
 /// The error for a broken invariant, with the code `stopped`. The panic hook calls this, so it must not use the
-/// catalogue, which may be the source of the panic.
+/// message catalogue, which may be the source of the panic.
 pub(crate) fn internal_error(panic: &str) -> JsValue {
     let message = format!(
         "kubeloupe stopped because of an internal error. Please report it with your input. Details: {panic}"

@@ -81,8 +81,8 @@ pub struct GraphHandle {
 
 #[wasm_bindgen]
 impl GraphHandle {
-    /// `form` is `upstream` to reproduce the debug endpoint, which files a missing owner under its dependent's UID, or
-    /// `corrected` (the default) to list it once under its own. The version is chosen as in a forecast.
+    /// `form` is `upstream` to reproduce the debug endpoint, which lists a missing owner under its dependent's UID, or
+    /// `corrected` (the default) to list it once under its own UID. For the other options, see `Question::new`.
     #[wasm_bindgen(constructor)]
     pub fn new(
         dumps: Sources,

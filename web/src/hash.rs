@@ -109,7 +109,7 @@ impl HashAnswer {
         self.report.has_errors()
     }
 
-    /// Whether every template could be hashed, and every ReplicaSet's label is explained by some version.
+    /// Whether every template could be hashed, and some Kubernetes version reproduces each ReplicaSet's hash label.
     #[wasm_bindgen(js_name = isExplained)]
     pub fn is_explained(&self) -> bool {
         self.report.is_explained()

@@ -1,4 +1,4 @@
-//! Bindings of the live reader. JavaScript makes the requests.
+//! Reads the objects of a live cluster. JavaScript sends the HTTP requests.
 
 use crate::error::{internal_error, js_error};
 use crate::{DumpHandle, Question};
@@ -32,7 +32,8 @@ pub struct LiveRequest {
 
 #[wasm_bindgen]
 impl LiveHandle {
-    /// Reads all namespaces, or only `namespace` where that is forbidden. `now_ms` is the Unix time.
+    /// Reads all namespaces, or only `namespace` for a resource that cannot be listed cluster-wide. `now_ms` is the
+    /// Unix time.
     #[wasm_bindgen(constructor)]
     pub fn new(
         namespace: &str,

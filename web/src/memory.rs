@@ -4,11 +4,11 @@ const HEADROOM_BYTES: usize = 16 << 20;
 
 /// Makes sure that the allocator has a large free block.
 ///
-/// By itself it grows the memory by 64 KiB at a time, and V8 charges for each growth and often collects garbage. Pages
-/// that are not written to take no physical memory.
+/// Otherwise the allocator grows the memory by 64 KiB at a time. In V8, each growth is slow and often triggers a
+/// garbage collection. The block takes no physical memory until it is written to.
 pub(crate) fn reserve_headroom() {
     let mut block = Vec::<u8>::new();
-    // Near the memory limit, smaller allocations may still succeed.
+    // Ignore a failure: near the memory limit, smaller allocations may still succeed.
     if block.try_reserve_exact(HEADROOM_BYTES).is_ok() {
         std::hint::black_box(&block);
     }

@@ -43,7 +43,7 @@ pub(crate) fn read(
         .map_err(|error| input_error(&error, question.lang))
 }
 
-/// A scenario that is run to its end, in slices.
+/// A run of a scenario. Call `advance` until it has ended, then read the report.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct RunHandle {

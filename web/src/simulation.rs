@@ -193,12 +193,12 @@ impl SimulationHandle {
             && self.scenario.actions.len() <= self.run().actions_done(self.position())
     }
 
-    /// The digest of the whole state.
+    /// A hash of the whole state.
     pub fn digest(&self) -> String {
         format!("{:032x}", self.run().world().digest())
     }
 
-    /// The view with this name, or `undefined` if the name is unknown.
+    /// One part of the state, such as `objects`, `graph` or `queues`, or `undefined` if the name is unknown.
     #[wasm_bindgen(js_name = viewValue)]
     pub fn view_value(&self, name: &str) -> Result<JsValue, JsValue> {
         let view = self.serialize_view(name, &PLAIN).transpose()?;

@@ -17,7 +17,7 @@ pub(crate) fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("views have only string keys")
 }
 
-/// A report with the fields of its provenance.
+/// Converts a report to a JavaScript object, and adds the fields of its [`Provenance`].
 ///
 /// The input can contain integers above 2^53, which serde-wasm-bindgen rejects. Such a report is parsed from `json`.
 pub(crate) fn report_to_js(

@@ -27,7 +27,7 @@ impl VersionTable {
     }
 }
 
-/// Lists every switch with its effect and the versions in which it is on.
+/// Lists every switch (a behaviour that differs between versions) with its effect and the versions in which it is on.
 #[wasm_bindgen(js_name = switchTable)]
 pub fn switch_table(language: &str) -> VersionTable {
     let lang = Lang::of_tag(language);

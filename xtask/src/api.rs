@@ -76,7 +76,7 @@ fn release(workspace: &Workspace, commit: &str) -> Outcome<PathBuf> {
         return Ok(folder);
     }
     status("Documenting", &format!("release {commit}"));
-    // This is outside the checkout, so that cargo does not take it for part of the workspace.
+    // Unpack the sources outside the checkout, so that cargo does not treat them as part of the workspace.
     let sources = std::env::temp_dir().join(format!("kubeloupe-{commit}-{}", std::process::id()));
     files::recreate_folder(&sources)?;
     let archive = sources.join("sources.tar");
@@ -110,7 +110,7 @@ fn document(workspace: &Workspace, root: &Path, out: &Path) -> Outcome {
             .current_dir(root)
             .env("CARGO_TARGET_DIR", &build)
             .env("CARGO_INCREMENTAL", "0")
-            // JSON output is unstable. cargo-semver-checks enables it in the same way.
+            // Enables the unstable JSON output on stable Rust, as cargo-semver-checks does.
             .env("RUSTC_BOOTSTRAP", "1")
             .env(
                 "RUSTDOCFLAGS",
@@ -118,7 +118,7 @@ fn document(workspace: &Workspace, root: &Path, out: &Path) -> Outcome {
             );
         process::run(&mut command)
     };
-    // All checkouts share compiled dependencies, but cargo would also reuse one checkout's libraries for the next.
+    // Clean the libraries, or cargo would reuse those of the previous checkout. Compiled dependencies stay shared.
     cargo(&["clean", "--quiet"])?;
     files::recreate_folder(&build.join("doc"))?;
     cargo(&[

@@ -4,19 +4,20 @@ use std::{path::PathBuf, process::Command};
 
 use crate::{Outcome, chromium::Chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
-/// Sections in `tests/bench`, which measure the npm package and its peers.
+/// Sections in `tests/bench`, which measure the npm package and comparable libraries.
 const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
 
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
 
-/// Measures how figures load over a slow connection. It needs a browser, and runs only when it is named.
+/// Measures how figures embedded in an article load over a slow connection. It needs a browser, and runs only when it
+/// is named.
 const FIGURES: &str = "figures";
 
 /// Opens the largest cluster in a browser tab, and runs only when it is named.
 const TAB: &str = "tab";
 
-/// Measures the frame rate of the stage in a browser, and runs only when it is named.
+/// Measures the frame rate of the app's animations in a browser, and runs only when it is named.
 const MOTION: &str = "motion";
 
 /// Takes `[--dist FOLDER] [SECTION…]`.

@@ -27,7 +27,7 @@ const TARGETS: [(&str, u32); 7] = [
     ("scenario", 12_288),
 ];
 
-/// libFuzzer stops at a finding. It is restarted until the time is up or it has this many.
+/// libFuzzer stops at each failing input (a finding). It is restarted until the time is up or it has found this many.
 const MAX_FINDINGS: usize = 20;
 
 #[derive(Default, PartialEq, Debug)]

@@ -58,7 +58,7 @@ impl Profile {
     }
 
     /// A cargo command for WebAssembly. It always selects the same packages, because the selection decides the features
-    /// of dependencies, and other features would compile them again.
+    /// of dependencies, and a change of features would recompile them.
     pub(crate) fn cargo(self, workspace: &Workspace, subcommand: &str) -> Command {
         let mut command = process::cargo(
             workspace,
@@ -108,7 +108,7 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<P
         // the tests in WebAssembly reuse this build.
         build.arg("--examples");
     }
-    // Both compilations end with a long single-threaded phase, so they run side by side.
+    // Build wasm-bindgen and the modules in parallel, because both builds end with a long single-threaded phase.
     let bindgen = thread::scope(|scope| {
         let bindgen = scope.spawn(|| Bindgen::find_or_build(workspace));
         process::run(&mut build)?;
@@ -121,13 +121,14 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<P
         if profile == Profile::Quick && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module) {
             continue;
         }
-        // All elements on a page share the app's module, so it must be able to restart after a panic.
+        // All embedded players on a page share the app's module, so it must be able to restart after a panic.
         bindgen.generate(&module, &folder, name, name == APP)?;
     }
     Ok(folder)
 }
 
-/// This takes minutes, so the result is reused while the sources have the same fingerprint.
+/// Builds and optimises all modules. This takes minutes, so the result is reused while the sources have the same
+/// fingerprint.
 fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
     let folder = Profile::Optimised.bindings_folder(workspace);
     let stamp = folder.join("fingerprint");
@@ -137,7 +138,7 @@ fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
         return Ok(folder);
     }
     status("Building", &format!("WebAssembly modules of sources {sources}"));
-    // An interrupted build must leave no stamp.
+    // Remove the old fingerprint file first, so that an interrupted build is not reused.
     files::recreate_folder(&folder)?;
     compile(workspace, Profile::Optimised, &[APP, YAML, ENGINE])?;
     let optimise = |name: &str| optimise(workspace, &folder.join(format!("{name}_bg.wasm")));
@@ -147,7 +148,7 @@ fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
         optimise(YAML)?;
         app.join().map_err(|_| "wasm-opt panicked")?
     })?;
-    // A file that was edited during the build may or may not be in the modules.
+    // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
     if fingerprint::of_build(workspace)? == sources {
         files::write(&stamp, sources.as_bytes())?;
     }

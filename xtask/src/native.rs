@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::{Outcome, context::Context, process, tally::Tally, workspace::Workspace};
 
-/// Clippy compiles the workspace's own crates, so that linting and testing share one build.
+/// A cargo command that compiles the workspace's own crates with Clippy, so that linting and testing share one build.
 fn cargo_with_clippy(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = process::cargo(workspace, args);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
@@ -19,7 +19,7 @@ pub(crate) fn lint(context: &Context) -> Outcome {
     }
     let args = ["build", "--workspace", "--all-targets", "--profile", "test"];
     process::run(&mut cargo_with_clippy(workspace, &args))?;
-    // A build has no option that denies warnings. Cargo repeats them for a build that is up to date.
+    // `cargo build` has no option that denies warnings, so run it again and look for the warnings that cargo repeats.
     let messages = process::read(cargo_with_clippy(workspace, &args).args(["--message-format", "json"]))?;
     if messages.lines().any(is_diagnostic) {
         return Err("there are warnings; `cargo xtask test clippy` lists them".into());

@@ -15,7 +15,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
         .args(args)
         .current_dir(workspace.root())
         .env("CARGO_TARGET_DIR", workspace.target());
-    // These describe xtask's package, and must not leak into build scripts or tests.
+    // These variables describe xtask's package, and must not leak into build scripts or tests.
     for name in [
         "CARGO_MANIFEST_DIR",
         "CARGO_MANIFEST_PATH",

@@ -46,7 +46,7 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> O
             Profile::Quick
         },
     };
-    // rustup and npm do not support concurrent installations.
+    // Install all tools before stages run in parallel, because rustup and npm do not support concurrent installations.
     stages
         .iter()
         .try_for_each(|stage| stage.install_tools(workspace))?;
@@ -61,7 +61,7 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> O
             .inspect(|result| _ = failed.fetch_or(result.outcome.is_err(), Ordering::Relaxed))
             .collect()
     };
-    // The optimised build has long single-threaded phases, so the stages before it run alongside.
+    // The optimised build has long single-threaded phases, so the stages before it run in parallel with it.
     let (before, rest) = stages.split_at(stages.iter().position(|stage| *stage == Stage::Dist).unwrap_or(0));
     let (first, rest) = rest.split_at(1);
     let mut results = thread::scope(|scope| {

@@ -44,7 +44,7 @@ pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names
     let (script_name, module_name) = (&renamed[0].1, &renamed[1].1);
     let html = page.with_tags(|asset| {
         if asset.kind == AssetKind::Rust {
-            // The YAML parser loads on demand.
+            // Do not preload the YAML parser, which loads on demand.
             if asset.file.starts_with("web/yaml/") {
                 return Ok(String::new());
             }
@@ -103,7 +103,7 @@ fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
     for (name, path) in files {
         name.hash(&mut hasher);
         read(&path)?.hash(&mut hasher);
-        // `./` already caches this page.
+        // Skip index.html, which is already cached as `./`.
         if name != "./index.html" {
             names.push(name);
         }
@@ -216,7 +216,7 @@ mod tests {
         ] {
             assert!(worker.contains(part), "{part} is not cached");
         }
-        // A cached worker could never be updated.
+        // The worker must not cache itself, or it could never be updated.
         assert!(!worker.contains("\"./offline.js\",") && !worker.contains("index.html\","));
         assert!(html.contains("src=\"./register-"));
         let version = |worker: &str| worker.lines().next().unwrap_or_default().to_owned();

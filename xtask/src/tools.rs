@@ -53,7 +53,7 @@ pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
         workspace,
         "wasm-bindgen-cli",
         &version,
-        // The default feature is TLS, which a local WebDriver does not use.
+        // Disable the default feature, TLS, which a local WebDriver does not use.
         &["--no-default-features", "--bin", "wasm-bindgen", "--bin", name],
     )?;
     find(workspace, name, &version)
@@ -94,7 +94,7 @@ pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -
 /// Finds or installs a Rust program that has the name of its crate.
 pub(crate) fn cargo_tool(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
     if find(workspace, name, version).is_none() {
-        // Newer versions of dependencies can conflict, as Trunk's do.
+        // Use the crate's lock file, because newer versions of dependencies can conflict, as Trunk's do.
         install(workspace, name, version, &["--locked"])?;
     }
     find(workspace, name, version).ok_or_else(|| format!("{name} {version} is installed, but does not start"))

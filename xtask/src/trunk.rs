@@ -16,7 +16,7 @@ pub(crate) fn check(workspace: &Workspace) -> Outcome {
         workspace.npm_package().join("node_modules/.bin"),
     ])?;
     let trunk = find_or_install(workspace)?;
-    // Trunk looks for wasm-bindgen on the PATH, and it is installed together with the test runner.
+    // Installing the test runner also installs wasm-bindgen, which Trunk looks for on the PATH.
     tools::test_runner(workspace)?;
     let mut build = Command::new(trunk);
     build

@@ -14,7 +14,7 @@ pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
     if context.test_names.is_empty() {
         return run_filtered(context, None, tally);
     }
-    // The runner accepts only one filter.
+    // Run once per name, because wasm-bindgen-test-runner accepts only one filter.
     context
         .test_names
         .iter()

@@ -18,6 +18,7 @@ type ItemPath = Vec<String>;
 /// For each pair of importing and imported module: the files, and the paths they name.
 type Edges = BTreeMap<(String, String), BTreeMap<PathBuf, BTreeSet<String>>>;
 
+/// A use of the path `target` in `module`.
 #[derive(Clone)]
 struct Reference {
     file: PathBuf,
@@ -32,10 +33,12 @@ struct Scanner<'a> {
     imports: BTreeMap<ItemPath, Vec<Reference>>,
 }
 
+/// Whether `token` is the identifier or punctuation `text`.
 fn is(token: Option<&TokenTree>, text: &str) -> bool {
     token.is_some_and(|token| !matches!(token, TokenTree::Group(_)) && token.to_string() == text)
 }
 
+/// Appends a segment to a path, resolving `crate`, `self` and `super`.
 fn child(path: &[String], segment: &str) -> ItemPath {
     match segment {
         "crate" => Vec::new(),
@@ -184,7 +187,7 @@ impl Scanner<'_> {
                     .into_iter()
                     .flatten()
                 {
-                    // The crate root is not a layer: its re-exports count for the module that uses them.
+                    // A re-export in the crate root counts as an import by the module that uses it.
                     let user = if depth == 0 { reference } else { import };
                     let next = Reference {
                         target: import.target.clone(),

@@ -1,4 +1,7 @@
-//! Encodes the nodes that a parser reports, and expands aliases within the bounds.
+//! Encodes the nodes that a parser reports, and expands aliases within the [`Bounds`].
+//!
+//! If the request names a [`RejectedNode`], each node in the output is preceded by its position, encoded as an
+//! [`Event::Fault`]. [`locate`] uses these positions and removes them.
 
 use crate::event::{Event, Events, Fault, write};
 use crate::mapping::{self, Entry, without_position};
@@ -39,14 +42,17 @@ pub(crate) struct Builder {
     bounds: Bounds,
     rejected: Option<RejectedNode>,
     out: Vec<u8>,
+    /// The lists and mappings that have started and not ended, outermost first.
     open: Vec<Collection>,
     /// The keys of all open mappings.
     keys: Vec<Key>,
     anchors: BTreeMap<usize, Anchored>,
     aliases: u32,
-    /// Counts of values: written, stored for anchors, and copied by aliases.
+    /// The number of values in the output.
     written: u64,
+    /// The number of values stored for anchors.
     stored: u64,
+    /// The number of values copied by aliases.
     copied: u64,
     /// The repeated keys, encoded.
     duplicates: Vec<u8>,
@@ -56,31 +62,37 @@ pub(crate) struct Builder {
 #[derive(Clone, Copy)]
 struct Start {
     at: Position,
-    /// The offset after the node's position.
+    /// The node's offset in the output, after its encoded position.
     offset: usize,
+    /// The number of values written before the node.
     written: u64,
     /// The anchor's id, or 0.
     anchor: usize,
 }
 
+/// A list or mapping that has not ended yet.
 struct Collection {
     start: Start,
     is_mapping: bool,
     expects_key: bool,
+    /// The index of its first key in [`Builder::keys`].
     first_key: usize,
-    /// The levels of nesting inside it.
+    /// The levels of nesting inside the collection.
     height: usize,
 }
 
 struct Key {
     at: Position,
+    /// The key's offset in the output, including its encoded position.
     start: usize,
-    /// The offset after the key's position.
+    /// The offset after the encoded position.
     name: usize,
     end: usize,
+    /// The key is `<<`.
     is_merge: bool,
 }
 
+/// The encoded node that an anchor names, which each alias copies.
 struct Anchored {
     bytes: Vec<u8>,
     values: u64,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 /// An encoded key with its value.
 #[derive(Clone, Copy)]
 pub(crate) struct Entry<'b> {
-    /// The key without its position, for comparisons.
+    /// The key without its source position (see [`without_position`]), for comparisons.
     pub(crate) key: &'b [u8],
     pub(crate) value: &'b [u8],
     /// The key and the value.
@@ -113,7 +113,7 @@ fn node<'b>(events: &mut Events<'b>) -> Option<Option<&'b [u8]>> {
     }
 }
 
-/// The next event that is not a position or an alternative spelling.
+/// The next event, skipping source positions (encoded as [`Event::Fault`]) and [`Event::Spelled`].
 fn next<'b>(events: &mut Events<'b>) -> Option<Event<'b>> {
     loop {
         match events.read().ok()? {

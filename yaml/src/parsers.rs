@@ -1,6 +1,6 @@
 //! Runs the two parsers.
 //!
-//! granit-parser implements YAML 1.2, which defines scenario files. kubectl uses a port of libyaml, which also accepts
+//! granit-parser implements YAML 1.2, the format of scenario files. kubectl uses a port of libyaml, which also accepts
 //! some text that YAML 1.2 forbids, such as `[cat, -]`. libyaml is therefore tried after a syntax error.
 
 use crate::builder::{Builder, Cause, Invalid, Position};
@@ -49,7 +49,7 @@ pub fn events(text: &str, request: Request) -> Vec<u8> {
     builder.finish(outcome)
 }
 
-/// libyaml-safer 0.3 panics on `[!tag, a]`.
+/// Detects text such as `[!tag, a]`, on which libyaml-safer 0.3 panics.
 fn has_comma_after_tag(text: &str) -> bool {
     text.split_ascii_whitespace()
         .any(|word| word.split_once('!').is_some_and(|(_, tag)| tag.contains(',')))
@@ -119,7 +119,7 @@ const EMPTY: Scalar<'_> = Scalar {
 fn libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Invalid> {
     use libyaml_safer::{EventData, Parser, ScalarStyle};
 
-    // kubectl also ends the last line before it parses.
+    // Add a final newline if it is missing, as kubectl does.
     let text = [input.text, if input.text.ends_with('\n') { "" } else { "\n" }].concat();
     let mut bytes = text.as_bytes();
     let mut parser = Parser::new();

@@ -1,6 +1,6 @@
 //! Runs vectors for a standalone work queue (WQ-1 to WQ-4).
 //!
-//! A `failAll` step requeues this many items at once with rate limiting. An `assert` step checks `due`, the number of
+//! The step `{"failAll": N}` requeues N items at once with rate limiting. An `assert` step checks `due`, the number of
 //! delayed items that are due at each time.
 
 use super::{check_eq, each_step, parse_duration_ns};

@@ -1,6 +1,6 @@
 //! Parses the client requests in vectors.
 //!
-//! - `{"create": object}` creates an object. Its short name then refers to the created object.
+//! - `{"create": object}` creates an object. Later steps refer to it by its short name, such as `P1`.
 //! - `{"delete": "P1"}` and `deletecollection` accept `policy`, `orphanDependents`, `grace`, `uid` and
 //!   `resourceVersion`.
 //! - `{"patch": "P1"}` accepts `finalizers`, `owners`, `label`, `form` (`merge` or `strategic`), `uid` and

@@ -7,6 +7,7 @@ use kubeloupe_core::gc::{GraphChangeKind, Node, NodeId};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{EventReason, EventRecord, QueueName};
 
+/// The short name of the node's object, or `v(NAME)` for a virtual node, whose object has not been observed.
 fn format_node(harness: &Harness, node: &Node) -> String {
     let name = harness
         .table
@@ -18,6 +19,7 @@ fn format_node(harness: &Harness, node: &Node) -> String {
     }
 }
 
+/// Like [`format_node`], with the prefix `old` for a node that has been removed from the graph.
 fn format_item(harness: &Harness, id: NodeId) -> String {
     let graph = harness.world.gc().graph();
     let text = format_node(harness, &graph[id]);
@@ -65,6 +67,7 @@ pub(super) fn owners(harness: &mut Harness, name: &str) -> Result<Vec<String>, S
         .collect())
 }
 
+/// `B` if the node is being deleted, followed by `F` if it is deleting its dependents (foreground deletion).
 pub(super) fn flags(harness: &mut Harness, name: &str) -> Result<String, String> {
     let id = find(harness, name)?;
     let node = &harness.world.gc().graph()[id];
@@ -116,6 +119,7 @@ pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
     harness.world.gc().graph_changes().map(format_change).collect()
 }
 
+/// The entries of the absent owner cache.
 pub(super) fn cache(harness: &Harness) -> Vec<String> {
     let owners = harness.world.gc().absent_owners().owners();
     owners

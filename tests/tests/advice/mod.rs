@@ -37,11 +37,12 @@ fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
     findings.full_report(Lang::En)
 }
 
+/// Diagnoses a file in `tests/diagnosis/inputs`.
 fn input(name: &str) -> FullReport {
     diagnose_dump(&read(&format!("diagnosis/inputs/{name}")), None)
 }
 
-/// The objects and a Lease that gives the dump its time.
+/// Loads the objects as a dump, with an added Lease whose `renewTime` sets the current time.
 fn dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
     let lease = object(
         "coordination.k8s.io/v1 Lease kube-system/clock",
@@ -63,7 +64,7 @@ fn ago(seconds: i64) -> String {
     Epoch::DEFAULT.timestamp(Time::from_secs(-seconds))
 }
 
-/// `APIVERSION KIND [NAMESPACE/]NAME`, with `parts` merged in.
+/// Builds the object that `id` names as `APIVERSION KIND [NAMESPACE/]NAME`, and merges the fields of `parts` into it.
 fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
     let words: Vec<&str> = id.split(' ').collect();
     let (namespace, name) = words[2].split_once('/').unwrap_or(("", words[2]));
@@ -76,6 +77,7 @@ fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
     object
 }
 
+/// The metadata of an object whose `deletionTimestamp` is `seconds` in the past.
 fn deleted(seconds: i64, finalizers: &[&str]) -> Value {
     json!({"metadata": {"deletionTimestamp": ago(seconds), "finalizers": finalizers}})
 }
@@ -86,12 +88,14 @@ fn owned_by(owner: &Value) -> Value {
     json!({"metadata": {"ownerReferences": [reference]}})
 }
 
+/// The fields of a pod that runs on `node` and mounts the PersistentVolumeClaim `claim`.
 fn running(node: &str, claim: &str) -> Value {
     let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}});
     json!({"spec": {"nodeName": node, "volumes": [volume]}, "status": {"phase": "Running"}})
 }
 
-/// A claim in namespace `a`, and its volume of the same name.
+/// A PersistentVolumeClaim in namespace `a` with the extra fields `claim`, and its PersistentVolume of the same name
+/// with the reclaim policy `policy`.
 fn storage(name: &str, policy: &str, claim: Value) -> [Value; 2] {
     let bound =
         json!({"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"volumeName": name}});
@@ -109,7 +113,8 @@ fn node(name: &str, ready: &str, zone: &str) -> Value {
     )
 }
 
-/// A webhook on ConfigMaps whose Service is missing, and the Service that shows that Services were dumped.
+/// A webhook on ConfigMaps whose Service is missing, with `changes` merged in. The second object is an unrelated
+/// Service, which shows that the dump includes Services.
 fn dead_webhook(changes: &Value) -> [Value; 2] {
     let rule =
         json!({"apiGroups": [""], "apiVersions": ["*"], "resources": ["configmaps"], "operations": ["*"]});

@@ -2,10 +2,12 @@
 
 use super::*;
 
+/// Diagnoses one object without a Lease, so that the current time is unknown.
 fn without_clock(object: &Value) -> FullReport {
     diagnose_dump(&load(object.to_string().as_bytes()), None)
 }
 
+/// A terminating pod whose 30-second grace period ended this many seconds ago. If negative, it has not ended yet.
 fn in_grace(seconds_since_end: i64) -> Value {
     object(
         "v1 Pod a/p",

@@ -39,14 +39,14 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 .is_sorted_by_key(|step| order.iter().position(|name| *name == step.step)),
             "{text}"
         );
-        let reads = |command: &String| {
+        let is_read_only = |command: &String| {
             ["get", "describe", "api-resources"].contains(&command.split(' ').nth(1).unwrap())
                 && !command.contains('|')
         };
         assert!(
             cause.steps[0].step == "confirm"
                 && !cause.steps[0].commands.is_empty()
-                && cause.steps[0].commands.iter().all(reads),
+                && cause.steps[0].commands.iter().all(is_read_only),
             "{text}"
         );
         for (index, step) in cause.steps.iter().enumerate().skip(1) {
@@ -87,7 +87,8 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     "{text}"
                 );
             }
-            // The product applies most fixes to the settled cluster. A user can also run them right after the dump.
+            // Apply the fix to the cluster as it was dumped, because a user may run it right away. The report itself
+            // simulates most fixes only after the controllers have settled.
             let mut world = dump.world().clone();
             for action in fix.actions(&world) {
                 world
@@ -100,11 +101,13 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
     }
 }
 
+/// Checks that the step's reported effects match the difference between the worlds without and with the fix.
 fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &StepReport, text: &str) {
     let (effects, cluster) = (
         step.effects.as_ref().expect("the fix was simulated"),
         dump.cluster(),
     );
+    // The progress of an object's deletion: 0 is not deleted, 1 is terminating, and 2 is gone.
     let progress = |world: &World, object: &Object| {
         let stored = world
             .api()

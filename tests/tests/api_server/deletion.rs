@@ -175,7 +175,7 @@ fn negative_grace_period_becomes_one_second_since_1_22() {
         server.delete("Pod", "a", "p", json!({}));
         assert_eq!(server.events(), events, "1.{minor}");
     }
-    // The same applies to the option, which can only shorten a running grace period.
+    // A negative `gracePeriodSeconds` in the delete options also becomes one second, which shortens the grace period.
     let mut server = Server::new(22);
     server.create("Pod", pod(30));
     server.delete("Pod", "a", "p", json!({}));

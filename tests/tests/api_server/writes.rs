@@ -7,7 +7,8 @@ use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-/// The uids of the references after a strategic merge.
+/// Applies `patch` to the owner references `live` as a strategic merge patch. Returns each resulting reference as its
+/// uid, or as `[uid, blockOwnerDeletion]` if that field is set.
 fn merged(live: Value, patch: Value) -> Value {
     let mut server = Server::new(37);
     let full = |entry: &Value| {

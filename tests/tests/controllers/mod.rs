@@ -33,13 +33,14 @@ fn case(name: &str) -> Forecaster {
     read(&read_data(&format!("forecasts/{name}.yaml")))
 }
 
-/// The full cluster, with the objects that `edit` keeps.
+/// Loads the dump of the full cluster. `edit` may change each object, and returns whether to keep it.
 fn edited(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
     let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
     objects.retain_mut(edit);
     read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
 }
 
+/// Forecasts the deletion of the space-separated `targets` under each propagation policy in `cascades`.
 fn answer(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> DeletionAnalysis {
     let targets: Vec<String> = targets.split_whitespace().map(String::from).collect();
     DeletionAnalysis::new(dump, &targets, None, cascades).expect("the targets exist")
@@ -59,7 +60,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// The sorted references, without uids, of the objects that have this fate.
+/// The sorted `Kind namespace/name` of the objects that have this fate (outcome), such as `deleted` or `stuck`.
 fn with_fate<'a>(objects: &'a Value, fate: &str) -> Vec<&'a str> {
     let matching = json_list(objects).iter().filter(|object| object["fate"] == fate);
     let mut references: Vec<&str> = matching

@@ -1,4 +1,5 @@
-//! The second stage of a forecast, and discovery during a run.
+//! What a forecast predicts once operators have removed their finalizers (`ifFinalized`), and deletions that make API
+//! discovery fail.
 
 use super::*;
 

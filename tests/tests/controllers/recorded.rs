@@ -4,7 +4,7 @@ use super::*;
 use kubeloupe_formats::forecast::parse_cascade;
 use kubeloupe_formats::wire::object_json;
 
-/// The fate of each uid, and a line for each created object with its kind and namespace.
+/// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on.
 fn outcome(objects: &Value, created: &Value) -> Vec<String> {
     let fates = json_list(objects)
         .iter()

@@ -1,4 +1,5 @@
-//! The work that large inputs take, counted in steps and slices.
+//! The number of simulation steps grows linearly with the input, and each call of `advance` does a bounded amount
+//! (a slice) of the work.
 
 use super::{answer, edited, forecast_with, read, with_fate};
 use kubeloupe_core::analyse::Cascade;

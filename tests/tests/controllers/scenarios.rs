@@ -1,4 +1,4 @@
-//! Reconcilers in scenarios, where the objects are the whole cluster.
+//! The StatefulSet, DaemonSet and other controllers in scenarios. Unlike a dump, a scenario lists the whole cluster.
 
 use super::*;
 use kubeloupe_core::sim::Schedule;

@@ -11,6 +11,7 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::Forecaster;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The expected findings (the answer) of each case. The file's header describes its format and its state ids.
 const ANSWERS: &str = "diagnosis/answers.txt";
 
 /// The answer for a case that has no diagnosis. It also covers the case's scenarios.
@@ -70,7 +71,8 @@ fn case_number(file: &str) -> &str {
     file.split_once('-').map_or(file, |(number, _)| number)
 }
 
-/// The states of every case that has a diagnosis, by id: its dump, and the end of its scenarios and deletions.
+/// Diagnoses each case's dump, and the final state of its scenarios and [`DELETIONS`]. The keys are the state ids in
+/// [`ANSWERS`].
 fn diagnosed_cases() -> BTreeMap<String, DiagnosedWorld> {
     let answers = answers();
     let mut states = BTreeMap::new();
@@ -119,7 +121,7 @@ fn after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWorld {
     }
 }
 
-/// One line for each resource that the collector waits for, then one for each finding.
+/// One line for each resource whose cache the garbage collector waits for, then one for each finding.
 fn summary_lines(diagnosed: &DiagnosedWorld) -> impl Iterator<Item = String> {
     let resources = diagnosed.report().collector_waits_for.into_iter();
     resources

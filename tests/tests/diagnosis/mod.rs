@@ -20,7 +20,7 @@ use std::path::Path;
 
 const MAX_STEPS: u64 = 1_000_000;
 
-/// A world and its diagnosis.
+/// A simulated cluster and its diagnosis.
 struct DiagnosedWorld {
     name: String,
     world: World,
@@ -93,7 +93,7 @@ impl DiagnosedWorld {
         world
     }
 
-    /// Asserts that every fix of every finding achieves its aim. Returns the number of fixes.
+    /// Asserts that every fix of every finding achieves its [`FixGoal`]. Returns the number of fixes.
     fn check_fixes(&self) -> usize {
         let mut count = 0;
         for finding in &self.findings.diagnosis().findings {

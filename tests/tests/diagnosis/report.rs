@@ -47,7 +47,7 @@ fn hostile_names_are_escaped_for_terminal_shell_and_markdown() {
     }
 }
 
-/// Other programs rely on these keys.
+/// Other programs rely on the keys of the JSON report.
 #[test]
 fn json_report_has_stable_keys() {
     let diagnosed = DiagnosedWorld::from_file("dumps/stuck-cluster/everything.json");

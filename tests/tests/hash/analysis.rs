@@ -120,18 +120,18 @@ fn hash_label_identifies_versions_and_collision_count() {
     .unwrap();
     let stored = Template::new(prepare(&given, Form::Manifest, 22).unwrap().encoded()).unwrap();
     let in_replica_set = stored.with_hash_label("6799fc88d8");
-    let makers = find_hash_sources(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
+    let sources = find_hash_sources(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
     let expected = [22, 21, 20, 19].map(|minor| HashSource {
         minor,
         collision_count: None,
     });
-    assert_eq!(makers, expected);
+    assert_eq!(sources, expected);
 
     // With a collisionCount, and in the decimal form of old versions.
     for (minor, count) in [(30, 3), (11, 0)] {
         let hash = prepare(&stored, Form::Stored, minor).unwrap().hash(Some(count));
-        let makers = find_hash_sources(&stored, Form::Stored, &hash.label(minor), 5).unwrap();
-        assert!(makers.contains(&HashSource {
+        let sources = find_hash_sources(&stored, Form::Stored, &hash.label(minor), 5).unwrap();
+        assert!(sources.contains(&HashSource {
             minor,
             collision_count: Some(count)
         }));

@@ -24,13 +24,14 @@ fn case(name: &str) -> Vec<TemplateObject> {
     read_templates(&[source], Limits::default()).expect("the case is readable")
 }
 
+/// The object's template as the API server of this version would store it, without the hash label.
 fn stored(object: &TemplateObject, minor: u32) -> Prepared {
     let template = object.template.clone().unwrap().without_hash_label();
     prepare(&template, Form::Manifest, minor).unwrap()
 }
 
-/// The suffixes in the file are invented, so the test constructs the collision: it searches for an annotation that
-/// gives the Deployment's template the hash of the existing ReplicaSet.
+/// The hashes in the file's ReplicaSet names are not real, so the test constructs the collision: it searches for an
+/// annotation that gives the Deployment's template the hash of the existing ReplicaSet.
 #[test]
 fn case_52_collision_increments_the_count_and_changes_the_name() {
     let objects = case("52-template-hash-collision.yaml");
@@ -57,6 +58,7 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
     assert_ne!(name(Some(1)), taken);
 }
 
+/// The StatefulSet that owns the revisions, with `count` as its `collisionCount` and `current` as `currentRevision`.
 fn parent(object: &TemplateObject, count: Option<i32>, current: &str, minor: u32) -> Parent {
     let template = stored(object, minor);
     let labels: std::collections::BTreeMap<String, String> = object

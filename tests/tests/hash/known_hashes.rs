@@ -65,7 +65,7 @@ fn hashes_of_edge_cases_match_vectors() {
     }
 }
 
-/// HV-1 to HV-8. The names of HV-6 are also covered by recordings.
+/// Test vectors HV-1 to HV-8. Recordings also cover the ReplicaSet names of HV-6.
 #[test]
 fn hashes_and_names_match_specification_vectors() {
     assert_eq!(safe_encode("2355974484"), "6799fc88d8");
@@ -118,7 +118,7 @@ fn hashes_and_names_match_specification_vectors() {
     );
 }
 
-/// HS-12: up to 1.11 the label is the plain number, and only the name carries the encoded one.
+/// HS-12: up to 1.11 the label is the hash in decimal, and only the ReplicaSet's name has the encoded hash.
 #[test]
 fn labels_of_old_versions_are_decimal() {
     let zero = template_of(&json!({})).unwrap();
@@ -135,7 +135,7 @@ fn fields_of_disabled_gates_are_dropped() {
     let mut checked = 0;
     for (version, gates) in summary["versions"].as_object().unwrap() {
         let minor = version.split('.').nth(1).unwrap().parse().unwrap();
-        for (gate, fate) in gates.as_object().unwrap() {
+        for (gate, treatment) in gates.as_object().unwrap() {
             for field in summary["fields"][gate].as_array().unwrap() {
                 let field = field.as_str().unwrap();
                 let template = template_of(&with_field(field)).unwrap();
@@ -145,8 +145,7 @@ fn fields_of_disabled_gates_are_dropped() {
                 }
                 let gated = prepared.gated.iter().map(|path| path.replace("[0]", "[]"));
                 let gated: Vec<String> = gated.collect();
-                // Dropping the restart policies of regular containers too applies to one version only.
-                let expected = match fate.as_str().unwrap() {
+                let expected = match treatment.as_str().unwrap() {
                     "kept" => vec![],
                     "volume and its mounts removed" => vec!["spec.volumes[]".to_owned()],
                     "dropped" | "set to Default" => vec![field.to_owned()],

@@ -19,7 +19,7 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
         assert_eq!(names(&actual), names(table), "types of 1.{minor}");
         for (name, definition) in table {
             let mut definition = definition.clone();
-            // Up to 1.15 it had a different underlying type, which does not appear in the hash input.
+            // Ignore that `intstr.Type` had another underlying type up to 1.15. The hash input does not show it.
             if name == "intstr.Type" {
                 definition.kind = "int64".to_owned();
             }

@@ -7,6 +7,7 @@ use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 
+/// The name of each pod, its node, and whether it is terminating.
 fn pods_of(world: &World) -> Vec<(String, String, bool)> {
     let names = &world.cluster().names;
     let mut pods: Vec<_> = world
@@ -53,7 +54,8 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
     while !run.advance(1_000) {}
     let pods = pods_of(run.world());
-    // The pod on the failed node stays Terminating, because no kubelet confirms. Its replacement is on the other node.
+    // The pod on the failed node stays Terminating, because no kubelet confirms its deletion. Its replacement is on
+    // the other node.
     let on = |node: &str, deleting: bool| {
         let matching = pods
             .iter()
@@ -150,7 +152,7 @@ objects:
 
 #[test]
 fn completed_eviction_can_be_repeated_since_1_33() {
-    // TE-4, TE-8: the pod is terminating on its dead node when a second taint comes.
+    // TE-4, TE-8: the pod is terminating on its dead node when the node gets a second taint.
     let calls = |version: &str| {
         let text = scenario(
             &format!(
@@ -396,7 +398,7 @@ objects:
             })
             .collect()
     };
-    for (head, late) in [
+    for (head, evicts) in [
         ("kubernetes: \"1.34\"", true),
         ("kubernetes: \"1.35\"", false),
         ("kubernetes: \"1.37\"", false),
@@ -407,13 +409,13 @@ objects:
         ),
     ] {
         let at_once = run(head, "70s");
-        let expected: &[&str] = if late {
+        let expected: &[&str] = if evicts {
             &["cancelled", "marked"]
         } else {
             &["cancelled"]
         };
         assert_eq!(events_of(&at_once), expected, "{head}");
-        assert_eq!(evicted(&at_once), if late { &["p"][..] } else { &[] }, "{head}");
+        assert_eq!(evicted(&at_once), if evicts { &["p"][..] } else { &[] }, "{head}");
         // A millisecond earlier or later there is no race.
         let before = run(head, "69999ms");
         assert_eq!(

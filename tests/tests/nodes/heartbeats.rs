@@ -6,7 +6,7 @@ use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
 #[test]
 fn lease_renewals_alone_keep_a_node_ready_but_status_updates_do_not() {
-    // V14: status updates stop, and Lease renewals continue.
+    // Vector V14: status updates stop, and Lease renewals continue.
     let text = scenario(
         &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{statusStops: {{node: a}}}}}}]\nuntil: 20m"),
         &["a", "b"],
@@ -101,7 +101,7 @@ fn kubelet_offsets_one_report_after_a_status_change_since_1_34() {
 #[test]
 fn offset_report_can_exceed_a_tight_grace_period() {
     // KL-3: only status updates arrive, five minutes apart, and the grace period is ten seconds longer than that.
-    let silent = |head: &str| {
+    let unknown_nodes = |head: &str| {
         let nodes = ["a", "b", "c", "e", "f", "g"];
         let mut actions = String::new();
         for node in nodes {
@@ -126,14 +126,14 @@ fn offset_report_can_exceed_a_tight_grace_period() {
         };
         nodes.iter().filter(|node| late(node)).count()
     };
-    assert_eq!(silent("kubernetes: \"1.33\""), 0);
-    assert_eq!(silent("switches: {kubelet_status_offset: false}"), 0);
-    assert!((1..6).contains(&silent("kubernetes: \"1.34\"")));
+    assert_eq!(unknown_nodes("kubernetes: \"1.33\""), 0);
+    assert_eq!(unknown_nodes("switches: {kubelet_status_offset: false}"), 0);
+    assert!((1..6).contains(&unknown_nodes("kubernetes: \"1.34\"")));
 }
 
 #[test]
 fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
-    // KL-1, KL-2.
+    // Checks the rules KL-1 and KL-2.
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
     let renewed = |until: i64| -> Vec<i64> {

@@ -1,4 +1,6 @@
 //! How the node lifecycle controller detects failed nodes, and its Lease circuit breaker.
+//!
+//! A pass is one check of all nodes. A node's health entry is the controller's copy of its last status and Lease.
 
 use super::{CONTROLLERS, change_times, changes, read, run, scenario, seconds};
 use kubeloupe_core::object::Time;
@@ -80,7 +82,7 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
     };
     let (plain, delayed) = (unknown(fault), unknown(&format!("{fault}, {errors}")));
     assert_eq!((plain.len(), delayed.len()), (1, 1));
-    // V59: only that node is skipped in the next four passes, which start just over five seconds apart.
+    // Vector V59: the four failed reads make four passes skip node `a`. Passes start just over five seconds apart.
     let later = delayed[0] - plain[0];
     assert!((20.0..20.1).contains(&later), "{later}");
 }
@@ -198,7 +200,7 @@ fn events_have_the_upstream_messages() {
             .map(|event| (event.event_type, event.message.as_str()))
             .collect::<Vec<_>>()
     };
-    // EV-1 to EV-6.
+    // Checks the rules EV-1 to EV-6.
     assert_eq!(
         events_of("RegisteredNode", "Node a"),
         [("Normal", "Node a event: Registered Node a in Controller")]
@@ -241,7 +243,7 @@ fn monitor_period_starts_at_the_end_of_a_pass() {
 
 #[test]
 fn failed_node_causes_a_lease_read_per_pass_and_counts_as_unhealthy() {
-    // CB-8, CB-15: after the transition the health entry has the cached Lease, which equals the live one.
+    // CB-8, CB-15: once the node is Unknown, its health entry has the cached Lease, which equals the live one.
     let text = scenario(
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 4m"),
         &["a west", "b west", "c west", "e west"],

@@ -75,6 +75,7 @@ fn seconds(text: &str) -> f64 {
     text.parse().expect("a number of seconds")
 }
 
+/// Reads a scenario whose nodes come from a `generate` field. `rest` holds that field and any others.
 fn generated(rest: &str) -> Result<Scenario, LoadError> {
     let text = format!("kubeloupe: v1\n{CONTROLLERS}\n{rest}");
     let source = Source {

@@ -1,5 +1,8 @@
-//! Nondeterminism in the node controllers. For each source, `World::enabled` offers two orders with different
-//! results.
+//! Nondeterminism in the node controllers. For each of its sources (ND-1 to ND-8), `World::enabled` offers two orders
+//! of steps with different results. A variable named `fair` follows the default order, [`Schedule::Fair`].
+//!
+//! A pass is one check of all nodes. The taint loop runs every 100 ms, and takes a token from a zone's rate limiter
+//! for each node that it taints.
 
 use kubeloupe_core::apiserver::{Reason, Verb};
 use kubeloupe_core::nodes::{
@@ -155,7 +158,7 @@ impl Driver {
     }
 
     fn next(&self) -> Action {
-        // Monitor passes continue in a quiescent cluster.
+        // Advance the clock when the cluster is quiescent, because monitor passes continue even then.
         self.0.next(Schedule::Fair).unwrap_or(Action::Advance)
     }
 
@@ -288,7 +291,7 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
 
 #[test]
 fn nd_3_zone_without_counted_nodes_is_removed_or_kept() {
-    // ZN-12, ZN-13: its only node is excluded from disruption.
+    // ZN-12, ZN-13: the only node of zone `y` has the exclude-disruption label, so it is not counted.
     let excluded = "a y node.kubernetes.io/exclude-disruption";
     let mut driver = cluster(&[excluded, "b z"]);
     driver.run_until(|driver, next| *next == PASS && driver.0.now() > seconds(1));
@@ -348,7 +351,7 @@ fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
         let mut driver = cluster(&["a y", "b y", &format!("{last} z")]);
         driver.fail_nodes(&["a", "b"]);
         driver.run_until_time(Time(6_500_000_000));
-        // Each kubelet renews at its own offset, and this one must have renewed once.
+        // The last node must have renewed its Lease once by now. That depends on its name, so several are tried.
         driver.fail_nodes(&[last]);
         driver.run_until_pass(|driver| driver.lifecycle().is_in_master_disruption());
         (driver.tainted("a") && !driver.tainted("b")).then_some(driver)
@@ -358,7 +361,7 @@ fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
     fair.apply_enabled(PASS);
     fair.run_until_time(driver.0.now() + Duration::from_secs(30));
     assert_eq!((fair.tainted("a"), fair.tainted("b")), (false, false));
-    // The pass lasts until the next token is available.
+    // In the other order, the pass is still running when the next token becomes available.
     driver.choose(NodeChoice::BeginPass);
     while !driver.0.enabled().contains(&TICK) {
         driver.apply_enabled(Action::Advance);
@@ -399,7 +402,7 @@ fn nd_5_seventh_update_attempt_can_succeed() {
     assert_eq!(driver.ready("a"), Some(ConditionStatus::Unknown));
 }
 
-/// Returns a cluster of twenty nodes and two of them that renew their Leases in the same second.
+/// Returns a cluster of twenty nodes, and the names of two nodes that renew their Leases in the same second.
 fn two_that_renew_together(head: &str) -> (Driver, [String; 2]) {
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number:02} z")).collect();
     let mut driver = cluster_with(head, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
@@ -423,6 +426,7 @@ fn two_that_renew_together(head: &str) -> (Driver, [String; 2]) {
     (driver, pair)
 }
 
+/// When the controller last observed a heartbeat of the node (upstream: `probeTimestamp`).
 fn probe(driver: &Driver, node: &str) -> Time {
     let health = driver.lifecycle().health(driver.name(node)).flatten();
     health.expect("the node has a health entry").probe
@@ -561,12 +565,12 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
         let health = driver.lifecycle().health(node.meta.name).flatten();
         health.is_some_and(|health| driver.0.now() > health.probe + Duration::from_secs(50))
     });
-    let mut sum = 0;
+    let mut total_reads = 0;
     if let Some(name) = left.map(|node| node.meta.name) {
-        sum += reads(&driver.choose(NodeChoice::Evaluate(name)));
+        total_reads += reads(&driver.choose(NodeChoice::Evaluate(name)));
     }
-    sum += reads(&driver.apply_enabled(PASS));
-    assert_eq!(sum, 8);
+    total_reads += reads(&driver.apply_enabled(PASS));
+    assert_eq!(total_reads, 8);
     assert_eq!(driver.lifecycle().skipped().len(), 20);
 }
 

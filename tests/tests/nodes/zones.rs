@@ -52,7 +52,7 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
         .filter(|zone| zone.zone == "::a" && zone.state != Some("Initial"))
         .map(|zone| (zone.at.as_str(), zone.state, zone.qps))
         .collect();
-    // E-ZN-b: three of four nodes fail in one pass, which stops evictions. The fourth fails in the next pass, which
+    // One monitor pass marks three of four nodes Unknown, which stops evictions. The next marks the fourth, which
     // restores the full rate with an empty token bucket.
     assert_eq!(
         zones[..3],

@@ -27,6 +27,7 @@ pub(crate) enum ActionSpec {
     },
     Finalizers {
         object: usize,
+        /// The new finalizers, as a bit mask for [`finalizers`].
         bits: u8,
     },
     Owners {
@@ -34,9 +35,7 @@ pub(crate) enum ActionSpec {
         owners: Vec<ReferenceSpec>,
     },
     /// A client patches an unrelated field.
-    Touch {
-        object: usize,
-    },
+    Touch { object: usize },
 }
 
 pub(crate) fn action_specs() -> impl Strategy<Value = Vec<ActionSpec>> {

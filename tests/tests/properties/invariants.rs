@@ -36,8 +36,8 @@ impl InvariantChecker {
         Ok(Some(step))
     }
 
-    /// Checks GC-4, with one exception that upstream shares: an owner that was removed and is then referenced by a new
-    /// dependent does not regain its old dependents.
+    /// Checks that owners and dependents list each other (GC-4). There is one exception, as upstream: an owner that was
+    /// removed and is then referenced by a new dependent does not regain its old dependents.
     fn check_graph(&self, world: &World) -> Result<(), String> {
         for broken in world.gc().check() {
             let is_known = match broken {
@@ -54,8 +54,10 @@ impl InvariantChecker {
     }
 }
 
-/// Checks a call against the state before the action. Earlier writes of the same attempt do not matter, because an
-/// attempt deletes last.
+/// Checks a call of the garbage collector against the state before the action.
+///
+/// An attempt is all the calls that a worker makes for one queue item. Its earlier writes do not matter here, because
+/// the DELETE is its last call.
 fn check_call(before: &World, action: &Action, call: &Call) -> Result<(), String> {
     if !call.response.is_success() {
         return Ok(());
@@ -92,7 +94,8 @@ fn check_call(before: &World, action: &Action, call: &Call) -> Result<(), String
     }
 }
 
-/// Looks up a reference as the garbage collector does, and returns the owner if it is solid (GC-40).
+/// Looks up a reference as the garbage collector does, and returns the owner if it is solid: it exists and is
+/// not in foreground deletion (GC-40).
 fn solid_owner<'w>(world: &'w World, object: &Object, reference: &OwnerReference) -> Option<&'w Object> {
     let kinds = &world.cluster().kinds;
     let kind = kinds.served(reference.api_version, reference.kind)?;

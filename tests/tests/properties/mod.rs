@@ -109,7 +109,8 @@ fn or_fail<T>(result: Result<T, String>) -> Result<T, TestCaseError> {
 proptest! {
     #![proptest_config(config())]
 
-    /// The graph stays consistent, no object with a solid owner is deleted, and no owner is released too early.
+    /// The graph stays consistent, no object with a solid owner (GC-40) is deleted, and no owner loses its
+    /// `foregroundDeletion` finalizer too early.
     #[test]
     fn invariants_hold_and_the_world_settles(spec in world_spec(), planned in action_specs()) {
         let mut checker = InvariantChecker::default();
@@ -126,14 +127,14 @@ proptest! {
         }
     }
 
-    /// Holds with and without recording effects.
+    /// The digest is the same whether or not effects are recorded.
     #[test]
     fn same_actions_give_the_same_digest(spec in world_spec(), planned in action_specs()) {
         let (world, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
         let mut replayed = spec.world();
         let mut silent = spec.world();
         for action in &actions {
-            // Names in a client's request are interned when the request is built, so the copies need them too.
+            // Names in a client's request are interned when the request is built, so copy them to both worlds.
             let names = world.cluster().names.clone();
             replayed.cluster_mut().names = names.clone();
             silent.cluster_mut().names = names;
@@ -144,7 +145,8 @@ proptest! {
         prop_assert_eq!(replayed.digest(), world.digest());
     }
 
-    /// Holds for any subset of the nodes. Upstream's misdirected edges do not count as differences.
+    /// Any subset of the graph's nodes can be written and read back. Edges that upstream's output attaches to the wrong
+    /// owner (GC-62) do not count as differences.
     #[test]
     fn graph_round_trips_through_dot(spec in world_spec(), planned in action_specs(), left_out in any::<u64>()) {
         let (world, _) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
@@ -298,7 +300,7 @@ proptest! {
         }
     }
 
-    /// Holds with and without recording effects.
+    /// The digest is the same whether or not effects are recorded.
     #[test]
     fn same_node_actions_give_the_same_digest(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..150) {
         let (world, actions) = or_fail(run_with_faults(&spec, &faults, steps, &mut InvariantChecker::default()))?;

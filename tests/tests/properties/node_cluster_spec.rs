@@ -17,6 +17,7 @@ use std::sync::Arc;
 pub(crate) struct NodeClusterSpec {
     /// The zone of each node.
     zones: Vec<usize>,
+    /// The number of pods on each node.
     pods: usize,
     minor: u32,
     seed: u64,

@@ -15,6 +15,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(crate) struct WorldSpec {
     pub(crate) objects: Vec<ObjectSpec>,
+    /// The size of the garbage collector's absent owner cache.
     cache_size: u32,
     workers: u32,
     seed: u64,
@@ -26,6 +27,7 @@ pub(crate) struct ObjectSpec {
     kind: usize,
     namespace: usize,
     owners: Vec<ReferenceSpec>,
+    /// A bit mask over [`FINALIZERS`].
     finalizers: u8,
     is_deleting: bool,
     is_scheduled: bool,

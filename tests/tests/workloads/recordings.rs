@@ -72,7 +72,8 @@ fn specification_vectors_pass() {
         }
         let format = FORMATS.iter().find(|format| (format.matches)(&case));
         let format = format.unwrap_or_else(|| panic!("{id}: unknown format"));
-        // Handlers make no calls, but their queues and expectations are compared all the same.
+        // Ignore the number of comparisons. Event handlers make no calls,
+        // but their queues and expectations are checked.
         (format.replay)(&case).unwrap_or_else(|difference| panic!("{id}: {difference}"));
         seen.insert(id);
     }

@@ -10,7 +10,7 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
 fn read(text: &str) -> Scenario {
     let mut scenario = super::read(text);
-    // Without kubelets no rollout ends, so those scenarios test the history alone.
+    // Without kubelets no rollout ends, so stop the controllers from managing pods, and test only the revisions.
     if !scenario.config.kubelet {
         scenario.config.disable_reconcilers();
     }
@@ -19,7 +19,7 @@ fn read(text: &str) -> Scenario {
 
 #[derive(Debug, PartialEq)]
 struct FinalState {
-    /// `currentRevision`, `updateRevision` and `collisionCount` of the only set.
+    /// `currentRevision`, `updateRevision` and `collisionCount` of the only StatefulSet or DaemonSet.
     status: Option<(String, String, Option<i32>)>,
     /// Number, name and controller's name of each revision, sorted.
     revisions: Vec<(i64, String, String)>,
