@@ -78,9 +78,9 @@ impl<'a> TemplateReader<'a> {
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. If `found` is
     /// true, the source is from a folder, as in [`Self::add_found`].
-    pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, found: bool) {
+    pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
         let name = self.remember_first_name(name.into());
-        self.feed.add_streamed(name, size, found);
+        self.feed.add_streamed(name, size, skip_if_invalid);
     }
 
     /// Records that a file in a folder was skipped.
