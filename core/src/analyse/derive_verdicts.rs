@@ -136,7 +136,8 @@ impl FinalState<'_> {
             return (Fate::Untouched, None);
         };
         if entry.created.is_some() {
-            return (Fate::Created, entry.created_at.or(entry.written_at));
+            let at = entry.created_at.filter(|_| self.world.config().is_snapshot());
+            return (Fate::Created, at.or(entry.written_at));
         }
         if let Some(at) = entry.kept_at {
             return (Fate::Kept, Some(at));

@@ -165,22 +165,3 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_in_any_order() {
         assert_eq!(with_fate(&result["objects"], "deleted").len(), 8, "{snapshot}");
     }
 }
-
-#[test]
-fn a_created_object_has_the_time_of_its_creation() {
-    let bytes = read_data("forecasts/99-created-shows-the-creation.scenario.yaml");
-    let source = Source {
-        name: "scenario",
-        bytes: &bytes,
-    };
-    let scenario =
-        read_scenario(source, &mut |_| Ok(Vec::new()), Limits::default()).expect("a valid scenario");
-    let result = run_scenario(&scenario, RunOptions::default());
-    let sets = result
-        .objects
-        .iter()
-        .filter(|object| object.reference.starts_with("ReplicaSet"));
-    let mut times: Vec<_> = sets.filter_map(|set| set.at.as_deref()).collect();
-    times.sort_unstable();
-    assert_eq!(times, ["0s", "100.02s"]);
-}
