@@ -42,7 +42,7 @@ fn owner_with_pods(count: usize) -> Vec<Value> {
     [config_map("web", &[])].into_iter().chain(pods).collect()
 }
 
-/// A finished run, at its start.
+/// A run that was simulated to its end and rewound to its start.
 struct Workbench(Run<KeySteps>);
 
 impl Workbench {

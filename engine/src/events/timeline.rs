@@ -21,7 +21,8 @@ pub(crate) enum Importance {
     Never,
 }
 
-/// Takes the subject's short name, and the number of different subjects in the series so far.
+/// Formats a caption from the language, the subject's name without kind or namespace, and the number of different
+/// subjects in the series so far.
 type Caption = dyn Fn(Lang, &str, usize) -> String;
 
 struct Entry {

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 /// Draws the events of one story.
 pub(super) trait Painter {
-    /// The size must not depend on the event.
+    /// Draws one event. The drawing's size must not depend on the event.
     fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing;
 
     /// Appends the motion from the event `from` to the later event `to`. It must end with the drawing of `to`.
@@ -49,7 +49,7 @@ pub(super) struct FinishedRun<'a> {
     pub scenario: &'a Scenario,
     pub options: StoryOptions,
     pub run: &'a mut Run<EventLog>,
-    /// The view can change the list, but must not leave it empty.
+    /// The story's key events. The view can change the list, but must not leave it empty.
     pub events: &'a mut Vec<KeyEvent>,
 }
 

@@ -40,7 +40,8 @@ impl FrameFile {
         let mut dark_rules = String::new();
         for ink in Ink::ALL {
             let (light, dark) = ink.colours();
-            // The dark rules select by attribute value, and this ink has the same light colour as `Panel`.
+            // Spell this colour differently from that of `Panel`, which is also white, because the dark theme's rules
+            // select by attribute value.
             let light = if *ink == Ink::OnAccent { "white" } else { light };
             colours.push(if theme == Theme::Dark { dark } else { light });
             dark_rules += &format!("[fill='{light}']{{fill:{dark}}}[stroke='{light}']{{stroke:{dark}}}");

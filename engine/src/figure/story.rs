@@ -13,7 +13,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 const MAX_OBJECTS: usize = 5_000;
-/// Ends a run early. It exceeds the deletion view's limit on boxes, to allow for hidden Leases and Namespaces.
+/// A run in the deletion view fails as soon as it has more objects. This exceeds the deletion view's limit on boxes, to
+/// allow for hidden Leases and Namespaces.
 const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
 /// The number of steps between checks of the limits.

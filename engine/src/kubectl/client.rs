@@ -19,7 +19,7 @@ pub(super) struct Client<'a> {
     pub(super) after: Cow<'a, World>,
     outcome: Outcome,
     output: Vec<String>,
-    /// kubectl prints these last.
+    /// Error messages, which kubectl prints after all other output.
     pub(super) errors: Vec<String>,
 }
 

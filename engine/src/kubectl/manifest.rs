@@ -17,7 +17,7 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     let condition = |kind, status: ConditionStatus| json!({ "type": text(kind), "status": status.text() });
     let mut manifest = object_json(world.cluster(), epoch, &[], object);
     let fields = world.fields(object);
-    // A ReplicaSet that a Deployment created has the Deployment's fields.
+    // Skip the stored fields of a ReplicaSet: if a Deployment created it, they are the Deployment's.
     if !matches!(object.facts, Facts::ReplicaSet(_)) {
         for part in ["spec", "status"]
             .into_iter()

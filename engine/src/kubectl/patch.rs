@@ -26,7 +26,7 @@ const PRECONDITIONS: [&str; 4] = [
     "metadata.uid",
     "metadata.resourceVersion",
 ];
-/// Each `copy` operation can double the size of the object.
+/// The most `copy` operations in a JSON patch. Each can double the size of the object.
 const MAX_COPIES: usize = 8;
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {

@@ -11,7 +11,7 @@ use kubeloupe_core::sorted::sort_by_key;
 use kubeloupe_formats::forecast::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified;
 
-/// The most objects that one command changes. Each becomes an action in links.
+/// The most objects that one command changes. Each change becomes a scenario action, which a shared link must include.
 const MAX_CHANGED: usize = 200;
 /// The category `all`, in the order of discovery.
 const ALL: [&str; 10] = [
@@ -30,7 +30,7 @@ pub(super) fn namespace<'a>(context: Context<'a>, args: &'a Args) -> Option<&'a 
     (!args.is_on("all-namespaces")).then(|| args.text("namespace").unwrap_or(context.namespace))
 }
 
-/// Names that are not found are reported to the client.
+/// Finds the objects that `words` and the flags select. Names that are not found are reported to `client`.
 pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String]) -> Result<Selection<'a>> {
     let Context { world, lang, .. } = client.context;
     let namespace = namespace(client.context, args);
@@ -193,7 +193,8 @@ fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Opti
     })?)
 }
 
-/// Commands that read the object first report a missing namespace instead. A world without Namespaces has them all.
+/// The NotFound error for an object. If its namespace is missing, every command except `delete` reports that instead.
+/// In a world without Namespace objects, all namespaces count as existing.
 fn not_found(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &str) -> Error {
     let cluster = world.cluster();
     let missing = cluster.kind_named(NAMESPACE).filter(|&kind| {

@@ -71,7 +71,7 @@ impl Attempt {
         let mut draft = self.draft.clone();
         let at = self.challenge.commands_at.unwrap_or_else(|| {
             draft.remove("until");
-            // An action at the current time would run before the controllers' last steps.
+            // Use the next whole second. An action at the current time would run before the controllers' last steps.
             let seconds = (self.story.world().now() - Time::START).0 / Duration::from_secs(1).0;
             Time::START + Duration::from_secs(seconds + 1)
         });

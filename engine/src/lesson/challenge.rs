@@ -23,7 +23,7 @@ pub struct Challenge {
     pub hint: Text,
     /// The explanation that is shown once the challenge is solved.
     pub why: Option<Text>,
-    /// Empty if the reader uses kubectl.
+    /// The settings to choose from. Empty if the reader uses kubectl.
     pub settings: Vec<Setting>,
     /// At least one solution, as commands or option names.
     pub right: Vec<Vec<String>>,

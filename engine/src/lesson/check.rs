@@ -103,7 +103,8 @@ pub fn check(source: Source<'_>, lang: Lang) -> Result<Report, LessonError> {
     })
 }
 
-/// A failed command is an error even in a wrong solution, which would otherwise pass because of a typo.
+/// Plays a solution. A failed command is an error even in a wrong solution, which would otherwise pass because of a
+/// typo.
 fn try_solution(challenge: &Challenge, solution: &[String], lang: Lang) -> Result<Attempt, String> {
     let attempt = Attempt::new(challenge.clone().into(), challenge.chosen_by(solution));
     let mut attempt = attempt.map_err(|error| error.describe(lang))?;

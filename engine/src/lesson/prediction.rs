@@ -48,7 +48,7 @@ enum Kind {
 }
 
 struct Question<'a> {
-    /// The paths of the pattern and of `choices`.
+    /// The paths of the pattern's field and of `choices` in the lesson file, for errors.
     field: String,
     choices_field: String,
     pattern: &'a Pattern,

@@ -86,7 +86,7 @@ fn advance(
     let (mut now, mut others) = (None, Vec::new());
     for (index, variant) in variants.iter().enumerate() {
         let events = variant.story.events();
-        // Several steps can be at `start` or at `end`.
+        // Search after the shown event, unless it is `start` or `end`, which several steps can match.
         let from = if shown[index] == 0 {
             0
         } else {

@@ -12,7 +12,7 @@ use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::ready_since;
 use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 
-/// Takes a Pod's name, and the number of Pods that the event has happened to.
+/// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
 type PodCaption = fn(Lang, &str, usize) -> String;
 
 /// The default records every event, as lessons and figures need.

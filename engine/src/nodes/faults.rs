@@ -15,7 +15,7 @@ const INTERVALS_UNTIL_BEHIND: i64 = 3;
 
 #[derive(Default)]
 pub(super) struct FaultEvents {
-    /// Each kubelet before its next fault. A fault that changes nothing has no event.
+    /// The last known state of each kubelet, to detect faults that change nothing. Those have no event.
     kubelets: Map<Name, Kubelet>,
     /// When each kubelet is due next, and whether it renewed its Lease the last time.
     heartbeats: Map<Name, (Time, Option<bool>)>,
@@ -30,7 +30,8 @@ fn kubelets<'a>(step: &RecordedStep<'a>) -> impl Iterator<Item = (Name, &'a Kube
 }
 
 impl FaultEvents {
-    /// Call this for every step that is not a fault.
+    /// Stores the kubelets' initial state, and reports `cacheBehind` when it is due. Call this for every step that is
+    /// not a fault.
     pub(super) fn observe(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
         if self.kubelets.is_empty() {
             self.kubelets = kubelets(step).map(|(node, kubelet)| (node, *kubelet)).collect();
@@ -151,7 +152,7 @@ impl FaultEvents {
         });
     }
 
-    /// Returns whether a fault has changed the kubelet, or could have.
+    /// Stores a kubelet's state after a fault. Returns `false` only if that state is known to be unchanged.
     fn update_kubelet(&mut self, step: &RecordedStep<'_>, node: Name) -> bool {
         let faults = |kubelet: Kubelet| {
             (

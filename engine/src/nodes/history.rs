@@ -27,7 +27,7 @@ pub struct NodeHistory {
     pub(crate) cache: Track<CacheSample>,
     /// The union of the bits `1 << mark` of all marks that occur.
     pub(crate) marks: u16,
-    /// Every sample.
+    /// The moment of every sample.
     pub(crate) moments: Vec<Moment>,
     /// The samples at which anything but a Lease changed, with the bits of [`layer`] that say what.
     pub(crate) changes: Vec<(Moment, u8)>,
@@ -50,7 +50,7 @@ pub(crate) mod layer {
     pub(crate) const PODS: u8 = 1 << 4;
 }
 
-/// The values that something had, each with the position from which it applies.
+/// The successive values of a property, each with the position from which it applies.
 #[derive(Clone, Debug)]
 pub(crate) struct Track<T>(Vec<(usize, T)>);
 
@@ -81,6 +81,7 @@ pub struct NodeCounts {
     pub(crate) counted: usize,
     /// The counted nodes that are not ready.
     pub(crate) unhealthy: usize,
+    /// The nodes with a fault that they can recover from.
     pub(crate) faulty: usize,
 }
 

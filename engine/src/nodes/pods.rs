@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::ready_since;
 pub(super) struct PodTracker {
     /// Indexes into the history's Pods, by UID.
     indexes: Map<Name, usize>,
-    /// For each node, the Pod that last had each place.
+    /// For each node, the index of the Pod that last occupied each place in the node's tile.
     places: Vec<Vec<usize>>,
     max_pods: usize,
 }

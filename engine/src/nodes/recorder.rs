@@ -54,7 +54,8 @@ impl Recorder for NodeRecorder {
 
     fn record(&mut self, step: &RecordedStep<'_>) {
         let time = step.world.now();
-        // A step that moves the clock changes nothing else that is sampled.
+        // Sample the previous moment when the clock moves. The world after this step can be used for that, because such
+        // a step changes nothing else that is sampled.
         if time != self.moment.time {
             self.sample(step.world);
         }
@@ -193,7 +194,7 @@ impl NodeRecorder {
         }
     }
 
-    /// Returns whether the set has changed.
+    /// Updates `skipped` from the controller. Returns whether it has changed.
     fn update_skipped(&mut self, lifecycle: &NodeLifecycle) -> bool {
         let skipped = lifecycle.skipped();
         let is_same =
@@ -250,7 +251,7 @@ impl NodeRecorder {
             zone.limiter = queue.map(|queue| queue.limiter().clone());
             let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
             let head = heap.first().and_then(|entry| history.roster.find(entry.value));
-            // Sorting a long queue at every sample would be slow.
+            // Sort a long queue only if its length or head has changed. Sorting it at every sample would be slow.
             if (heap.len(), head.as_ref()) != (zone.queued, zone.queue.first()) || heap.len() <= QUEUE_HEAD {
                 let entries = queue.map(|queue| queue.queue().in_order()).unwrap_or_default();
                 let nodes = entries

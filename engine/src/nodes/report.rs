@@ -15,7 +15,7 @@ pub(crate) const SAME_STEP: Duration = Duration::from_millis(50);
 const SINGLE_TAINTS: usize = 3;
 /// A caption gets a second event only if it stays within this many bytes.
 const MAX_CAPTION_BYTES: usize = 230;
-/// Which events of a key step make its caption. Those that are not listed come first.
+/// The priority of events for a key step's caption, highest first. Unlisted events take precedence over these.
 #[rustfmt::skip]
 const CAPTION_ORDER: [&str; 14] = [
     "allZonesDown", "breakerOpened", "breakerClosed", "zoneState", "tainted", "evicted", "evictionScheduled",
@@ -27,7 +27,7 @@ const CAPTION_ORDER: [&str; 14] = [
 #[non_exhaustive]
 pub struct NodeReport {
     pub history: NodeHistory,
-    /// Of simultaneous events with the same name and detail, this has only the last.
+    /// The key events. Of simultaneous events with the same name and detail, only the last is kept.
     pub log: Vec<KeyEvent>,
     /// Whether the run has ended.
     pub is_complete: bool,
@@ -51,7 +51,7 @@ impl NodeReport {
     fn new(recorder: &NodeRecorder, is_complete: bool) -> Option<Self> {
         recorder.history.moments.last()?;
         let (history, mut log) = (recorder.history.clone(), recorder.events.timeline.condensed());
-        // The events of the current time have no sample yet.
+        // Drop the events of the current time, which has no sample yet.
         log.retain(|event| event.time <= history.end());
         let (mut taints, mut zone_states) = (0, BTreeSet::new());
         for event in &mut log {
@@ -124,7 +124,7 @@ impl NodeReport {
             return String::new();
         };
         let second = match best(Some(first)) {
-            // Two zones are described in their order.
+            // Two events of the same name, such as state changes of two zones, are described in chronological order.
             Some(second) if second.name == first.name => {
                 return tr!(
                     lang,

@@ -42,7 +42,7 @@ pub(crate) struct Beat {
 pub enum Transition {
     /// Something happens. Text and colours change at the start, and motion is eased.
     Change(u32),
-    /// Virtual time elapses. Motion is linear, numbers in text count, and other changes come at the end.
+    /// Virtual time elapses. Motion is linear, numbers in text count up or down, and other changes come at the end.
     Elapse(u32),
 }
 

@@ -7,7 +7,7 @@ const HEIGHT: f64 = 44.0;
 const COMPACT_HEIGHT: f64 = 28.0;
 const ROW_HEIGHT: f64 = 19.0;
 const PADDING: f64 = 8.0;
-/// The size at which regular text is as wide as a bold name.
+/// The font size for measuring a name, which is bold and therefore 14% wider than regular 13 px text.
 const NAME_SIZE: f64 = 13.0 * 1.14;
 
 /// The text in an object's box.

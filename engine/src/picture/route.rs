@@ -43,7 +43,7 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             y: lower.y,
         };
         let path = &mut routed[index];
-        // A layout puts one bend into every edge between adjacent layers. Such an edge needs none.
+        // Drop a single bend. A layout adds one to every edge between adjacent layers, where it is not needed.
         let inner_points = if path.len() > 3 {
             path[1..path.len() - 1].to_vec()
         } else {

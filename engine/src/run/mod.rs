@@ -31,7 +31,9 @@ pub struct Run<R> {
     scenario: Option<Arc<Scenario>>,
     branch_data: Vec<BranchData>,
     position: usize,
+    /// The position from which [`advance`](Run::advance) continues.
     frontier: usize,
+    /// The number of actions that [`starting_with`](Run::starting_with) set.
     initial_requests: usize,
     effects: Vec<Effect>,
 }
@@ -43,7 +45,8 @@ struct BranchData {
     times: Vec<Time>,
     /// The scenario's progress at each position.
     cursors: Vec<ScenarioProgress>,
-    /// Where the user acted after the scenario's end. From there on, the run continues until it is quiescent.
+    /// The position at which the user acted after the scenario's end. From there on, the run continues until it is
+    /// quiescent.
     extended_at: Option<usize>,
     /// The furthest position that the user has seen.
     visited: usize,

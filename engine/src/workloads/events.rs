@@ -282,7 +282,8 @@ fn batches(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) 
         if sent <= earlier || batch.created + rejected < size {
             continue;
         }
-        // If the whole sync is one step, all of its batches have the same picture.
+        // A batch is not important if `batchFailed` follows, or if the whole sync is one step, in which case all of its
+        // batches have the same picture.
         let importance = if rejected > 0 || sync.start == step.position {
             Importance::Never
         } else {

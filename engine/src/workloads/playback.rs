@@ -29,7 +29,7 @@ pub fn waypoints(session: &Session<Recording>, from: usize, to: usize) -> Vec<us
     thin_out(positions.into_iter(), from, to)
 }
 
-/// Converts a position of the run at `index`.
+/// Converts the position `own` of the run at `index` to a position on the session's timeline.
 pub fn timeline_position(session: &Session<Recording>, index: usize, own: usize) -> Option<usize> {
     session.find(|at| session.run_position(index, at) >= own)
 }

@@ -23,7 +23,7 @@ pub struct Recording {
     pub focus: String,
     /// The `namespace/name` of every ReplicaSet seen so far.
     pub replica_sets: BTreeSet<String>,
-    /// One for each position.
+    /// The counts of the sampled ReplicaSet at each position.
     pub samples: Vec<Sample>,
     /// The ReplicaSet controller's effects, with their positions.
     pub effects: Vec<(usize, Time, WorkloadEffect)>,
@@ -75,6 +75,7 @@ pub struct SyncRecord {
     pub deletions: usize,
     /// The position and size of each slow start batch.
     pub batches: Vec<(usize, usize)>,
+    /// The position and kind of each request, and whether it succeeded.
     requests: Vec<(usize, RequestKind, bool)>,
     /// Whether the sync ended with an error.
     pub failed: bool,

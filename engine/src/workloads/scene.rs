@@ -35,7 +35,7 @@ pub struct Scene {
     pub(crate) counters: Counters,
     pub(crate) sync: Option<SyncSummary>,
     pub(crate) requests: Requests,
-    /// The change that is on its way to each counter. Only motion sets it.
+    /// The observed creations and deletions that are drawn moving to their counters. Only animations set this.
     pub(crate) observed: [i64; 2],
 }
 
@@ -76,7 +76,7 @@ pub(crate) struct Counters {
     pub retry: Option<Time>,
 }
 
-/// The last sync of that ReplicaSet.
+/// The last sync of the ReplicaSet that [`Counters`] describes.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct SyncSummary {
     pub start: usize,
@@ -106,7 +106,8 @@ pub(crate) struct Requests {
     pub planned: usize,
     pub batches: Vec<Batch>,
     pub deleted: usize,
-    /// The requests on the track: how many the sync has sent with them, and how many they are.
+    /// The latest group of requests, while it is drawn: the sync's total number of requests so far, and the size of the
+    /// group.
     pub latest: Option<(usize, usize)>,
 }
 

@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// Several times the number of objects that a picture can show.
 const MAX_RECORDS: usize = 1_000;
 
-/// An object and its relations, from a position onwards.
+/// An object with the relations that it has from `position` (a number of steps) onwards.
 #[derive(Clone, Debug)]
 pub(crate) struct ObjectRecord {
     pub position: usize,
@@ -78,11 +78,12 @@ pub(crate) struct AffectedObjects {
 }
 
 impl AffectedObjects {
-    /// `None` if there are too many.
+    /// All records, or `None` if their number has reached `MAX_RECORDS`.
     pub(crate) fn records(&self) -> Option<impl Iterator<Item = &ObjectRecord>> {
         (self.records.len() < MAX_RECORDS).then(|| self.records.iter().map(|(_, record)| record))
     }
 
+    /// Records the objects that a step writes, if their UIDs are in `involved`.
     pub(super) fn record(&mut self, step: &RecordedStep<'_>, involved: &Map<Name, usize>) {
         for effect in step.effects {
             let Effect::Written {

@@ -13,7 +13,7 @@ const MAX_ENTRIES: usize = 50_000;
 /// How many entries a lookup searches, from the newest.
 const SEARCH_LIMIT: usize = 2_000;
 
-/// One part of an attempt.
+/// One action or finding of a worker during an attempt. The picture lists them as lines in the worker's box.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) enum Check {
     /// The worker takes an item from a queue. Every attempt starts with this.
@@ -25,6 +25,7 @@ pub(crate) enum Check {
         key: ObjectKey,
         code: u16,
     },
+    /// The worker classifies the reference to this owner.
     Classified(Identity, ReferenceClass, ClassReason),
     Decided(Decision),
     /// The worker finds nothing to do.

@@ -87,7 +87,7 @@ pub(super) fn closing(
     }
 }
 
-/// The number of objects for each [`Change`].
+/// The number of objects for each [`Change`], in the order of its variants.
 fn count(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
     let (mut removed, mut created) = (0, 0);
     let (mut orphaned, mut volumes) = (Set::default(), Set::default());

@@ -41,7 +41,8 @@ pub(super) struct Event {
     pub(super) similar_count: usize,
 }
 
-/// The strings are the `detail` of the [`KeyEvent`](crate::events::KeyEvent).
+/// What happened to the subject. A string in a variant becomes the `detail` of the
+/// [`KeyEvent`](crate::events::KeyEvent).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Kind {
     Delete(Option<Policy>),
@@ -56,12 +57,15 @@ pub(super) enum Kind {
     Dequeued(QueueName),
     Requeued(QueueName),
     Classified(EdgeState, ClassReason),
+    /// The garbage collector keeps the object, because one of its owners exists.
     Kept,
+    /// A foreground deletion waits for this many blocking dependents.
     Blocked(u32),
     VirtualNode(&'static str),
     AbsentOwner(&'static str),
     ReferenceAdded,
     ReferenceRemoved,
+    /// The garbage collector clears `blockOwnerDeletion` to break a possible ownership cycle.
     Cycle,
     InvalidReference(&'static str),
     Namespace(&'static str),
@@ -73,13 +77,17 @@ pub(super) enum Kind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Consequence {
     None,
+    /// The user's request wrote nothing.
     Unchanged,
     Gone,
     BlockedByFinalizer(Name),
+    /// The object terminates with a grace period of this many seconds.
     GracePeriod(i64),
+    /// The garbage collector deletes the object with this policy.
     Collected(Policy),
     Kept,
     OwnerReferencesRemoved,
+    /// The object was orphaned, and its former owner was removed in the same step.
     OwnerGone,
 }
 

@@ -65,7 +65,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
         }
     }
-    // A worker orphans the dependents and releases their owner in one step.
+    // A worker can orphan the dependents and remove their owner in one step. The captions then mention both.
     if events.iter().any(|event| {
         event.kind == Kind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)
             && event.consequence == Consequence::Gone
@@ -133,7 +133,7 @@ fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
 
 fn modified(subject: Identity, before: &Object, after: &Object, by: Actor, events: &mut Vec<Event>) {
     let event = |kind| Event::new(kind, subject);
-    // A pod without a grace period is marked and removed by one request.
+    // Report `Terminating` only if the removal is delayed. One request marks and removes a Pod without a grace period.
     if !before.meta.is_deleting() && held_by(after) != Consequence::None {
         events.push(event(Kind::Terminating(by)).then(held_by(after)));
     }
@@ -162,7 +162,7 @@ fn modified(subject: Identity, before: &Object, after: &Object, by: Actor, event
     }
 }
 
-/// Includes a Namespace's `spec.finalizers`.
+/// An object's finalizers, including a Namespace's `spec.finalizers`.
 pub(crate) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
     let of_spec: &[Name] = match &object.facts {
         Facts::Namespace(facts) => &facts.spec_finalizers,
@@ -279,7 +279,7 @@ fn of_graph(effect: &Effect) -> Option<Event> {
     })
 }
 
-/// The UID is empty if no such object exists.
+/// The identity of the object at `key`. The UID is empty if no such object exists.
 fn identity_at(world: &World, key: ObjectKey) -> Identity {
     let kind = world.cluster().kinds.get(key.kind);
     Identity {

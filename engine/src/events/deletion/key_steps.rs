@@ -14,13 +14,16 @@ use std::sync::Arc;
 /// Finds the key steps of one branch: those with an important deletion event. It formats captions only on request.
 #[derive(Clone, Debug, Default)]
 pub struct KeySteps {
+    /// See [`Self::without_background`].
     skips_background: bool,
+    /// The position and the important event of each key step.
     steps: Vec<(usize, Event)>,
     edges: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it first did.
     involved: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
     shown: Map<(Name, Kind), usize>,
+    /// What the `end` event counts: the position, the change and the object's UID.
     changes: Vec<(usize, closing::Change, Name)>,
     pub(crate) affected: AffectedObjects,
     pub(crate) attempts: AttemptLog,
@@ -120,7 +123,8 @@ impl KeySteps {
                 }
                 _ => repeat_key(event).is_none_or(|key| !self.shown.contains_key(&key)),
             };
-            // The initial list can queue an object whose owners are all solid.
+            // Skip unrelated steps, and unaffected objects that are kept. The informers' initial list can queue an
+            // object whose owners all exist.
             if !is_related || event.consequence == Consequence::Kept && !self.involved.contains_key(&uid) {
                 continue;
             }
@@ -162,7 +166,7 @@ impl KeySteps {
                     Kind::Queued(QueueName::GraphChanges, QueueReason::Gone),
                 ));
             }
-            // The owner's own watch event is about to arrive.
+            // A virtual node for an existing owner is routine, because that owner's watch event is about to arrive.
             Kind::VirtualNode("added") | Kind::Queued(_, QueueReason::VirtualOwner) => {
                 exists(world, event.subject)
             }

@@ -1,5 +1,6 @@
 //! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `closing`
-//! describe them. `attempts` and `affected` keep what the picture needs from other steps than the one that it shows.
+//! describe them. `attempts` and `affected` store data from across the run, which the picture needs to draw a single
+//! step.
 
 mod affected;
 mod attempts;

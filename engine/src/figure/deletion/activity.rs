@@ -98,14 +98,14 @@ pub(super) fn read_queues(
     ]
 }
 
-/// A worker's attempt, as far as it has come.
+/// A worker's processing of one queue item, up to the current step.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Attempt {
     pub item: QueueItem,
     pub lane: Lane,
     /// Each check, with the name of the object that it is about.
     pub checks: Vec<(Check, String)>,
-    /// How many checks earlier steps made, or `None` if this step took the item.
+    /// The number of checks from earlier steps, or `None` if this step took the item.
     pub resumed_at: Option<usize>,
     pub is_finished: bool,
 }
@@ -125,7 +125,7 @@ pub(super) struct Request {
     pub controller: Option<&'static str>,
     pub verb: &'static str,
     pub code: u16,
-    /// The entity that it is about.
+    /// The request's object, as an index into the model's entities.
     pub target: usize,
 }
 
@@ -135,9 +135,9 @@ pub(super) struct Activity {
     pub building: Option<QueueItem>,
     pub attempt: Option<Attempt>,
     pub requests: Vec<Request>,
-    /// Whether the latest requests are still on their way.
+    /// Whether the latest requests are drawn as still travelling to their objects.
     pub in_flight: bool,
-    /// The entities that the step is about.
+    /// The indexes of the entities to highlight: the targets of the requests, or else the item being processed.
     pub focus: Vec<usize>,
 }
 
@@ -194,7 +194,7 @@ impl Activity {
             return;
         }
         let path = call.request.target.key();
-        // A POST and the DELETE of a collection have no name.
+        // Also match without the name, because the path of a POST or of a collection's DELETE has none.
         let matches = |key: ObjectKey| {
             key == path
                 || ObjectKey {
@@ -227,7 +227,7 @@ impl Activity {
             _ => None,
         };
         for target in targets {
-            // A conflict does not hide the write that caused it.
+            // A failed request, such as a conflict, does not replace a successful one to the same object.
             if !call.response.is_success()
                 && self
                     .requests

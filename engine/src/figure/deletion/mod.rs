@@ -83,7 +83,7 @@ pub trait Playback {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Forecast {
     Deleted,
-    /// The object goes even without the deletion.
+    /// The object is removed even without this deletion.
     DeletedAnyway,
     Stuck,
     Orphaned,
@@ -114,7 +114,7 @@ pub struct TooManyObjects;
 pub struct DeletionPicture {
     /// The objects before playback, unless there are too many.
     selected: Option<Model>,
-    /// Those objects, and the ones that the run affects.
+    /// The objects in `selected`, and the ones that the run affects.
     model: Model,
     layout: LayoutCache,
 }
@@ -161,7 +161,8 @@ impl DeletionPicture {
         self.scene(marks, viewport, lang).draw(&state)
     }
 
-    /// The motion from the position `from` to `to`, where it leaves the playback. It ends with the drawing of `to`.
+    /// Animates the steps from the position `from` to `to`. The clip ends with the drawing of `to`, and `playback` is
+    /// left at that position.
     pub fn animate(
         &self,
         playback: &mut dyn Playback,

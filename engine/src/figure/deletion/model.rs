@@ -181,7 +181,7 @@ impl Model {
             });
             self.add_edge(owner, Relation::Owns, dependent, since);
             self.has_reference[usize::from(reference.blocks())] = true;
-            // An owner can get this finalizer.
+            // Reserve a row for `foregroundDeletion`, which any owner can get.
             let owner = &mut self.entities[owner];
             owner.row_count = owner.row_count.max(1);
             owner.row_width = owner.row_width.max(text_width("foregroundDeletion", 1.0));

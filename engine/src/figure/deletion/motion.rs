@@ -1,6 +1,7 @@
-//! Turns a sequence of steps into beats that go from cause to effect.
+//! Turns a sequence of steps into an animation that goes from cause to effect.
 //!
-//! A step changes the queues and the objects at once. Its beats are states between the one before and the one after it.
+//! A step changes the queues and the objects at once. The animation splits it into *beats*: intermediate states, each
+//! with a transition. The durations in this file are real milliseconds.
 
 use super::activity::{Activity, Attempt, Request};
 use super::draw::Scene;
@@ -15,7 +16,7 @@ const TRAVEL: u32 = 700;
 const MOVE: u32 = 450;
 /// A check appears, or an object changes.
 const CHANGE: u32 = 350;
-/// What only the previous step showed fades.
+/// The previous step's requests and highlights fade out.
 const CLEAR: u32 = 180;
 /// The longest time for a clip, and for the idle time in it.
 const BUDGET: u32 = 5_500;
@@ -33,7 +34,8 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     let Some((first, later)) = steps.split_first() else {
         return;
     };
-    // The last step is the caption's subject, so it keeps its beats. Earlier ones become brief as needed.
+    // The caption describes the last step, so it keeps all its beats. The first `brief` steps get at most one each, and
+    // `brief` grows until the clip is short enough.
     let mut brief = if later.len() > 3 * MAX_BRIEF_STEPS {
         later.len() - 1
     } else {
@@ -92,6 +94,7 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
     steps
 }
 
+/// Collects the beats of one clip.
 struct Script<'a> {
     scene: &'a Scene<'a>,
     /// The state of the latest beat.
@@ -124,6 +127,7 @@ impl<'a> Script<'a> {
         script
     }
 
+    /// The total duration of the beats in which virtual time elapses or, if `idle` is false, of all other beats.
     fn millis(&self, idle: bool) -> u32 {
         let millis = self.beats.iter().map(|(_, transition)| match *transition {
             Transition::Change(millis) if !idle => millis,
@@ -158,7 +162,7 @@ impl<'a> Script<'a> {
     }
 
     fn add_step(&mut self, step: &State) {
-        // The events of one position share their step.
+        // Several key events can have the same position. Its step was already animated, so only show the new state.
         if step.position == self.shown.position {
             return self.show(step.clone(), CHANGE);
         }

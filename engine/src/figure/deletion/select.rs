@@ -22,7 +22,7 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
             .related(roots, true, limit)
             .or_else(|| index.related(roots, false, limit))?
     };
-    // A Namespace is background, unless it is an owner.
+    // Add the omitted Namespaces and Leases that own a selected object.
     if roots.is_empty() && objects.len() <= limit {
         let references = objects.iter().flat_map(|object| &object.meta.owner_references);
         let owners: Set<Name> = references.map(|owner| owner.uid).collect();
@@ -39,7 +39,7 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
     Model::new(world, records, limit)
 }
 
-/// Node Leases, and Namespaces that are not being deleted.
+/// Whether an object is omitted by default: it is a Node's Lease, or a Namespace that is not being deleted.
 pub(super) fn is_background(world: &World, object: &Object) -> bool {
     match object.facts {
         Facts::Namespace(_) => !object.meta.is_deleting(),

@@ -109,7 +109,7 @@ impl State {
         }
     }
 
-    /// The state without what is shown only during its step.
+    /// The state without its step's requests, highlights and finished attempt.
     pub(super) fn settled(&self) -> Self {
         State {
             activity: self.activity.settled(),
@@ -259,7 +259,8 @@ fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdow
 }
 
 impl Countdown {
-    /// The whole seconds that remain. The margin hides the latency of the request that started the timer.
+    /// The whole seconds that remain. This rounds up, except for the first 0.1 s above a whole second, which is the
+    /// latency of the request that started the timer.
     pub(super) fn seconds_left(end: Time, now: Time) -> i64 {
         ((end - now).0.max(0).saturating_add(900_000_000)) / 1_000_000_000
     }

@@ -80,7 +80,7 @@ fn read_model(finished: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
     }
 }
 
-/// Replaces the model's estimates by the largest state of each box.
+/// Replaces the model's estimates with the most rows and the widest text that each box has in any state.
 fn reserve_rows(model: &mut Model, states: &[State]) {
     for (index, entity) in model.entities.iter_mut().enumerate() {
         let rows = states.iter().map(|state| &state.objects[index].rows);

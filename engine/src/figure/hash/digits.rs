@@ -9,7 +9,8 @@ use kubeloupe_core::hash::safe_encode;
 const ALL_DIGITS: &str = "0123456789";
 
 impl Steps<'_> {
-    /// Draws each digit of the sum above its character. A tile's key includes its text, so a changed tile arrives anew.
+    /// Draws each digit of the sum above its character. A tile's key includes its text, so that a changed tile is
+    /// animated as a new one.
     pub(super) fn tiles(&self, drawing: &mut Drawing) {
         let (layout, lang) = (self.layout, self.lang);
         let sum = self.pipeline.sum.to_string();
@@ -39,7 +40,7 @@ impl Steps<'_> {
                 continue;
             }
             pen.describe("", format!("{heading}: {text}"));
-            // The description needs a shape to belong to.
+            // Add an invisible rectangle, because a group needs a shape to be described.
             pen.rect(row, 0.0, None, None);
             for index in 0..text.len() {
                 let (rect, character) = (Layout::tile(row, index), &text[index..=index]);

@@ -39,7 +39,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// The largest layout that fits. With a number of ReplicaSets, it has room for them and for a title.
+    /// The largest layout that fits. If `sets` is given, it has room for that many ReplicaSets and for a title.
     pub(super) fn new(viewport: Viewport, sets: Option<usize>) -> Self {
         let Some(height) = viewport.height else {
             return Self::zoomed(viewport, sets, 0.0, 0.0);

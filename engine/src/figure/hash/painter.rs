@@ -12,7 +12,7 @@ use crate::picture::{Clip, Drawing, Ink, Pen, Rect, Transition, fit};
 use crate::text::format_time;
 use kubeloupe_formats::text::Lang;
 
-/// The real time of one beat, and of all the beats of a clip, in milliseconds.
+/// The real time of the transition to one drawing, and the limit for a whole clip, in milliseconds.
 const BEAT_MS: u32 = 650;
 const MAX_CLIP_MS: u32 = 4500;
 /// A clip animates at most this many of its last events.
@@ -28,7 +28,7 @@ impl HashPainter {
         Layout::new(viewport, self.frames.iter().map(|frame| frame.sets.len()).max())
     }
 
-    /// The drawing before the event `index`, with the create request that causes it on the ReplicaSet of that name.
+    /// Draws the state before the event `index`, and a create request on the ReplicaSet that has the computed name.
     fn draw_request(
         &self,
         index: usize,

@@ -1,4 +1,4 @@
-//! The values on the way from a pod template to a name.
+//! The intermediate values in computing a name from a pod template.
 
 use super::layout::Layout;
 use super::steps::{Progress, draw_steps};
@@ -17,7 +17,7 @@ const MAX_OCCURRENCES: usize = 200;
 /// How a pod template becomes the name of a ReplicaSet or ControllerRevision.
 #[derive(Clone, Default, Debug)]
 pub struct HashPipeline {
-    /// The first of the template's fields as `key: value`, and whether each has changed.
+    /// The template's first few fields as `key: value`, and whether each has changed.
     pub(super) fields: Vec<(String, bool)>,
     pub(super) field_count: usize,
     /// The start of the hashed text.

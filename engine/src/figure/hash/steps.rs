@@ -11,7 +11,8 @@ use std::cmp::Ordering;
 pub(super) const NAME_KEY: &str = "name";
 pub(super) const RADIUS: f64 = 10.0;
 
-/// How far the controller has come. The current step is highlighted, and later steps are empty.
+/// The step of the pipeline that the controller has reached. The current step is highlighted, and later steps are
+/// empty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(super) enum Progress {
     #[default]
@@ -317,7 +318,8 @@ impl Steps<'_> {
         pill(drawing, key, rect, text, size, Style { ink, ..style })
     }
 
-    /// Lays a button over a card. The card itself is not the button, because its accessible name would have to include all of the card's text.
+    /// Adds a button on top of a card. The card itself is not the button, because its accessible name would have to
+    /// include all of the card's text.
     pub(super) fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
         if self.layout.interactive {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);

@@ -23,7 +23,7 @@ pub(super) fn height(history: &NodeHistory, is_interactive: bool, width: f64) ->
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (layout, lang, history) = (scene.layout, scene.lang, scene.history);
     if !layout.is_interactive {
-        // Whole seconds can count up while time elapses.
+        // Show whole seconds, so that the player can count them up while time elapses.
         let seconds = scene.frame.moment.time.0 / Time::from_secs(1).0;
         let time = match seconds {
             ..60 => format_time(lang, Time::from_secs(seconds)),

@@ -8,9 +8,9 @@ use crate::nodes::NodeHistory;
 use crate::picture::{Point, Rect, Size};
 use kubeloupe_formats::text::Lang;
 
-/// With more nodes in one zone or in all, nodes are counted by their state instead of drawn.
+/// The most tiles in one zone, and in all zones together. With more nodes, a zone shows a count for each state.
 const MAX_TILES: (usize, usize) = (100, 400);
-/// The least height of one count.
+/// The minimum height of the row that counts the nodes in one state.
 pub(super) const COUNT_ROW: f64 = 24.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,7 +18,7 @@ pub(super) enum Density {
     /// For three or more stacked zones that would not fit otherwise.
     Tight,
     Compact,
-    /// Zones have room for labels, and for the reason for their rate.
+    /// Zones have room for labels, and for a sentence that explains their eviction rate.
     Roomy,
 }
 
@@ -48,7 +48,8 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
-        // Tiles with less detail need a longer legend, which leaves less room for them.
+        // Try the levels of detail from high to low, each with its own legend. Less detail needs a longer legend, which
+        // leaves less room for the tiles.
         let suffices = |&(detail, ref layout): &(Detail, Layout)| {
             layout.tiles.as_ref().is_none_or(|tiles| tiles.detail >= detail)
         };

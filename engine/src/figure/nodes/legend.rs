@@ -1,4 +1,4 @@
-//! Explains what small tiles have no room to say in words.
+//! The legend for the symbols in tiles that are too small for labels.
 
 use super::scene::{bar, circle, mark_colours, marks_of};
 use super::tile_layout::Detail;

@@ -1,4 +1,5 @@
-//! A zone's taint queue, the gate whose token admits one node at a time, and the reason for its rate.
+//! Draws a zone's taint queue, its rate limiter and the reason for its rate. The limiter is drawn as a ring, the
+//! *gate*, which one queued node passes for each token.
 
 use super::layout::Density;
 use super::scene::{BOLD, Scene, WARNING, circle};
@@ -41,7 +42,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         scene.zone(zone, scene.frame.zones),
         scene.zone(zone, scene.frame.queues).queued,
     );
-    // This is the limiter that the controller creates when it first sees the zone.
+    // Until the controller has seen the zone, draw the limiter that it will create.
     let limiter = sample
         .limiter
         .clone()
@@ -234,7 +235,7 @@ fn reason(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> S
     )
 }
 
-/// The number of evicted Pods, with and without the replacements that no node accepts.
+/// Two texts with the number of evicted Pods. The first also counts their replacements that cannot be scheduled.
 fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
     let (history, count) = (scene.history, scene.zone(zone, scene.frame.pods).evicted);
     let unscheduled = history

@@ -1,4 +1,5 @@
-//! Plans the motion between two moments: time elapses, and then each change is shown from cause to effect.
+//! Plans the motion between two moments: time elapses, and then each change is shown from cause to effect. The plan
+//! consists of *beats*, each a drawing with its transition. A change affects one or more of the picture's [`layer`]s.
 
 use super::ZonePicture;
 use super::scene::Frame;
@@ -11,11 +12,11 @@ use kubeloupe_core::object::{Duration, Time};
 const MAX_MILLIS: u32 = 6_000;
 /// If there are more changes, only the last one is shown layer by layer.
 const MAX_STAGED: usize = 4;
-/// Of the others, at most this many get a beat of their own.
+/// Of the changes that are not shown layer by layer, at most this many get a beat.
 const MAX_JUMPS: usize = 8;
-/// A shorter time does not elapse visibly.
+/// Shorter intervals are skipped without animation.
 const MIN_ELAPSED: Duration = Duration::from_millis(300);
-/// Over a longer time, single Lease renewals would only flicker.
+/// The longest interval in which each Lease renewal is shown. In a longer one, they would only flicker.
 const MAX_RENEWALS_SHOWN: Duration = Duration::from_secs(65);
 
 struct Plan<'a> {
@@ -90,7 +91,8 @@ fn millis(transition: Transition) -> u32 {
     millis
 }
 
-/// Larger drawings get fewer beats. So do figures and lessons, whose clips are downloaded.
+/// The minimum real time between two drawings. Larger drawings get fewer beats. So do figures and lessons, whose clips
+/// are downloaded.
 fn drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     let (history, layout) = (picture.history, &picture.layout);
     let cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;
@@ -101,7 +103,8 @@ fn drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     }
 }
 
-/// The changes after `from` and up to `to`. Those that follow each other at once are merged.
+/// The changes after `from` and up to `to`. Each has the bits of its layers. Changes within [`SAME_STEP`] of each other
+/// are merged.
 fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Moment, u8)> {
     let [start, end] = [from, to].map(|moment| {
         history
@@ -125,7 +128,7 @@ impl Plan<'_> {
         self.beats.push((frame, transition));
     }
 
-    /// Runs the clock up to `end`. Leases age and are renewed, and tokens and tolerations count.
+    /// Runs the clock up to `end`. Leases age and are renewed, token buckets refill, and tolerations count down.
     fn elapse(&mut self, end: Moment) {
         let (start, duration) = (self.frame.moment.time, end.time - self.frame.moment.time);
         if duration < MIN_ELAPSED {

@@ -16,7 +16,8 @@ pub(super) const NEUTRAL: Colours = (Ink::Heading, Ink::Sunk);
 /// How much wider bold text is.
 pub(super) const BOLD: f64 = 1.12;
 
-/// The position at which each layer is drawn. Motion advances them one by one, to show causes before their effects.
+/// The position in the run whose state each part of the picture shows. Motion advances them one by one, to show causes
+/// before their effects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Frame {
     /// The clock, and the position of the Leases.
@@ -27,7 +28,8 @@ pub(super) struct Frame {
     pub pods: usize,
     /// The Pods that were created up to this position are drawn.
     pub new_pods: usize,
-    /// If a zone taints a node between `queues` and this position, the head of its queue is drawn in the gate.
+    /// If a zone taints a node between `queues` and this position, the head of its queue is drawn in the gate (the rate
+    /// limiter's ring).
     pub admitting: usize,
 }
 

@@ -57,7 +57,7 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
             draw_leases(scene, layout, pen, node, tile);
         }
     }
-    // Pods travel over the tiles.
+    // Draw the Pods last, so that they move in front of the tiles.
     for (node, tile) in existing() {
         pods::draw(scene, layout, drawing, node, tile);
     }
@@ -92,7 +92,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         Some(stroke),
     );
 
-    // A button's text would have to be part of its accessible name.
+    // Put the text in a separate group. Inside the button, it would have to be part of the accessible name.
     let pen = drawing.group(format!("label:{node}"), tile.origin.x, tile.origin.y);
     let ((size, baseline), label) = (layout.title, &layout.labels[node]);
     let mut title = Line::new(label, left, baseline, Ink::Text).size(size);
@@ -134,7 +134,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     }
 }
 
-/// The most pressing fact about a node that its state does not show.
+/// The most important fact about a node that its state does not show.
 fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String> {
     let (lang, flags) = (scene.lang, tile.flags);
     let samples = || {

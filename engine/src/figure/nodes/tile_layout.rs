@@ -5,9 +5,9 @@ use super::scene::BOLD;
 use crate::nodes::{NodeHistory, RosterNode};
 use crate::picture::{Point, Rect, Size, fit, text_width};
 
-/// With more Pods, they are drawn as part of their tiles, and do not travel.
+/// The most Pods that are animated individually. With more, the Pods of a node share one group of the drawing.
 const MAX_POD_GROUPS: usize = 240;
-/// A lower tile has no room for a Lease.
+/// The minimum height of a tile that shows its Lease.
 const MIN_LEASE_HEIGHT: f64 = 22.0;
 /// Pods that would be smaller at the start are not drawn.
 const MIN_POD_RADIUS: f64 = 3.0;
@@ -48,7 +48,7 @@ pub(super) struct PodGrid {
     pub radius: f64,
     /// The space of one Pod.
     pub cell: Size,
-    /// Whether each Pod is a group.
+    /// Whether each Pod has its own group in the drawing, so that it can move.
     pub has_groups: bool,
     first: Point,
     columns: usize,

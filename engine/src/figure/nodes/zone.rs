@@ -1,4 +1,5 @@
-//! A zone: its name and state, the share of its nodes that are not ready, and the counts that replace many tiles.
+//! A zone: its name and state, the share of its nodes that are not ready, and the counts by state that replace tiles in
+//! a large cluster.
 
 use super::layout::{COUNT_ROW, Density};
 use super::scene::{BAD, BOLD, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours, marks_of};

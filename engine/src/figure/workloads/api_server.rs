@@ -32,7 +32,8 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// The track, the latest requests at its end, and the rejections that have come back.
+/// Draws the arrow from the controller to the API server, the latest requests at its tip, and the number of rejected
+/// ones.
 pub(super) fn requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (x, top, end) = (layout.requests, layout.watch.y, bottom(layout.watch));
@@ -47,7 +48,7 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
         Point::new(x, top + 3.0),
         ink,
     );
-    // New Pods come from here.
+    // An empty group that marks where new Pods start their animation.
     canvas.group("inlet", x, top + 26.0);
     if requests.latest.is_none() {
         let pen = canvas.group("request-label", x, middle(layout.watch) + 3.0);

@@ -117,7 +117,7 @@ pub(super) fn countdown(lang: Lang, left: Duration) -> String {
     )
 }
 
-/// The length of `direction` scales the head.
+/// Draws an arrowhead that points along `(dx, dy)`. The length of that vector scales it.
 fn arrowhead(pen: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
     let corner = |side: f64| Point::new(tip.x - 9.0 * dx + side * dy, tip.y - 9.0 * dy + side * dx);
     let outline = [

@@ -6,7 +6,7 @@ use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::{Decision, RECENT, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
 
-/// The title, the check, the count, the decision, the batches and their totals.
+/// The rows of the sync's card: the title, the check, the count, the decision, the batches and their totals.
 const SYNC_ROWS: f64 = 6.0;
 
 pub(super) fn panel(canvas: &mut Canvas<'_>) {
@@ -48,7 +48,7 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     batches(canvas);
 }
 
-/// The observed changes, as they reach their counters.
+/// Draws the observed creations and deletions as labels, such as `−3`, that move from the cache to their counters.
 pub(super) fn observations(canvas: &mut Canvas<'_>) {
     for (index, change) in canvas
         .scene
@@ -273,7 +273,7 @@ fn sync(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// The batches that fit, the last ones first, and the totals of their requests.
+/// Draws the slow start batches and the totals of their requests. If not all fit, the earliest are omitted.
 fn batches(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (area, size) = (layout.sync, layout.small);

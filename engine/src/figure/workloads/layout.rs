@@ -27,7 +27,7 @@ pub(super) struct Layout {
     pub rows: [Rect; 2],
     /// The space between the API server and the controller, as wide as the rows.
     pub watch: Rect,
-    /// The `x` of the requests' track.
+    /// The `x` of the arrow along which requests travel.
     pub requests: f64,
     pub controller: Rect,
     pub cache: Rect,

@@ -1,5 +1,6 @@
 //! The motion between scenes, from cause to effect: time passes, events arrive and lower the counters, a sync decides,
-//! and its requests change the Pods, which sends new events. Compared runs take each of these beats together.
+//! and its requests change the Pods, which sends new events. Each of these stages is a *beat* of the clip, which
+//! compared runs play together.
 
 use super::ExpectationsPicture;
 use crate::picture::{Clip, Transition};
@@ -15,7 +16,7 @@ const NOTICEABLE: Duration = Duration::from_millis(200);
 
 struct Motion<'a> {
     scenes: Vec<Scene>,
-    /// The next waypoint.
+    /// The next waypoint: a position to pass through, and the scene of each run there.
     goal: &'a (usize, Vec<Scene>),
     beats: Vec<(Vec<Scene>, Transition, usize)>,
 }
@@ -99,7 +100,7 @@ impl Motion<'_> {
     }
 }
 
-/// Events leave the track for the cache, or are lost.
+/// Watch events arrive in the cache, or are lost.
 fn deliver(scene: &mut Scene, goal: &Scene) {
     let remaining: BTreeMap<_, _> = goal
         .events

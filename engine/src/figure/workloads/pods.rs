@@ -8,13 +8,15 @@ use kubeloupe_formats::text::Lang;
 
 /// The keys of the rows, in the order of [`ScenePod::copies`].
 const ROWS: [&str; 2] = ["stored", "cached"];
-/// The length of a generated suffix.
+/// The length of the random suffix of a Pod's name, which labels its column.
 const NAME_LENGTH: usize = 5;
 
+/// How a Pod is drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Look {
     Ready,
     Pending,
+    /// An active Pod that exceeds its ReplicaSet's replicas.
     Extra,
     Terminating,
     Finished,
@@ -67,7 +69,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Whether each Pod exceeds its ReplicaSet's replicas. Pods chosen for deletion do so first, and then the newest.
+/// Whether each Pod exceeds its ReplicaSet's replicas. The surplus consists of the Pods chosen for deletion, and then
+/// of the newest.
 fn extra_pods(scene: &Scene) -> Vec<bool> {
     let mut extra = vec![false; scene.pods.len()];
     for (index, set) in scene.sets.iter().enumerate() {
@@ -164,7 +167,7 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     pen.text(centred_on(&text, 0.0, 0.0, layout.text, Ink::Text));
     let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
     let mut others = [Look::Extra, Look::Terminating, Look::Unowned].into_iter();
-    // In a narrow panel, the quota has this place.
+    // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
     if let Some(look) = others
         .find(|look| count(*look) > 0)
         .filter(|_| layout.is_wide || !has_quota)
@@ -182,7 +185,8 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     pen.describe("", label);
 }
 
-/// One Pod of each look with their number, above a bar whose full length is the desired or the largest number.
+/// Draws a symbol and a count for each [`Look`], above a stacked bar. The bar's full length stands for the desired
+/// replicas or for all Pods, whichever is more.
 fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let mut area = layout.rows[row];

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 struct StoryPainter {
     /// The scene at each position that has an event or is a waypoint.
     scenes: BTreeMap<usize, Scene>,
+    /// The positions that an animation passes through between events.
     waypoints: Vec<usize>,
     /// The most ReplicaSets in one scene.
     sets: usize,

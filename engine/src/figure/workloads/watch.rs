@@ -8,6 +8,7 @@ use crate::text::format_duration;
 use crate::workloads::{PodEvent, PodState};
 use kubeloupe_core::informer::EventLoss;
 
+/// The height of the label that represents a watch event.
 const CHIP: f64 = 24.0;
 
 /// The title, the delay and the next arrival.
@@ -117,7 +118,8 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
             PodState::Modified | PodState::Terminating => 1,
             _ => 2,
         };
-        // A power of two, so that events with similar delays have the same periods.
+        // Group by periods of about a third of the delay. The period is rounded down to a power of two, so that it is
+        // the same for similar delays.
         let period = event.due.map(|due| ((due - event.sent).0 / 3).max(1).ilog2());
         let key = (lane, period.map_or(-1, |period| event.sent.0 >> period));
         match groups.iter_mut().find(|group| group.0 == key) {

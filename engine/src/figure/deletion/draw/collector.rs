@@ -15,7 +15,7 @@ const MAX_DESCRIBED: usize = 12;
 /// The number in the key of an item that the graph builder or the worker holds.
 const IN_PROGRESS: usize = 9_999;
 
-/// An item as it is drawn.
+/// The rounded label that represents a queue item.
 struct Chip {
     name: String,
     /// The type of an event, or the remaining back-off.
@@ -151,7 +151,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The key of the group from which a new item comes.
+    /// The key of the drawing's group from which a new item starts its animation.
     fn source_of(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
         let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
         match (self.model.find(item.uid), &state.activity.building) {

@@ -24,7 +24,7 @@ struct Style {
 pub(super) struct RoutedEdge {
     edge: Edge,
     style: Style,
-    /// It ends at the arrowhead.
+    /// The curve, which ends at the arrowhead.
     route: Route,
 }
 
@@ -40,7 +40,8 @@ impl Scene<'_> {
             let own = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
             place.frame.map_or(own, |frame| graph.frames[frame].rect)
         };
-        // The edges of siblings in a frame merge. Edges that are not drawn now keep their ports.
+        // Merge the edges of siblings that share a frame. Hidden edges are included, so that the points at which the
+        // other edges meet their boxes stay the same.
         let (mut links, mut styles): (Vec<Link>, Vec<Option<Style>>) = Default::default();
         for (index, &edge) in self.model.edges.iter().enumerate() {
             if !self.has_room_for(edge, state) || graph.is_list && links.len() == MAX_LIST_EDGES {
@@ -89,7 +90,8 @@ impl Scene<'_> {
         routed.collect()
     }
 
-    /// A border replaces the edges of a Namespace. A list shows those of the selection and of the worker's item.
+    /// Whether the layout shows an edge. A border around a Namespace's contents replaces the edges to them. The list
+    /// layout shows only the edges of the selected object and of the worker's item.
     fn has_room_for(&self, edge: Edge, state: &State) -> bool {
         let graph = &self.layout.graph;
         if edge.relation == Relation::Contains && (graph.is_list || graph.namespace.is_some()) {
@@ -144,7 +146,7 @@ impl Scene<'_> {
             .rposition(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid));
         let is_just_classified =
             classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
-        // The attempt that removes a reference or its dependent still shows the reason.
+        // During the attempt that removes a reference or its dependent, keep the classification, which explains why.
         let label = match (reference, dependent.presence) {
             (Some(_), _) => class,
             (None, Presence::Stored) if is_just_classified => class,

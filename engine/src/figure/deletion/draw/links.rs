@@ -1,4 +1,4 @@
-//! Chooses where an edge meets its boxes, and which way it takes.
+//! Chooses where an edge meets its boxes, and its route between them.
 
 use super::routes::Route;
 use crate::figure::deletion::model::{Edge, Relation};

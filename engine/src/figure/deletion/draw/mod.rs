@@ -31,7 +31,7 @@ impl Scene<'_> {
     pub(super) fn draw(&self, state: &State) -> Drawing {
         let layout = &*self.layout;
         let mut drawing = Drawing::new(layout.viewport.width, layout.height);
-        // What travels is in front of everything else.
+        // Queue items and requests move, so they go into `front`, which is drawn over everything else.
         let mut front = Drawing::default();
         self.draw_collector(state, &mut drawing, &mut front);
         if !self.marks.collector_only {

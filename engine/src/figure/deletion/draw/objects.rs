@@ -36,7 +36,8 @@ impl ObjectBox {
     }
 }
 
-/// Keeps the most important rows, in their order. The last finalizer counts those that are dropped.
+/// Keeps the most important rows, in their order. If finalizers are dropped, the last remaining one gets a suffix such
+/// as `+2`.
 fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
     let is_finalizer = |row: &Row| matches!(row, Row::Finalizer(_));
     let (mut kept, mut dropped) = (rows.to_vec(), 0);
@@ -147,7 +148,7 @@ impl Scene<'_> {
             } else {
                 self.layout.graph.metrics.padding()
             };
-            // A fill hides the border of a Namespace behind a deleted box.
+            // Fill even a deleted object's box, so that a Namespace's border does not show through it.
             pen.rect(
                 at_origin(object.rect),
                 radius,
@@ -186,13 +187,13 @@ impl Scene<'_> {
         }
     }
 
-    /// The name. Without room, it first loses the owner's name at its start.
+    /// Shortens an entity's name to `width`. A prefix that repeats the owner's name is dropped first.
     pub(super) fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
         let name = &self.model.entities[index].reference.name;
         if text_width(name, font) <= width + 0.01 {
             return name.clone();
         }
-        // A list does not show the owner next to the object.
+        // Keep the prefix in a list, which does not show the owner next to the object.
         let owner = self.model.owner(index).filter(|_| !self.layout.graph.is_list);
         let owner = owner.map(|owner| self.model.entities[owner].reference.name.as_str());
         fit(&Label::relative_name(name, owner), font, width)
@@ -282,7 +283,7 @@ impl Scene<'_> {
         }
         let label =
             |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
-        // The choice must not change while the number counts down.
+        // Measure with a fixed number, so that the purpose does not appear partway through the countdown.
         let has_room = text_width(&label(countdown.purpose, 30), font) <= rect.width;
         let text = label(
             if has_room { countdown.purpose } else { "" },

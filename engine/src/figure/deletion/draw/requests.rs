@@ -1,4 +1,4 @@
-//! Draws requests as pills that travel from their sender to their object.
+//! Draws requests as pills (rounded labels) that travel from their sender to their object.
 
 use super::objects::ObjectBox;
 use super::routes::Route;
@@ -10,7 +10,7 @@ use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_core::sim::Actor;
 
-/// Further requests of a step have no pill.
+/// The maximum number of requests that are drawn for one step.
 const MAX_PILLS: usize = 6;
 /// How far a pill overlaps its object, to show that they belong together.
 const OVERLAP: f64 = 5.0;
@@ -124,7 +124,8 @@ impl Scene<'_> {
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
-    /// A free place next to an entity. It avoids the largest state of each box, so that it stays when the object changes.
+    /// A free place next to an entity. It avoids the maximum extent of each box, so that the pill does not move when an
+    /// object changes.
     fn free_spot(
         &self,
         entity: usize,
@@ -168,7 +169,7 @@ impl Scene<'_> {
             &beside(reserved.right() - OVERLAP)[..],
             &below,
             &beside(reserved.x + OVERLAP - width),
-            // This one does not touch the box, so only the centre is unambiguous.
+            // A pill above the box does not touch it, so it is centred to show which box it belongs to.
             &[Rect {
                 y: reserved.y - height - 1.0,
                 ..pill
@@ -179,7 +180,7 @@ impl Scene<'_> {
             ..self.layout.area
         };
         candidates.concat().into_iter().find(|&rect| {
-            // A pill below a box moves down as the box grows.
+            // A pill below a box moves down as the box grows, so its whole path must be free.
             let lowest = if rect.y > level {
                 reserved.bottom() - OVERLAP
             } else {

@@ -37,7 +37,7 @@ impl Route {
 
     /// From the bottom of an upper box to the top of a lower one, through the gaps in the rows between them.
     pub(super) fn downwards(from: Point, to: Point, obstacles: &[Rect], area: Rect) -> Self {
-        // A taller box in the upper row can be in the way.
+        // Go straight down first, past any taller box in the upper row.
         let (left, right) = (from.x.min(to.x), from.x.max(to.x));
         let beside = obstacles
             .iter()
@@ -91,7 +91,8 @@ impl Route {
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
     }
 
-    /// The point at the fraction `t` of the first or last curve that is more than a stem.
+    /// The point at the fraction `t` of the first or last curve that is not just a vertical piece of at most `STEM`
+    /// pixels.
     pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
         let is_long =
             |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM;

@@ -13,8 +13,9 @@ struct CheckLine {
     /// The HTTP method, or empty.
     verb: &'static str,
     text: String,
-    /// The outcome, and a detail before it that is shown if there is room.
+    /// The outcome, such as a status code.
     result: String,
+    /// Shown before `result` if there is room.
     detail: String,
     ink: Ink,
 }
@@ -118,7 +119,8 @@ impl Scene<'_> {
         }
     }
 
-    /// The GET of an owner and its classification share a line. A request that is `in_flight` has no response yet.
+    /// Formats an attempt's checks. The GET of an owner and its classification share a line. A request that is
+    /// `in_flight` has no response yet.
     fn lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<CheckLine> {
         let lang = self.lang;
         let mut lines: Vec<CheckLine> = Vec::new();

@@ -37,7 +37,7 @@ pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
     (text + 2.0 * metrics.padding()).ceil().max(metrics.min_width)
 }
 
-/// The first variant that fits the area, or else the lowest one.
+/// The first variant that fits the area, or else the one that needs the least height.
 pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     let scales = match viewport.height {
         None => &[Metrics::FIGURE][..],
@@ -94,7 +94,8 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
     lowest.unwrap_or_else(|| super::tiles::list(model, area))
 }
 
-/// Each entity alone, except for leaves of one kind that have the same owners.
+/// Divides the entities into blocks, the units that the layout places. Each entity is its own block, except that
+/// `groups_siblings` combines leaves of one kind that have the same owners.
 fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     let mut blocks: Vec<Vec<usize>> = Vec::new();
     if !groups_siblings {

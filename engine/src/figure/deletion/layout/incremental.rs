@@ -1,4 +1,4 @@
-//! Updates a layout while the user draws, without moving its boxes.
+//! Updates a layout while the user edits the graph, without moving its boxes.
 
 use super::boxes::{namespace_border, natural_width};
 use super::layers::GAP;
@@ -10,7 +10,8 @@ use crate::picture::Rect;
 const CLEARANCES: [f64; 2] = [48.0, GAP];
 const MAX_WIDTH: f64 = 240.0;
 
-/// `None` if most objects are new, or if there is no room for one of them.
+/// Adapts the previous layout to `model`. Returns `None` if most objects are new, or if there is no room for one of
+/// them.
 pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<GraphLayout> {
     let old = &previous.graph;
     let namespaces = |entities: &[Entity]| entities.iter().filter(|entity| entity.is_namespace).count();

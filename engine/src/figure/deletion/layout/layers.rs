@@ -191,7 +191,8 @@ impl Graph<'_> {
     /// Removes overlaps with the least movement, and keeps the order. Nodes that touch move as one cluster.
     fn separate(&self, row: &[usize], centres: &mut [f64]) {
         let offset = |index: usize| self.span(&row[..=index]) - self.widths[row[index]] / 2.0;
-        // Each cluster has the sum of the starts of the row that its nodes prefer, and their number.
+        // Each node prefers the row to start at `centre - offset`. A cluster is the sum of these starts over its nodes,
+        // and the number of nodes; it is placed at the mean.
         let mut clusters: Vec<(f64, f64)> = Vec::new();
         for (index, &node) in row.iter().enumerate() {
             let (mut sum, mut count) = (centres[node] - offset(index), 1.0);

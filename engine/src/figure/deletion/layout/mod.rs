@@ -64,11 +64,11 @@ impl Metrics {
 /// Where an entity is drawn.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub(super) struct Place {
-    /// The room for its largest state.
+    /// The space that the entity needs when its box is largest.
     pub rect: Rect,
     /// The most rows that a box shows, or `None` for a tile, which shows only the name.
     pub max_rows: Option<usize>,
-    /// The frame of its siblings, at which its edges end.
+    /// The index of the frame that it shares with its siblings. Its edges end at that frame.
     pub frame: Option<usize>,
 }
 
@@ -77,7 +77,7 @@ pub(super) struct Place {
 pub(super) struct Frame {
     pub rect: Rect,
     pub kind: String,
-    /// `None` if the frame continues another.
+    /// The number of tiles of this kind, or `None` if the frame continues one from the previous column.
     pub count: Option<usize>,
 }
 
@@ -91,7 +91,7 @@ pub(super) struct GraphLayout {
     pub namespace: Option<(usize, Rect)>,
     /// Whether this is a list by kind, which has room only for the edges of a few objects.
     pub is_list: bool,
-    /// The top of each row of boxes, and the most rows that its boxes show.
+    /// The top of each row of boxes, and the most text rows that each of its boxes shows.
     rows: Vec<(f64, usize)>,
     /// The bottom of the content.
     bottom: f64,
@@ -105,13 +105,13 @@ pub(super) struct Layout {
     pub area: Rect,
     pub graph: GraphLayout,
     pub collector: CollectorLayout,
-    /// What the layout was made for.
+    /// The entities and edges that were laid out, to detect changes to the model.
     entities: Vec<Entity>,
     edges: Vec<Edge>,
 }
 
 impl Layout {
-    /// With `previous`, its boxes stay where they are if possible.
+    /// Boxes that are in the `previous` layout keep their places if possible.
     fn new(model: &Model, parts: CollectorParts, viewport: Viewport, previous: Option<&Layout>) -> Self {
         let margin = match viewport.height {
             None => 4.0,

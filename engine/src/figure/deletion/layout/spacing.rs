@@ -9,7 +9,8 @@ const MAX_ROW_GAP: f64 = 110.0;
 /// The workbench leaves room for this many rows, so that dependents can be added.
 const MIN_WORKBENCH_ROWS: usize = 3;
 
-/// Returns the top of each row with the most rows that its boxes can show, and the bottom of the last.
+/// Distributes rows of boxes vertically. Returns the top of each row with the number of text rows that its boxes can
+/// show, and the bottom of the last row. `linked` says whether edges need the gap below each row.
 pub(super) fn spread_rows(
     metrics: Metrics,
     mut heights: Vec<f64>,

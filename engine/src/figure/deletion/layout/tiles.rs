@@ -11,7 +11,7 @@ const HEADING_HEIGHT: f64 = 24.0;
 const GRID_PADDING: f64 = 7.0;
 const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
-/// Smaller groups of siblings always show their names.
+/// The fewest siblings whose tiles can shrink to squares without names.
 const MIN_SQUARES: usize = 20;
 const METRICS: Metrics = Metrics::SCALES[3];
 
