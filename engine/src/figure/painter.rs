@@ -7,10 +7,8 @@ use crate::recorder::RecordedStep;
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_core::object::Time;
-use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
-use std::collections::BTreeMap;
 
 /// Draws the events of one story.
 pub(super) trait Painter {
@@ -83,32 +81,5 @@ impl FinishedRun<'_> {
         let start = KeyEvent::new(0, Time::START, "start", String::new(), String::new(), start);
         let end = KeyEvent::new(length, time, "end", String::new(), String::new(), end);
         *self.events = [start].into_iter().chain(events).chain([end]).collect();
-    }
-
-    /// Like [`Self::sample`], but once for each position that has events.
-    pub(super) fn sample_positions<T>(
-        &mut self,
-        read: impl Fn(usize, &World) -> T,
-    ) -> Result<BTreeMap<usize, T>, FigureError> {
-        let mut samples = BTreeMap::new();
-        self.sample(|&KeyEvent { position, .. }, world, _| {
-            samples.entry(position).or_insert_with(|| read(position, world));
-        })?;
-        Ok(samples)
-    }
-
-    /// Replays the run, and calls `read` with the world at each event.
-    pub(super) fn sample<T>(
-        &mut self,
-        mut read: impl FnMut(&KeyEvent, &World, &EventLog) -> T,
-    ) -> Result<Vec<T>, FigureError> {
-        let mut samples = Vec::new();
-        for event in self.events.iter() {
-            if samples.is_empty() || self.run.position() != event.position {
-                self.run.seek(event.position)?;
-            }
-            samples.push(read(event, self.run.world(), &self.run.recorder));
-        }
-        Ok(samples)
     }
 }

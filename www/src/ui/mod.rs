@@ -19,7 +19,7 @@ mod terms;
 pub use dock::{Dock, StepCommand, use_rest};
 pub use drawer::{Drawer, DrawerButton};
 pub use icon::{Icon, Shape};
-pub use job::{Job, JobSlot, TimeSlicer, now_ms, paint, use_job};
+pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};
 pub use menu::{Menu, MenuButton, MenuItem};
 pub use progress::Progress;
 pub use prompt::{Prompt, PromptEntry};
