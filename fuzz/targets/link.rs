@@ -44,7 +44,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     }
 });
 
-/// Plays the cluster of a link, with the first steps that its sender chose.
+/// Simulates the cluster stored in a link, and replays the first five steps chosen by the link's author.
 fn replay_link(shared: &SharedCluster) -> Option<()> {
     let (mut workspace, saved) = (open_workspace(shared)?, &shared.saved_position);
     workspace.warm_up(STEPS).then_some(())?;

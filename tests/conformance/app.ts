@@ -4,6 +4,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Page } from "playwright-core";
 import { launch } from "../e2e/helpers/browser.mjs";
+import { importNotes, isOpen, previewDeletion } from "../e2e/helpers/drawers.mjs";
+import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
+import { version } from "../e2e/helpers/shell.mjs";
 import { assertReadOnly } from "./audit.ts";
 import type { User } from "./control-plane.ts";
 import type { Checks, LiveFixture } from "./live.ts";
@@ -11,13 +14,12 @@ import { kill, track } from "./processes.ts";
 import { CASCADES } from "./targets.ts";
 
 const TIMEOUT_MS = 60_000;
+const FATES = ["deleted", "orphaned", "stuck"];
 
-async function askForecast(page: Page, query: string): Promise<void> {
-  const field = page.getByRole("combobox", { name: "Find an object" });
-  await field.fill(query);
-  await page.locator("#find-list [role=option]").first().waitFor();
-  await field.press("Enter");
-  await page.getByRole("button", { name: "Preview deletion" }).click();
+/** The app's counts for one policy, as `background deleted=6`. */
+async function shownCounts(page: Page, cascade: string): Promise<string[]> {
+  const counts = (await page.locator("[data-counts]").getAttribute("data-counts")) ?? "";
+  return counts.split(",").filter((count) => count.startsWith(`${cascade} `));
 }
 
 export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: string): Checks {
@@ -32,11 +34,8 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
       const page = await browser.newPage({ locale: "en-US", viewport: { width: 1440, height: 900 } });
       page.setDefaultTimeout(TIMEOUT_MS);
       await page.goto(`http://${host}/loupe/#/deletion`);
-      await page.locator(".source b").waitFor();
-      await page.locator(".source").click();
       await page.getByRole("button", { name: "Read this cluster" }).click();
-      await page.locator(".source b", { hasText: host }).waitFor();
-      await page.locator('.busy[data-busy="false"]').waitFor({ state: "attached" });
+      await isOpen(page, host);
       await inspect(page);
     } finally {
       await Promise.all([browser.close(), kill(proxy)]);
@@ -46,21 +45,15 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
   const checkForecast = (kind: string, name: string) =>
     assertReadOnly(plane, () =>
       readCluster("audited", async (page) => {
-        assert.ok((await page.locator(".version-button").innerText()).includes(kubernetes), "Wrong version.");
-        await askForecast(page, `kind:${kind} ns:alpha ${name}`);
+        assert.equal(await version(page), kubernetes);
+        await previewDeletion(page, `kind:${kind} ns:alpha ${name}`);
         for (const cascade of CASCADES) {
           const { objects } = await fromDump(`${kind}/alpha/${name}`, cascade);
-          const counts = page.locator(`[data-policy="${cascade}"] .count`);
-          await counts.first().waitFor();
-          for (const fate of ["deleted", "orphaned", "stuck"]) {
-            const [shown = "0"] = await counts.and(page.locator(`.${fate}`)).allInnerTexts();
-            const expected = objects.filter((object) => object.fate === fate && !object.anyway).length;
-            assert.equal(
-              Number.parseInt(shown, 10),
-              expected,
-              `${cascade}: expected ${expected} ${fate}, got ${shown}`,
-            );
-          }
+          const expected = FATES.flatMap((fate) => {
+            const count = objects.filter((object) => object.fate === fate && !object.anyway).length;
+            return count > 0 ? `${cascade} ${fate}=${count}` : [];
+          });
+          await eventuallyEqual(async () => (await shownCounts(page, cascade)).sort(), expected);
         }
       }),
     );
@@ -71,8 +64,7 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
       checkForecast("statefulset", "ledger"),
     "app: forbidden kinds are named": () =>
       readCluster("restricted", async (page) => {
-        await page.locator(".notes-button").click();
-        const notes = await page.getByRole("dialog").innerText();
+        const notes = await importNotes(page);
         assert.match(notes, /\bsecrets\b/);
         assert.match(notes, /\bpersistentvolumes\b/);
       }),

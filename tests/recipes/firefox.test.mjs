@@ -37,7 +37,7 @@ test("firefox: a figure steps and opens the player", async (t) => {
   await page.locator("kube-loupe >>> .next").click();
   assert.notEqual(await text(page, 'kube-loupe >>> .figure[data-frame="1"] .caption'), first);
   await page.locator("kube-loupe >>> .try").click();
-  await page.waitForSelector("kube-loupe >>> .loupe-frame .transport[data-step]", { visible: true });
+  await page.waitForSelector("kube-loupe >>> .loupe-frame .dock[data-step]", { visible: true });
 });
 
 test("firefox: the app plays its demo, opens a lesson and steps a simulation", async (t) => {

@@ -409,6 +409,7 @@ fn transform(bytes: Vec<u8>, operation: &str) -> Vec<u8> {
     match operation {
         "crlf" => text().replace('\n', "\r\n").into_bytes(),
         "bom" => [b"\xef\xbb\xbf", bytes.as_slice()].concat(),
+        // A byte order mark that is added before the text is encoded.
         "marked" => format!("\u{feff}{}", text()).into_bytes(),
         "utf-16le" => text().encode_utf16().flat_map(u16::to_le_bytes).collect(),
         "utf-16be" => text().encode_utf16().flat_map(u16::to_be_bytes).collect(),
@@ -544,11 +545,11 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         let [by_element, whole] = read_by_element_and_whole(&odd);
         // Line numbers of skipped elements differ: reading the whole document only knows its first line.
         let lines = |description: &str| -> Vec<String> {
-            let of_list = |line: &str| match (line.find(", line "), line.find(", items[")) {
+            let without_line_number = |line: &str| match (line.find(", line "), line.find(", items[")) {
                 (Some(from), Some(to)) if from < to => format!("{}{}", &line[..from], &line[to..]),
                 _ => line.to_owned(),
             };
-            description.lines().map(of_list).collect()
+            description.lines().map(without_line_number).collect()
         };
         let differs = std::iter::zip(lines(&by_element), lines(&whole)).find(|(left, other)| left != other);
         assert_eq!(differs, None, "{name}");
@@ -608,13 +609,13 @@ fn hashes(name: &str, bytes: &[u8]) -> Result<(Vec<String>, Vec<String>), String
     reader
         .finish_into(&mut templates)
         .map_err(|error| error.to_string())?;
-    let question = HashOptions {
+    let options = HashOptions {
         minors: vec![37],
         collision_count: None,
         explain: false,
         most: 0,
     };
-    let report = HashReport::of_templates(&templates, &question, |error| format!("{error:?}"));
+    let report = HashReport::of_templates(&templates, &options, |error| format!("{error:?}"));
     let report: Value = serde_json::from_str(&report.to_json()).expect("the report is JSON");
     let hash = |template: &Value| {
         template["hashes"][0]["hash"]

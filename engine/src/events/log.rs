@@ -19,7 +19,8 @@ impl Default for EventLog {
 }
 
 impl EventLog {
-    /// The events in order, from `start` and without `end`. At most one per position is important.
+    /// The events in order. The list begins with the `start` event and omits the `end` event. At most one event per
+    /// step has [`KeyEvent::important`] set.
     pub fn events(&self) -> &[KeyEvent] {
         &self.events
     }

@@ -101,7 +101,8 @@ impl<R: Recorder> Run<R> {
             .collect()
     }
 
-    /// The user's requests and repairs on the current branch, with their times. `initial` includes those of
+    /// The API requests and discovery changes that the user made on the current branch, with their times.
+    /// `initial` includes those of
     /// [`starting_with`](Run::starting_with).
     pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
         (if initial {

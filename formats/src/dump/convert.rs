@@ -46,11 +46,11 @@ pub(crate) fn object_of(
     };
     // Another API group may have a kind with the same name.
     let facts = match (names.text(kinds.get(kind).group), facts) {
-        ("", DraftFacts::Pod(pod, nodes)) => Facts::Pod(PodFacts {
-            detail: nodes.map(|nodes| Arc::new(nodes.into_pod(epoch, names))),
+        ("", DraftFacts::Pod(pod, fields)) => Facts::Pod(PodFacts {
+            detail: fields.map(|fields| Arc::new(fields.into_pod(epoch, names))),
             ..pod
         }),
-        ("", DraftFacts::Node(nodes)) => Facts::Node(Arc::new(nodes.into_node(epoch, names))),
+        ("", DraftFacts::Node(fields)) => Facts::Node(Arc::new(fields.into_node(epoch, names))),
         ("coordination.k8s.io", DraftFacts::Lease { renewed, kept: true }) => Facts::Lease(LeaseFacts {
             renew_time: Some(epoch.time(renewed)),
         }),

@@ -15,15 +15,15 @@ const MAX_FAILURE_NOTES: usize = 1_000;
 /// What is known about the current source.
 #[derive(Default)]
 pub(super) struct SourceNotes {
-    /// The indexes of the notes that count its messages and stray lines.
+    /// The indexes of the notes that count the source's kubectl messages and stray lines.
     messages: Option<usize>,
     stray_lines: Option<usize>,
     /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
     failures: SortedMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
-    /// The index of the note about its watch events.
+    /// The index of the note about the source's watch events.
     watch: Option<usize>,
-    /// The problem to report if it turns out to have no objects.
+    /// The problem to report if the source has no objects.
     unusable: Option<Problem>,
 }
 

@@ -16,7 +16,7 @@ async function forward(page, steps) {
   const from = Number((await stableState(page)).position.step);
   for (let step = from + 1; step <= from + steps; step += 1) {
     await page.locator(".stage").press("ArrowRight");
-    await page.locator(`.transport[data-step="${step}"]`).waitFor();
+    await page.locator(`[data-steps][data-step="${step}"]`).waitFor();
   }
 }
 
@@ -108,7 +108,7 @@ export const DELETION_CASES = {
       const hasText = since("ff55295") ? "example.com/backup" : /ConfigMap\s*team-x\/\s*held/;
       await page.locator(".finding", { hasText }).first().click();
       await click(page, LABELS.applyFix);
-      await page.locator('.transport[data-complete="true"]').waitFor();
+      await page.locator('[data-steps][data-complete="true"]').waitFor();
       await page.getByRole("button", { name: "To the end" }).click();
     },
   },

@@ -54,7 +54,7 @@ export async function step(element) {
 /** Opens the full player, which needs both of its WebAssembly modules. */
 export async function openPlayer(element) {
   await element.getByRole("button", { name: "Try it yourself" }).click();
-  await element.locator(".loupe-frame .transport[data-step]").waitFor();
+  await element.locator(".loupe-frame .dock[data-step]").waitFor();
 }
 
 /** The theme in which a figure is painted, judged by the colour of its text. */

@@ -19,7 +19,7 @@ const example = (path) => readFile(join(packageFolder, "examples", path), "utf8"
 async function works(t, url) {
   const { page } = await open(browser, t, url);
   await page.locator("kube-loupe").scrollIntoViewIfNeeded();
-  await page.locator("kube-loupe .source b").filter({ hasNotText: "Open a cluster" }).waitFor();
+  await page.locator("kube-loupe .top[data-objects]").waitFor({ state: "attached" });
   return page;
 }
 

@@ -194,7 +194,8 @@ var drawingOf = (clip, { width, height, groups }) => ({
   groups: groups.flatMap((index) => clip.groups[index] ?? [])
 });
 var Picture = class {
-  element = createSvg("svg", { class: "picture", part: "picture" });
+  /** It starts without a size, because growing from the default size would count as a layout shift. */
+  element = createSvg("svg", { class: "picture", part: "picture", width: 0, height: 0 });
   layers = /* @__PURE__ */ new Map();
   /** The drawing at which the picture rests, or will rest. */
   #drawing;

@@ -115,7 +115,8 @@ impl<'a> Script<'a> {
             if index >= brief {
                 script.wait_for(step);
                 script.add_step(step);
-            } else if (brief - 1 - index).is_multiple_of(stride) || step.time - script.shown.time >= MIN_IDLE {
+            } else if (brief - 1 - index).is_multiple_of(stride) || step.time - script.shown.time >= MIN_IDLE
+            {
                 script.wait_for(step);
                 script.show(step.clone(), MOVE);
             }

@@ -23,7 +23,8 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
   if (zones.length > 0) {
     const rows = zones.map(({ at, zone, state, notReady, size, qps }) => [
       at,
-      zone,
+      // A zone without a region has the key `::zone`.
+      zone.replace(/^::/, ""),
       state ?? "",
       `${notReady} / ${size}`,
       `${qps}`,

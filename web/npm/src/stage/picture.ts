@@ -25,7 +25,8 @@ const drawingOf = (clip: Clip, { width, height, groups }: Beat): Drawing => ({
 
 /** An SVG element that plays clips. It has the attribute `data-moving` while it plays. */
 export class Picture {
-  readonly element = createSvg("svg", { class: "picture", part: "picture" });
+  /** It starts without a size, because growing from the default size would count as a layout shift. */
+  readonly element = createSvg("svg", { class: "picture", part: "picture", width: 0, height: 0 });
   protected readonly layers = new Map<string, Layer>();
   /** The drawing at which the picture rests, or will rest. */
   #drawing: Drawing | undefined;

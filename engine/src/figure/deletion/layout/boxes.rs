@@ -8,7 +8,7 @@ use crate::figure::Viewport;
 use crate::figure::deletion::model::{Entity, Model, Relation};
 use crate::picture::{Rect, text_width};
 
-/// The fewest siblings that can become tiles in a frame.
+/// The minimum number of siblings that are drawn as a grid of small cells (tiles) under one heading (a frame).
 const MIN_GROUP: usize = 5;
 /// With more boxes and frames than this, the layered layout is not tried.
 const MAX_BLOCKS: usize = 40;
