@@ -14,6 +14,8 @@ const START_MS: u32 = 300;
 const REST_MS: u32 = 900;
 /// Without motion, the rest is all the time that there is to read the caption.
 const REDUCED_MOTION_REST_MS: u32 = 2200;
+/// A step's caption appears once the clock is this close to the step.
+const MIN_WAIT_SECONDS: f64 = 1.0;
 /// More marks than this would merge into a line.
 const MAX_MARKS: usize = 60;
 
@@ -84,6 +86,10 @@ pub fn Dock(props: &Props) -> Html {
         on_command.reform(move |()| rested),
     );
 
+    let is_waiting =
+        motion.is_some_and(|motion| props.time.0 as f64 / 1e9 - motion.seconds > MIN_WAIT_SECONDS);
+    let caption = use_caption(position, &props.caption, is_waiting);
+
     let emit = on_command.clone();
     let on_play = move |_| {
         if at_end && !playing && length > 0 {
@@ -127,7 +133,7 @@ pub fn Dock(props: &Props) -> Html {
             data-time={props.time.0.to_string()}
             data-digest={props.digest.map(|digest| format!("{digest:032x}"))}
         >
-            <div class="dock-caption" aria-live="polite">{props.caption.clone()}</div>
+            <div class="dock-caption" aria-live="polite">{caption}</div>
             <div class="dock-buttons">
                 {button("ghost", tr!(lang, dock_back), position > 0, on_command.reform(|_| StepCommand::Back))}
                 {button("ghost", play, length > 0 || props.can_start, on_play.into())}
@@ -151,6 +157,22 @@ pub fn Dock(props: &Props) -> Html {
             <b class="dock-clock">{clock}</b>
             {props.children.clone()}
         </section>
+    }
+}
+
+/// While the clock runs towards a step, returns the previous step's caption, so that no result is stated too early.
+#[hook]
+fn use_caption(position: usize, caption: &Html, is_waiting: bool) -> Html {
+    let captions = use_mut_ref(|| (position, Html::default(), Html::default()));
+    let (known_position, previous, current) = &mut *captions.borrow_mut();
+    if std::mem::replace(known_position, position) != position {
+        *previous = current.clone();
+    }
+    *current = caption.clone();
+    if is_waiting {
+        previous.clone()
+    } else {
+        current.clone()
     }
 }
 

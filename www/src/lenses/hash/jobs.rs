@@ -49,14 +49,15 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
                 done => break done.and_then(|_| reader.finish()),
             }
         };
+        let finish = |action| send.emit(HashAction::FinishLoad(load.clone(), Box::new(action)));
         match result {
             Ok(read) => {
-                send.emit(HashAction::Open(read.workloads, read.notes));
+                finish(HashAction::Open(read.workloads, read.notes));
                 fail.emit(tr!(lang, hash_skipped, cause = read.skip_reason?));
             }
             Err(cause) => {
                 fail.emit(tr!(lang, hash_open_failed, cause = cause));
-                send.emit(HashAction::Load(
+                finish(HashAction::Load(
                     is_empty.then(|| Rc::new(LoadRequest::samples())),
                 ));
             }

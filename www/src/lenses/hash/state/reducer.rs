@@ -71,6 +71,8 @@ pub enum HashAction {
     Cancel,
     /// Replaces the workloads with those that were read.
     Open(Vec<Rc<Workload>>, Vec<Note>),
+    /// The result of a request. It is ignored if a newer request has replaced that one.
+    FinishLoad(Rc<LoadRequest>, Box<HashAction>),
     Select(usize),
     /// Selects an edited copy of the selected workload, and compares it with the original.
     Edit(Rc<Workload>),
@@ -189,6 +191,15 @@ impl HashState {
             HashAction::Load(load) => (state.load, state.busy) = (load, None),
             HashAction::Cancel => (state.load, state.matching, state.busy) = (None, None, None),
             HashAction::Open(workloads, notes) => state = self.opened(workloads, notes),
+            HashAction::FinishLoad(load, action) => {
+                if self
+                    .load
+                    .as_ref()
+                    .is_some_and(|current| Rc::ptr_eq(current, &load))
+                {
+                    state = self.after(*action);
+                }
+            }
             HashAction::Select(index) => state.select(index),
             HashAction::Edit(workload) => state.edit(workload),
             HashAction::RejectEdit(error) => state.edit_error = Some(error),
@@ -297,6 +308,18 @@ mod tests {
 
     fn samples() -> HashState {
         HashState::default().after(HashAction::Open(sample_workloads(), Vec::new()))
+    }
+
+    #[test]
+    fn the_result_of_a_replaced_request_is_ignored() {
+        let [old, new] = [(); 2].map(|()| Rc::new(LoadRequest::samples()));
+        let finish =
+            |load| HashAction::FinishLoad(load, HashAction::Open(sample_workloads(), Vec::new()).into());
+        let state = HashState::default()
+            .after(HashAction::Load(Some(new.clone())))
+            .after(finish(old));
+        assert!(state.workloads.is_empty() && state.load.is_some());
+        assert!(!state.after(finish(new)).workloads.is_empty());
     }
 
     #[test]

@@ -25,7 +25,8 @@ pub struct Props {
 #[component]
 pub fn Details(props: &Props) -> Html {
     let (lang, stores, forecast, playback) = (use_lang(), use_stores(), use_forecast(), use_playback());
-    let (tab, rejection, spoiler) = (use_state_eq(|| 0), use_state_eq(|| None::<String>), use_spoiler());
+    // Every rejection renders again, which resets a checkbox whose change was rejected.
+    let (tab, rejection, spoiler) = (use_state_eq(|| 0), use_state(|| None::<String>), use_spoiler());
     let (id, catalog) = (props.id, &props.source.catalog);
     let uid = catalog.text(catalog.get(id).identity.uid).to_owned();
     {

@@ -36,11 +36,7 @@ impl Subject<'_> {
 
     /// A click handler that performs `action`.
     pub fn perform(&self, action: UserAction) -> Callback<MouseEvent> {
-        self.on_action.reform(move |event: MouseEvent| {
-            // A checkbox changes only when its action is accepted.
-            event.prevent_default();
-            action.clone()
-        })
+        self.on_action.reform(move |_| action.clone())
     }
 
     pub fn change(&self, change: Change) -> Callback<MouseEvent> {
