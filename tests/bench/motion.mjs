@@ -50,7 +50,7 @@ const browser = await launch();
 const cleanups = [() => browser.close()];
 try {
   const { url } = await serveSite({ after: (cleanup) => cleanups.push(cleanup) }, {}, { folders: { "/app/": app } });
-  console.log("| View | Objects drawn | Frames per second | Interval: p50 / p95 / max (ms) |\n|---|---|---|---|");
+  console.log("| View | Frames per second | Interval: p50 / p95 / max (ms) |\n|---|---|---|");
   for (const [view, scenario] of [["deletion", deletion()], ["nodes"], ["expectations"]]) {
     const page = await browser.newPage({
       viewport: { width: 1280, height: 720 },
@@ -73,7 +73,7 @@ try {
     const intervals = (await page.evaluate(sample, SECONDS)).sort((one, other) => one - other);
     const rate = (1000 * intervals.length) / intervals.reduce((sum, interval) => sum + interval, 0);
     const quantiles = [0.5, 0.95, 1].map((share) => intervals[Math.floor(share * (intervals.length - 1))].toFixed(0));
-    console.log(`| ${view} | ${objects} | ${rate.toFixed(1)} | ${quantiles.join(" / ")} |`);
+    console.log(`| ${view}${scenario ? `, ${objects} objects` : ""} | ${rate.toFixed(1)} | ${quantiles.join(" / ")} |`);
     await page.close();
   }
 } finally {
