@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { single } from "../../xtask/single.mjs";
-import { APP_URL, openApp, WORKBENCH } from "./helpers/app.mjs";
+import { APP_URL, WORKBENCH } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
 import { idle, next, openFiles, sourceShown } from "./helpers/shell.mjs";
@@ -19,6 +19,7 @@ const file = (name, content) => ({ name, mimeType: "application/octet-stream", b
 
 /** Only the hosted build has an offline cache. The development server does not. */
 const isHosted = async () => /const FILES/.test(await (await fetch(`${APP_URL}/offline.js`)).text());
+const NEEDS_HOSTED = "the app has no offline cache; run this test with `cargo xtask test e2e`";
 
 const cachedFiles = (page) =>
   page.evaluate(async () => {
@@ -30,12 +31,7 @@ const cachedFiles = (page) =>
   });
 
 test("after the first visit the app works without a network, below any path, and caches nothing else", async (t) => {
-  if (!(await isHosted())) {
-    const page = await openApp(browser, t, { serviceWorkers: "allow" });
-    await idle(page);
-    assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
-    return;
-  }
+  assert.ok(await isHosted(), NEEDS_HOSTED);
   const { url, state } = await startSite(t, { prefix: "/deep/in/a/site/" });
   const context = await browser.newContext({ serviceWorkers: "allow" });
   t.after(() => context.close());
@@ -87,10 +83,7 @@ test("after the first visit the app works without a network, below any path, and
 });
 
 test("an update appears at the next visit, and does not disturb an open page", async (t) => {
-  if (!(await isHosted())) {
-    t.skip("the development server has no offline cache");
-    return;
-  }
+  assert.ok(await isHosted(), NEEDS_HOSTED);
   const { url, state } = await startSite(t);
   const context = await browser.newContext({ serviceWorkers: "allow" });
   t.after(() => context.close());
