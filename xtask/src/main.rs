@@ -52,7 +52,7 @@ cargo xtask <command>
   test [--keep-going] [filter…]         run the lints and all test suites; a filter is a stage or part of a test's name
   release [--keep-going] [stage…]       check the optimised build, its size, the Rust API and the recipes
   dist                                  the npm package and its tarball, the hosted app in dist/app, and their sizes
-  package                               only the npm package, in web/npm/dist
+  package [--quick]                     only the npm package, in web/npm/dist; --quick does not optimise it
   recipes [case…]                       test the site generators, Firefox and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
   conformance [--help] [option…]        compare forecasts and advice with a real control plane on 127.0.0.1
@@ -89,6 +89,7 @@ fn run(args: &[&str]) -> Outcome {
         ["release", options @ ..] => runner::run(&workspace, &Stage::RELEASE, options),
         ["dist"] => dist::run(&workspace),
         ["package"] => dist::package(&workspace, Profile::Optimised).map(drop),
+        ["package", "--quick"] => dist::package(&workspace, Profile::Quick).map(drop),
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
