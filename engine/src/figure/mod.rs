@@ -15,6 +15,7 @@ mod story;
 mod workloads;
 
 pub use crate::picture::Drawing;
+pub(crate) use deletion::Detail;
 pub use deletion::{DeletionPicture, Forecast, Marks, Playback, Step, TooManyObjects};
 pub use error::FigureError;
 pub use frame_file::{Frame, FrameFile, Sheet};

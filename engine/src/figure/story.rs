@@ -65,7 +65,7 @@ impl Story {
             events: &mut events,
         };
         let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::painter(finished)?),
+            Lens::Deletion => Rc::new(deletion::painter(finished, &[] as &[super::Detail])?),
             Lens::Nodes => Rc::new(nodes::painter(finished)?),
             Lens::Expectations => Rc::new(workloads::painter(finished)?),
             Lens::Hash => Rc::new(hash::painter(finished)?),

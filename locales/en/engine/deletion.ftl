@@ -13,8 +13,17 @@ deletion_countdown =
     { $purpose ->
         [grace] grace period { $seconds } s
         [cleanup] cleanup { $seconds } s
+        [eviction] eviction in { $seconds } s
         [namespace] next pass { $seconds } s
        *[other] { $seconds } s
+    }
+deletion_warning =
+    { $warning ->
+        [silent] no heartbeats
+        [unconfirmed] stop not confirmed
+        [watch] watch is broken
+        [stale] still in the graph
+       *[reference] OwnerRefInvalidNamespace
     }
 
 ## Requests
@@ -27,6 +36,7 @@ deletion_sender =
         [apiServer] API server
         [node] node controller
         [eviction] taint eviction
+        [client] API client
         [operator] operator
        *[other] { $sender } controller
     }

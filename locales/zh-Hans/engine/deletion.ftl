@@ -13,8 +13,17 @@ deletion_countdown =
     { $purpose ->
         [grace] 宽限期 { $seconds } 秒
         [cleanup] 清理 { $seconds } 秒
+        [eviction] { $seconds } 秒后驱逐
         [namespace] 下一轮 { $seconds } 秒
        *[other] { $seconds } 秒
+    }
+deletion_warning =
+    { $warning ->
+        [silent] 没有心跳
+        [unconfirmed] 未确认已停止
+        [watch] 监视已中断
+        [stale] 仍在图中
+       *[reference] OwnerRefInvalidNamespace
     }
 
 ## Requests
@@ -27,6 +36,7 @@ deletion_sender =
         [apiServer] API 服务器
         [node] 节点控制器
         [eviction] 污点驱逐
+        [client] API 客户端
         [operator] Operator
        *[other] { $sender } 控制器
     }

@@ -88,6 +88,13 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
                 reason = reason
             )
         }
+        Kind::CleanedUp(_) => tr!(
+            lang,
+            event_finalizer_removed,
+            object = object,
+            finalizer = detail,
+            reason = "other"
+        ),
         Kind::Queued(queue, why) => {
             let reason = match why {
                 QueueReason::Observed if queue == QueueName::GraphChanges => "watch",

@@ -65,6 +65,13 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
         }
     }
+    for index in 0..events.len() {
+        if let Kind::FinalizerRemoved(name, Actor::FinalizerController) = events[index].kind
+            && (step.world.config().finalizer_controllers.iter()).any(|(simulated, _)| *simulated == name)
+        {
+            events.push(Event::new(Kind::CleanedUp(name), events[index].subject));
+        }
+    }
     // A worker can orphan the dependents and remove their owner in one step. The captions then mention both.
     if events.iter().any(|event| {
         event.kind == Kind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)

@@ -226,6 +226,7 @@ impl KeySteps {
             }
             Kind::Queued(..) => (*step.action == Action::Graph).then_some(6),
             Kind::FinalizerAdded(_)
+            | Kind::CleanedUp(_)
             | Kind::Dequeued(_)
             | Kind::Requeued(_)
             | Kind::Kept

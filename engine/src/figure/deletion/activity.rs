@@ -123,6 +123,8 @@ pub(super) struct Request {
     pub by: Actor,
     /// The name of the built-in controller, where `by` does not identify it.
     pub controller: Option<&'static str>,
+    /// Whether it is a DELETE without a propagation policy, which kubectl never sends.
+    pub omits_policy: bool,
     pub verb: &'static str,
     pub code: u16,
     /// The request's object, as an index into the model's entities.
@@ -226,6 +228,7 @@ impl Activity {
             Some(ActionKind::Sync { controller, .. }) => Some(controller),
             _ => None,
         };
+        let omits_policy = matches!(&call.request.verb, Verb::Delete(options) if options.policy.is_none());
         for target in targets {
             // A failed request, such as a conflict, does not replace a successful one to the same object.
             if !call.response.is_success()
@@ -240,6 +243,7 @@ impl Activity {
             self.requests.push(Request {
                 by: call.by,
                 controller,
+                omits_policy,
                 verb: verb_name(&call.request.verb),
                 code: call.response.code,
                 target,

@@ -2,9 +2,10 @@
 //!
 //! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
 //! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a live
-//! run, and `story` for a finished one.
+//! run, and `story` for a finished one, to whose states `details` adds rows.
 
 mod activity;
+mod details;
 mod draw;
 mod layout;
 mod model;
@@ -13,6 +14,7 @@ mod select;
 mod state;
 mod story;
 
+pub(crate) use details::Detail;
 pub(super) use story::{MAX_BOXES, painter};
 
 use super::Viewport;

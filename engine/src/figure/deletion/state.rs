@@ -29,6 +29,8 @@ pub(super) enum Row {
     DataLoss,
     /// A volume keeps its data without its claim.
     DataKept,
+    /// The variant of the message `deletion_warning`.
+    Warning(&'static str),
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -55,6 +57,8 @@ pub(super) struct ObjectState {
     reclaim: Option<Row>,
     /// The UID of each owner, and whether the reference blocks its deletion.
     pub owners: Vec<(Name, bool)>,
+    /// The owner whose reference is labelled `controller`.
+    pub controller: Option<Name>,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -172,12 +176,11 @@ impl ObjectState {
             if ready.is_some_and(|ready| ready.status != ConditionStatus::True) {
                 (self.tone, self.status) = (Tone::Stuck, Some("NotReady"));
             }
-            if node
-                .taints
-                .iter()
-                .any(|taint| names.text(taint.effect) == "NoExecute")
-            {
-                self.rows.push(Row::Note("NoExecute".into()));
+            for taint in &node.taints {
+                if names.text(taint.effect) == "NoExecute" {
+                    let key = names.text(taint.key).trim_start_matches("node.kubernetes.io/");
+                    self.rows.push(Row::Note(format!("taint: {key}")));
+                }
             }
         } else if entity.is_volume {
             let fields = world.fields(object);
@@ -195,8 +198,11 @@ impl ObjectState {
                 self.rows.push(Row::Note(parts.join(" · ")));
             }
         }
-        self.rows
-            .extend(finalizers(object).map(|name| Row::Finalizer(names.text(name).to_owned())));
+        for finalizer in finalizers(object) {
+            self.rows.push(Row::Finalizer(names.text(finalizer).to_owned()));
+            self.rows
+                .extend(cleanup(world, object, finalizer).map(Row::Countdown));
+        }
         if meta.is_deleting() {
             self.status = Some("Terminating");
             self.waits_for_dependents = meta.has_finalizer(Name::FOREGROUND_DELETION);
@@ -230,7 +236,7 @@ fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
     }
 }
 
-/// The timer that a terminating object waits for.
+/// The rest of a terminating object's grace period, or the time until a Namespace's next pass.
 fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdown> {
     let meta = &object.meta;
     let (purpose, end, total) = if !meta.grace_period_is_zero() {
@@ -247,15 +253,23 @@ fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdow
             None,
         )
     } else {
-        let controllers = world.config().finalizer_controllers.iter();
-        let pending = controllers.filter(|(finalizer, _)| meta.has_finalizer(*finalizer));
-        let &(finalizer, total) = pending.min_by_key(|(_, total)| *total)?;
-        let key = object.key();
-        let mut timers = world.agents().iter();
-        let (end, _) = timers.find(|&(_, agent)| agent == Agent::Finalizer { key, finalizer })?;
-        ("cleanup", end, Some(total))
+        return None;
     };
     Some(Countdown { purpose, end, total })
+}
+
+/// The rest of the work after which an operator removes `finalizer`.
+fn cleanup(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
+    let mut controllers = world.config().finalizer_controllers.iter();
+    let &(_, total) = controllers.find(|(name, _)| *name == finalizer)?;
+    let key = object.key();
+    let mut timers = world.agents().iter();
+    let (end, _) = timers.find(|&(_, agent)| agent == Agent::Finalizer { key, finalizer })?;
+    Some(Countdown {
+        purpose: "cleanup",
+        end,
+        total: Some(total),
+    })
 }
 
 impl Countdown {

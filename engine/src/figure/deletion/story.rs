@@ -1,6 +1,7 @@
 //! The painter for figures and lessons. It reads the states of a finished run once, and draws from them.
 
 use super::activity::Lane;
+use super::details::{Annotator, Detail};
 use super::draw::Scene;
 use super::layout::{CollectorParts, LayoutCache};
 use super::model::Model;
@@ -27,20 +28,21 @@ struct StoryPainter {
     layout: LayoutCache,
 }
 
-pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+pub(in crate::figure) fn painter(
+    mut finished: FinishedRun<'_>,
+    details: &[Detail],
+) -> Result<impl Painter + use<>, FigureError> {
     if finished.scenario.config.nodes.lifecycle {
         add_node_events(&mut finished)?;
     }
     let mut model = read_model(&mut finished)?;
     let mut states: Vec<State> = Vec::new();
-    let run = &mut *finished.run;
+    let (run, mut annotator) = (&mut *finished.run, Annotator::new(details));
     for position in 0..=run.length() {
         run.seek(position)?;
-        let state = State::read(
-            &model,
-            Step::of(run, run.recorder.key_steps(), Time::START),
-            false,
-        );
+        let step = Step::of(run, run.recorder.key_steps(), Time::START);
+        let mut state = State::read(&model, step, false);
+        annotator.annotate(&model, step, &mut state);
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
             states.push(state);
         }
@@ -88,12 +90,16 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         let widths = rows.flatten().map(|row| match row {
             Row::Note(text) | Row::Finalizer(text) => text_width(text, 1.0),
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
+            Row::Warning(warning) => text_width(&tr!(Lang::En, deletion_warning, warning = *warning), 1.0),
             Row::Countdown(countdown) => text_width(
                 &tr!(
                     Lang::En,
                     deletion_countdown,
                     purpose = countdown.purpose,
-                    seconds = 30
+                    seconds = countdown
+                        .total
+                        .map_or(30, |total| total.0 / 1_000_000_000)
+                        .max(30)
                 ),
                 1.0,
             ),

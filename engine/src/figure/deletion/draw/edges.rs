@@ -148,6 +148,9 @@ impl Scene<'_> {
             classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
         // During the attempt that removes a reference or its dependent, keep the classification, which explains why.
         let label = match (reference, dependent.presence) {
+            (Some(_), _) if class.is_none() && dependent.controller == Some(owner_uid) => {
+                Some(("controller", Ink::Kind))
+            }
             (Some(_), _) => class,
             (None, Presence::Stored) if is_just_classified => class,
             (None, Presence::Stored) if edge.since == state.position && state.activity.in_flight => {

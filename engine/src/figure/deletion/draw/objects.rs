@@ -43,12 +43,14 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
     let (mut kept, mut dropped) = (rows.to_vec(), 0);
     while kept.len() > limit {
         let first_finalizer = kept.iter().position(is_finalizer);
+        let first_countdown = kept.iter().position(|row| matches!(row, Row::Countdown(_)));
         let least_important = (0..kept.len()).max_by_key(|&index| match kept[index] {
-            Row::DataLoss | Row::DataKept => 0,
-            Row::Countdown(_) => 1,
+            Row::DataLoss | Row::DataKept | Row::Warning(_) => 0,
+            Row::Countdown(_) if first_countdown == Some(index) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
             Row::Note(_) => 3,
             Row::Finalizer(_) => 4,
+            Row::Countdown(_) => 5,
         });
         dropped += usize::from(is_finalizer(&kept.remove(least_important.unwrap_or(0))));
     }
@@ -175,6 +177,7 @@ impl Scene<'_> {
             Row::Finalizer(name) => Some(format!("finalizer {name}")),
             Row::DataLoss => Some(self.data_loss(object).to_owned()),
             Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
+            Row::Warning(warning) => Some(tr!(self.lang, deletion_warning, warning = *warning)),
             Row::Countdown(_) => None,
         });
         words.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
@@ -251,6 +254,17 @@ impl Scene<'_> {
                         font,
                         Ink::Kept,
                         Ink::KeptBg,
+                    );
+                }
+                Row::Warning(warning) => {
+                    let text = tr!(self.lang, deletion_warning, warning = *warning);
+                    draw_badge(
+                        pen,
+                        rect,
+                        &fit(&text, font, rect.width),
+                        font,
+                        Ink::OnAccent,
+                        Ink::Stuck,
                     );
                 }
                 Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, pen),

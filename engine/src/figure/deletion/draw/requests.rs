@@ -235,6 +235,7 @@ impl Scene<'_> {
 
     fn sender_name(&self, request: &Request) -> String {
         let sender = match request.by {
+            Actor::Client if request.omits_policy => "client",
             Actor::Client => return "kubectl".to_owned(),
             Actor::Kubelet => return "kubelet".to_owned(),
             Actor::GarbageCollector => "collector",

@@ -57,14 +57,15 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
             tile_width,
         }
     };
+    let all_rows = if viewport.interactive { 3 } else { 4 };
     let mut variants: Vec<_> = scales
         .iter()
-        .map(|&metrics| variant(metrics, 300.0, 3, None))
+        .map(|&metrics| variant(metrics, 300.0, all_rows, None))
         .collect();
     let share = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, share(2.0).min(160.0), share(3.0).min(124.0)];
     let with_height = [
-        (3, None),
+        (all_rows, None),
         (2, None),
         (3, Some(260.0)),
         (1, None),
@@ -74,7 +75,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
     let reductions = if viewport.height.is_some() {
         &with_height[..]
     } else {
-        &[(3, None), (3, Some(130.0))]
+        &[(all_rows, None), (all_rows, Some(130.0))]
     };
     for &(max_rows, tile_width) in reductions {
         variants.extend(widths.map(|width| variant(smallest, width, max_rows, tile_width)));

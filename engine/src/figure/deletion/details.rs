@@ -1,0 +1,195 @@
+//! The rows that only figures and lessons draw: the fields that an author asks for, and faults and warnings.
+
+use super::Step;
+use super::model::{Model, Relation};
+use super::state::{Countdown, ObjectState, Presence, Row, State};
+use crate::text::short_uid;
+use kubeloupe_core::controllers::kinds::SERVICE;
+use kubeloupe_core::object::{ConditionMessage, Facts, Name, Object, PodPhase};
+use kubeloupe_core::sim::{Effect, EventReason, InformerId, PodId, Watcher, World};
+use serde::Deserialize;
+
+/// An entry of a lesson's `show`.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Detail {
+    /// The UID of each owner, and the one in each reference.
+    Uids,
+    /// Labels, selectors and a ReplicaSet's `replicas`.
+    Labels,
+    /// `controller: true` on references.
+    Controller,
+    /// A Pod's phase and a Namespace's conditions.
+    Status,
+}
+
+/// Adds rows to the states of one run, which it must see in order.
+pub(super) struct Annotator<'a> {
+    details: &'a [Detail],
+    /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.
+    warned: Vec<Name>,
+    /// The entity and the node of each Pod whose kubelet is down.
+    unconfirmed: Vec<(usize, Name)>,
+}
+
+impl<'a> Annotator<'a> {
+    pub(super) fn new(details: &'a [Detail]) -> Self {
+        Annotator {
+            details,
+            warned: Vec::new(),
+            unconfirmed: Vec::new(),
+        }
+    }
+
+    pub(super) fn annotate(&mut self, model: &Model, step: Step<'_>, state: &mut State) {
+        for effect in step.effects {
+            if let Effect::EventRecorded(record) = effect
+                && matches!(record.reason, EventReason::OwnerRefInvalidNamespace { .. })
+            {
+                self.warned.push(record.regarding.uid);
+            }
+        }
+        let world = step.world;
+        if let Some(nodes) = world.nodes() {
+            let is_stored = |name| {
+                world
+                    .api()
+                    .of_kind(nodes.kinds().node)
+                    .any(|node| node.meta.name == name)
+            };
+            self.unconfirmed
+                .retain(|&(_, node)| world.is_silent(node) || !is_stored(node));
+        }
+        for (index, (entity, shown)) in model.entities.iter().zip(&mut state.objects).enumerate() {
+            let mut edges = model.edges.iter();
+            if self.details.contains(&Detail::Uids)
+                && edges.any(|edge| edge.from == index && edge.relation == Relation::Owns)
+            {
+                let uid = note("uid", &short_uid(world.cluster().names.text(entity.uid)));
+                if !shown.rows.contains(&uid) {
+                    shown.rows.insert(0, uid);
+                }
+            }
+            let Some(key) = entity.key else { continue };
+            let object = world.api().get(&key);
+            if let Some(object) = object.filter(|_| shown.presence == Presence::Stored) {
+                self.add_fields(world, object, shown);
+                self.add_node_state(index, world, object, shown);
+            } else if self.unconfirmed.iter().any(|&(pod, _)| pod == index) {
+                shown.rows.push(Row::Warning("unconfirmed"));
+            }
+            let monitor = world.informers().get(InformerId {
+                watcher: Watcher::GarbageCollector,
+                kind: key.kind,
+            });
+            if monitor.is_some_and(|monitor| monitor.is_broken()) {
+                shown.rows.push(Row::Warning("watch"));
+                if shown.presence == Presence::Deleted && world.gc().graph().find(entity.uid).is_some() {
+                    shown.rows.push(Row::Warning("stale"));
+                }
+            }
+            if self.warned.contains(&entity.uid) {
+                shown.rows.push(Row::Warning("reference"));
+            }
+        }
+    }
+
+    fn add_fields(&self, world: &World, object: &Object, shown: &mut ObjectState) {
+        let text = |name| world.cluster().names.text(name);
+        let pair = |&(key, value): &(Name, Name)| format!("{}={}", text(key), text(value));
+        let mut rows = Vec::new();
+        for detail in self.details {
+            match (detail, &object.facts) {
+                (Detail::Uids, _) => {
+                    let owners = object.meta.owner_references.iter();
+                    rows.extend(owners.map(|owner| note("owner uid", &short_uid(text(owner.uid)))));
+                }
+                (Detail::Controller, _) => {
+                    let mut owners = object.meta.owner_references.iter();
+                    shown.controller = owners
+                        .find(|owner| owner.controller == Some(true))
+                        .map(|owner| owner.uid);
+                }
+                (Detail::Labels, Facts::Pod(_)) => {
+                    rows.extend(object.meta.labels.iter().map(|label| Row::Note(pair(label))));
+                }
+                (Detail::Labels, Facts::ReplicaSet(set)) if set.spec.selector.is_some() => {
+                    let labels = set.spec.selector.iter().flat_map(|selector| &selector.labels);
+                    rows.extend(labels.map(|label| note("selector", &pair(label))));
+                    rows.push(note("replicas", &set.spec.replicas.to_string()));
+                }
+                (Detail::Labels, _) if world.cluster().is_kind(object.kind, SERVICE) => {
+                    let fields = world.fields(object);
+                    for (key, value) in fields["spec"]["selector"].as_object().into_iter().flatten() {
+                        let value = value.as_str().unwrap_or_default();
+                        rows.push(note("selector", &format!("{key}={value}")));
+                    }
+                }
+                (Detail::Status, Facts::Pod(pod)) if !object.meta.is_deleting() => {
+                    let phase = match pod.phase {
+                        PodPhase::Pending => "Pending",
+                        PodPhase::Running => "Running",
+                        PodPhase::Succeeded => "Succeeded",
+                        PodPhase::Failed => "Failed",
+                        PodPhase::Unknown => "Unknown",
+                    };
+                    rows.push(Row::Note(phase.to_owned()));
+                }
+                (Detail::Status, Facts::Namespace(namespace)) => {
+                    let mut conditions = namespace.conditions.iter();
+                    let Some(condition) =
+                        conditions.find(|one| one.kind == Name::NAMESPACE_FINALIZERS_REMAINING)
+                    else {
+                        continue;
+                    };
+                    shown.rows.push(Row::Note(text(condition.reason).to_owned()));
+                    if let ConditionMessage::Finalizers(counts) = &condition.message {
+                        let counts = counts.iter();
+                        shown
+                            .rows
+                            .extend(counts.map(|one| note(text(one.finalizer), &one.count.to_string())));
+                    }
+                }
+                _ => {}
+            }
+        }
+        let mut others = shown.rows.iter();
+        let after_notes = others.position(|row| !matches!(row, Row::Note(_)));
+        rows.append(&mut shown.rows.split_off(after_notes.unwrap_or(shown.rows.len())));
+        shown.rows.append(&mut rows);
+    }
+
+    /// Marks a Node whose kubelet is down, and counts down a Pod's toleration.
+    fn add_node_state(&mut self, index: usize, world: &World, object: &Object, shown: &mut ObjectState) {
+        let Some(nodes) = world.nodes() else { return };
+        match &object.facts {
+            Facts::Node(_) if world.is_silent(object.meta.name) => {
+                shown.rows.insert(0, Row::Warning("silent"))
+            }
+            Facts::Pod(pod) => {
+                if world.is_silent(pod.node) && !self.unconfirmed.contains(&(index, pod.node)) {
+                    self.unconfirmed.push((index, pod.node));
+                }
+                let mut timers = nodes
+                    .eviction()
+                    .into_iter()
+                    .flat_map(|eviction| eviction.timers());
+                let timer = timers.find(|timer| timer.pod == PodId::of(object));
+                if let Some((since, end)) = timer.and_then(|timer| timer.waiting)
+                    && !object.meta.is_deleting()
+                {
+                    shown.rows.push(Row::Countdown(Countdown {
+                        purpose: "eviction",
+                        end,
+                        total: Some(end - since),
+                    }));
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn note(field: &str, value: &str) -> Row {
+    Row::Note(format!("{field}: {value}"))
+}
