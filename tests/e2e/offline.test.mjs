@@ -47,7 +47,7 @@ test("after the first visit the app works without a network, below any path, and
     /kubeloupe-www-[0-9a-f]+_bg\.wasm$/,
     /kubeloupe-yaml-[0-9a-f]+_bg\.wasm$/,
     /boot-[0-9a-f]+\.js$/,
-    /workspace-[0-9a-f]+\.css$/,
+    /app-[0-9a-f]+\.css$/,
   ]) {
     assert.ok(
       files.some((file) => part.test(file)),
@@ -146,7 +146,7 @@ test("the development server removes an offline cache of the same address", asyn
   assert.equal(Object.keys(await cachedFiles(page)).length, 1);
   state.alter = (path, original) => {
     // The development page registers no worker.
-    const html = original.replace(/<script[^>]*register[^>]*><\/script>/, "");
+    const html = original.replace(" data-offline", "");
     return path === "offline.js" ? text("none.js") : html;
   };
   await page.reload();

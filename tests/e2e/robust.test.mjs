@@ -91,8 +91,8 @@ test("the YAML parser loads on demand, and a failed download can be retried", as
 /** Makes the WebAssembly module trap, by freeing memory that does not exist. */
 const trap = (page) =>
   page.evaluate(async () => {
-    const { href } = document.querySelector('link[rel="modulepreload"]');
-    const { default: init } = await import(href);
+    const [path] = JSON.parse(document.getElementById("assets").textContent)["kubeloupe-www.js"];
+    const { default: init } = await import(new URL(path, location.href));
     const module = await init();
     setTimeout(() => module.__wbindgen_free(0xffff_fff0, 64, 4));
   });

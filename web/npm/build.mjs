@@ -5,9 +5,9 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parse, Visitor } from "@fluent/syntax";
 import { build, transformSync } from "esbuild";
-import { checkStageScript } from "./stage-script.mjs";
+import { checkAppScript } from "./app-script.mjs";
+import { optionalFluent, writeMessages } from "./message-script.mjs";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const manifest = JSON.parse(readFileSync(new URL("package.json", import.meta.url), "utf8"));
@@ -46,15 +46,7 @@ const options = {
           contents: withAsynchronousRestart(readFileSync(path, "utf8")),
         })),
     },
-    {
-      // Keeps the Fluent runtime out of the bundles that use no message with a selector.
-      name: "optional-fluent",
-      setup: (bundler) =>
-        bundler.onResolve({ filter: /src\/fluent\.js$/ }, () => ({
-          path: join(folder, "src/fluent.ts"),
-          sideEffects: false,
-        })),
-    },
+    optionalFluent,
   ],
   loader: { ".wasm": "base64", ".css": "text" },
 };
@@ -63,11 +55,9 @@ const options = {
 // element loads when it comes into view.
 const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
 
-const [english, chinese] = ["en", "zh-Hans"].map(readMessages);
 copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
 writeMessages();
-checkBootMessages();
-await checkStageScript();
+await checkAppScript();
 // The element lists the built-in figures, which this entry point draws.
 await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
 writeElementData(writeFrames((await import("./dist/figure.js")).figure));
@@ -119,6 +109,7 @@ function shipReachableTypes() {
   }
   rmSync(join(out, "cli"), { recursive: true });
   rmSync(join(out, "element"), { recursive: true });
+  rmSync(join(out, "site"), { recursive: true });
   rmSync(join(out, "stage"), { recursive: true });
 }
 
@@ -170,74 +161,4 @@ function writeElementData(figures) {
   mkdirSync(join(folder, "dist/generated"), { recursive: true });
   write("element.js", ([name, [, value]]) => `export const ${name} = ${value};`);
   write("element.d.ts", ([name, [type]]) => `export const ${name}: ${type};`);
-}
-
-/** A locale's messages by id, each with its variables and a JavaScript expression that formats it. */
-function readMessages(locale) {
-  const messages = new Map();
-  const directory = join(folder, "../../locales", locale, "npm");
-  for (const file of readdirSync(directory).filter((name) => name.endsWith(".ftl"))) {
-    const text = readFileSync(join(directory, file), "utf8");
-    for (const entry of parse(text).body.filter(({ type }) => !type.endsWith("Comment"))) {
-      const source = text.slice(entry.span.start, entry.span.end);
-      const reject = () => {
-        throw new Error(
-          `${locale}/npm/${file}: expected a unique snake_case id, then text, variables and selectors:\n${source}`,
-        );
-      };
-      const id = entry.id?.name;
-      if (entry.type !== "Message" || id.includes("-") || messages.has(id)) {
-        reject();
-      }
-      const variables = new Set();
-      Object.assign(new Visitor(), {
-        visitVariableReference: (node) => variables.add(node.id.name),
-        visitAttribute: reject,
-        visitMessageReference: reject,
-        visitTermReference: reject,
-        visitFunctionReference: reject,
-      }).visit(entry);
-      const parts = entry.value.elements.map(({ value, expression }) =>
-        expression ? expression.id && `String(variables.${expression.id.name})` : JSON.stringify(value),
-      );
-      const code = parts.every(Boolean)
-        ? parts.join(" + ")
-        : `format("${locale}", "${id}", ${JSON.stringify(source)}, variables)`;
-      messages.set(id, { variables: [...variables], code });
-    }
-  }
-  return messages;
-}
-
-/** Writes one function per message, so that tsc checks ids and variables and each bundle has only what it uses. */
-function writeMessages() {
-  const code = ['import { format } from "../../src/fluent.js";'];
-  const types = [];
-  for (const id of new Set([...english.keys(), ...chinese.keys()])) {
-    const [en, zh] = [english.get(id), chinese.get(id)];
-    if (!en || !zh?.variables.every((name) => en.variables.includes(name))) {
-      throw new Error(`locales: ${id} must exist in both languages, and use only the English message's variables`);
-    }
-    const fields = en.variables.map((name) => `${name}: string | number`).join(", ");
-    code.push(`export const ${id} = (lang, variables) => lang.startsWith("zh") ? ${zh.code} : ${en.code};`);
-    types.push(`export function ${id}(lang: string${fields && `, variables: { ${fields} }`}): string;`);
-  }
-  mkdirSync(join(folder, "dist/locales"), { recursive: true });
-  writeFileSync(join(folder, "dist/locales/messages.js"), code.join("\n"));
-  writeFileSync(join(folder, "dist/locales/messages.d.ts"), types.join("\n"));
-}
-
-/** Checks the app's copy of the crash messages, or updates it if UPDATE_EXPECT is set. */
-function checkBootMessages() {
-  const path = join(folder, "../../www/boot.js");
-  const rows = [...english.keys()]
-    .filter((id) => id.startsWith("crash_"))
-    .map((id) => `  ${id}: [${english.get(id).code}, ${chinese.get(id).code}],\n`);
-  const actual = readFileSync(path, "utf8").replaceAll("\r\n", "\n");
-  const expected = actual.replace(/^const MESSAGES = \{.*?^\};/ms, () => `const MESSAGES = {\n${rows.join("")}};`);
-  if (process.env.UPDATE_EXPECT) {
-    writeFileSync(path, expected);
-  } else if (actual !== expected) {
-    throw new Error("www/boot.js differs from crash.ftl. Run `UPDATE_EXPECT=1 npm run build` in web/npm.");
-  }
 }

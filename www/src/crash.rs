@@ -1,4 +1,4 @@
-//! The state that survives a crash. The crash screens are in `www/boot.js` and `web/npm/src/crash.ts`, because the module
+//! The state that survives a crash. The crash screens are in `crash.ts` and `site/crash.ts` of `web/npm/src`, because the module
 //! can no longer render.
 
 use crate::cluster::{ObjectId, Source};

@@ -6,7 +6,7 @@ use std::{
 };
 
 use crate::{
-    Outcome, files,
+    Outcome,
     process::{self, status},
     tools,
     workspace::Workspace,
@@ -75,30 +75,6 @@ impl Bindgen {
                 command
             }
         };
-        process::run(&mut command)?;
-        inline_snippets(folder, name)
+        process::run(&mut command)
     }
-}
-
-/// Moves the JavaScript files that the bindings import into the bindings. Their paths have no content hash, and the
-/// single-file app cannot import anything.
-fn inline_snippets(folder: &Path, name: &str) -> Outcome {
-    let path = folder.join(format!("{name}.js"));
-    let mut bindings = String::new();
-    for line in files::read_text(&path)?.lines() {
-        let import = line
-            .strip_prefix("import ")
-            .and_then(|rest| rest.split_once(" from "));
-        if let Some((names, file)) = import {
-            let snippet = files::read_text(&folder.join(file.trim_matches(['\'', '"', ';'])))?;
-            let (code, _exports) = snippet
-                .rsplit_once("export {")
-                .ok_or_else(|| format!("{file} must end with its only export statement"))?;
-            bindings += &format!("const {names} = (() => {{\n{code}return {names};\n}})();");
-        } else {
-            bindings += line;
-        }
-        bindings.push('\n');
-    }
-    files::write(&path, bindings.as_bytes())
 }

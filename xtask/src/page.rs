@@ -20,6 +20,8 @@ pub(crate) struct Asset {
 
 #[derive(Debug, PartialEq, Clone, Copy)]
 pub(crate) enum AssetKind {
+    /// A file that the page loads on demand.
+    Copied,
     Css,
     Icon,
     Rust,
@@ -34,13 +36,14 @@ impl Page {
         Ok(Self { html, assets })
     }
 
-    /// The HTML with each asset's tag replaced by the result of `tag`.
+    /// The HTML with each asset's tag replaced by the result of `tag`. An empty result removes the line.
     pub(crate) fn with_tags(&self, mut tag: impl FnMut(&Asset) -> Outcome<String>) -> Outcome<String> {
         let mut html = String::new();
         let mut end = 0;
         for asset in &self.assets {
-            html.push_str(&self.html[end..asset.span.start]);
-            html.push_str(&tag(asset)?);
+            let (before, tag) = (&self.html[end..asset.span.start], tag(asset)?);
+            html.push_str(if tag.is_empty() { before.trim_end() } else { before });
+            html.push_str(&tag);
             end = asset.span.end;
         }
         html.push_str(&self.html[end..]);
@@ -69,6 +72,7 @@ fn assets(html: &str) -> Outcome<Vec<Asset>> {
             (AssetKind::Script, attribute(tag, "src"), end)
         } else {
             let kind = match attribute(tag, "rel") {
+                Some("copy-file") => AssetKind::Copied,
                 Some("css") => AssetKind::Css,
                 Some("icon") => AssetKind::Icon,
                 Some("rust") => AssetKind::Rust,

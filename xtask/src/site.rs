@@ -9,13 +9,12 @@ use crate::{
     Outcome,
     files::{self, read, read_text, recreate_folder, write},
     modules::{APP, ENGINE, YAML},
-    page::{Asset, AssetKind, Page},
+    page::{AssetKind, Page},
     workspace::Workspace,
 };
 
 /// The service worker that caches the app for offline use.
 const SERVICE_WORKER: &str = "www/offline/worker.js";
-const REGISTER_SCRIPT: &str = "www/offline/register.js";
 /// Replaces the service worker during development, and unregisters itself.
 const UNREGISTERING_WORKER: &str = "www/offline/none.js";
 
@@ -27,69 +26,80 @@ pub(crate) enum FileNames {
     Hashed,
 }
 
+/// The files of a site that is being written.
+struct Site<'a> {
+    out: &'a Path,
+    names: FileNames,
+    /// The entries of the JSON object that `web/npm/src/site/assets.ts` reads.
+    listed: Vec<String>,
+}
+
+impl Site<'_> {
+    /// Writes a file that a tag refers to, and returns its name in the site.
+    fn write(&self, file: &str, bytes: &[u8]) -> Outcome<String> {
+        let name = output_name(file, bytes, self.names);
+        write(&self.out.join(&name), bytes)?;
+        Ok(name)
+    }
+
+    /// Writes a file that the page's script loads by the name `file`.
+    fn add(&mut self, file: &str, bytes: &[u8]) -> Outcome {
+        let name = self.write(file, bytes)?;
+        self.listed.push(format!("{file:?}:[{name:?},{}]", bytes.len()));
+        Ok(())
+    }
+}
+
 /// Writes `index.html` and its assets to `out`. `bindings` is a folder from [`crate::modules`].
 pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names: FileNames) -> Outcome {
     let page = Page::read(workspace)?;
     recreate_folder(out)?;
-    // Pairs of the name in `bindings` and the name in `out`.
-    let mut renamed = Vec::new();
+    let mut site = Site {
+        out,
+        names,
+        listed: Vec::new(),
+    };
     for name in [APP, YAML] {
         for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
-            let bytes = read(&bindings.join(&file))?;
-            let hashed = output_name(&file, &bytes, names);
-            write(&out.join(&hashed), &bytes)?;
-            renamed.push((file, hashed));
+            site.add(&file, &read(&bindings.join(&file))?)?;
         }
     }
-    let (script_name, module_name) = (&renamed[0].1, &renamed[1].1);
+    // One style sheet takes fewer round trips than several, and compresses better.
+    let mut style = Some(site.write("app.css", &joined_style(workspace, &page)?)?);
     let html = page.with_tags(|asset| {
-        if asset.kind == AssetKind::Rust {
-            // Do not preload the YAML parser, which loads on demand.
-            if asset.file.starts_with("web/yaml/") {
-                return Ok(String::new());
-            }
-            return Ok(format!(
-                "<link rel=\"modulepreload\" href=\"./{script_name}\">\n    \
-                 <link rel=\"preload\" href=\"./{module_name}\" as=\"fetch\" type=\"application/wasm\" crossorigin>"
-            ));
-        }
-        let mut bytes = read(&workspace.path(&asset.file))?;
-        if asset.kind == AssetKind::Script {
-            let mut text = String::from_utf8(bytes).map_err(|_| format!("{} is not UTF-8", asset.file))?;
-            for (file, name) in &renamed {
-                text = text.replace(file.as_str(), name);
-            }
-            bytes = text.into_bytes();
-        }
         let file = asset.file.rsplit('/').next().unwrap_or(&asset.file);
-        let name = output_name(file, &bytes, names);
-        write(&out.join(&name), &bytes)?;
-        Ok(tag(asset, &name))
+        let bytes = read(&workspace.path(&asset.file))?;
+        Ok(match asset.kind {
+            AssetKind::Rust => String::new(),
+            AssetKind::Copied => site.add(file, &bytes).map(|()| String::new())?,
+            AssetKind::Css => style.take().map_or_else(String::new, |name| {
+                format!("<link rel=\"stylesheet\" href=\"./{name}\">")
+            }),
+            AssetKind::Icon => format!("<link rel=\"icon\" href=\"./{}\">", site.write(file, &bytes)?),
+            AssetKind::Script => format!(
+                "<script type=\"module\" src=\"./{}\"></script>",
+                site.write(file, &bytes)?
+            ),
+        })
     })?;
-    let html = if names == FileNames::Hashed {
-        add_register_script(workspace, out, &html)?
+    let (head, rest) = html
+        .split_once("  </head>")
+        .ok_or("index.html: the head is not closed")?;
+    let offline = if names == FileNames::Hashed {
+        " data-offline"
     } else {
-        html
+        ""
     };
+    let html = format!(
+        "{head}    <script type=\"application/json\" id=\"assets\"{offline}>{{{}}}</script>\n  </head>{rest}",
+        site.listed.join(",")
+    );
     write(&out.join("index.html"), html.as_bytes())?;
     let worker = match names {
         FileNames::Hashed => service_worker(workspace, out)?,
         FileNames::Plain => read_text(&workspace.path(UNREGISTERING_WORKER))?,
     };
     write(&out.join("offline.js"), worker.as_bytes())
-}
-
-/// Adds the script that registers the service worker to `html`.
-fn add_register_script(workspace: &Workspace, out: &Path, html: &str) -> Outcome<String> {
-    let script = read(&workspace.path(REGISTER_SCRIPT))?;
-    let name = output_name("register.js", &script, FileNames::Hashed);
-    write(&out.join(&name), &script)?;
-    let (head, rest) = html
-        .split_once("  </head>")
-        .ok_or("index.html: the head is not closed")?;
-    Ok(format!(
-        "{head}    <script type=\"module\" src=\"./{name}\"></script>\n  </head>{rest}"
-    ))
 }
 
 /// The source of a service worker that caches the files in `out`. Its version is a hash of them.
@@ -138,21 +148,18 @@ pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) 
             write(&out.join(format!("{to}{suffix}")), &bytes)?;
         }
     }
-    let mut style = Vec::new();
-    for asset in Page::read(workspace)?.assets {
-        if asset.kind == AssetKind::Css {
-            style.extend(read(&workspace.path(&asset.file))?);
-        }
-    }
-    write(&out.join("player.css"), &style)
+    write(
+        &out.join("player.css"),
+        &joined_style(workspace, &Page::read(workspace)?)?,
+    )
 }
 
-fn tag(asset: &Asset, name: &str) -> String {
-    match asset.kind {
-        AssetKind::Css => format!("<link rel=\"stylesheet\" href=\"./{name}\">"),
-        AssetKind::Icon => format!("<link rel=\"icon\" href=\"./{name}\">"),
-        AssetKind::Rust | AssetKind::Script => format!("<script type=\"module\" src=\"./{name}\"></script>"),
+fn joined_style(workspace: &Workspace, page: &Page) -> Outcome<Vec<u8>> {
+    let mut style = Vec::new();
+    for asset in page.assets.iter().filter(|asset| asset.kind == AssetKind::Css) {
+        style.extend(read(&workspace.path(&asset.file))?);
     }
+    Ok(style)
 }
 
 /// Returns `NAME-HASH.EXT`, or `NAME-HASH_bg.wasm` for a module, if names are hashed.
@@ -210,15 +217,14 @@ mod tests {
             "/kubeloupe-yaml-",
             "_bg.wasm\",",
             "/boot-",
-            "/main-",
+            "/app-",
             "/icon-",
-            "/register-",
         ] {
             assert!(worker.contains(part), "{part} is not cached");
         }
         // The worker must not cache itself, or it could never be updated.
         assert!(!worker.contains("\"./offline.js\",") && !worker.contains("index.html\","));
-        assert!(html.contains("src=\"./register-"));
+        assert!(html.contains("data-offline") && html.contains("\"kubeloupe-www.js\":[\"kubeloupe-www-"));
         let version = |worker: &str| worker.lines().next().unwrap_or_default().to_owned();
         let (same, _) = assembled("same", b"1", FileNames::Hashed);
         assert_eq!(version(&worker), version(&same));
@@ -230,7 +236,7 @@ mod tests {
     fn development_site_unregisters_the_service_worker() {
         let (worker, html) = assembled("plain", b"1", FileNames::Plain);
         assert!(worker.contains("unregister()") && !worker.contains("FILES"));
-        assert!(!html.contains("register"));
+        assert!(!html.contains("data-offline"));
     }
 
     #[test]

@@ -1,5 +1,3 @@
-# www/boot.js has a copy of the crash_ messages. Update it with `UPDATE_EXPECT=1 npm run build` in web/npm.
-
 crash_title = kubeloupe stopped because of an internal error.
 crash_recovered = Your work was recovered. You can restore it, or save it as a scenario file.
 crash_not_recovered = Your work could not be recovered. Your files are unchanged.

@@ -1,5 +1,3 @@
-# www/boot.js has a copy of the crash_ messages. Update it with `UPDATE_EXPECT=1 npm run build` in web/npm.
-
 crash_title = kubeloupe 因内部错误而停止。
 crash_recovered = 你的工作内容已保留，可以恢复，也可以保存为场景文件。
 crash_not_recovered = 无法恢复你的工作内容。你的文件没有被修改。

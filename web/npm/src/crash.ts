@@ -1,4 +1,4 @@
-// The element's crash screen. It does not use the WebAssembly module, which has failed. The app's is in www/boot.js.
+// The element's crash screen. It does not use the WebAssembly module, which has failed. The app's is in site/crash.ts.
 import * as messages from "../dist/locales/messages.js";
 
 /** What was recovered from the failed module: an error report and the element's state. */
@@ -12,8 +12,6 @@ export function crashBox(
   { lang, theme, rescued, error }: { lang: string; theme: string; rescued: Rescued; error: unknown },
   again: () => void,
 ): HTMLElement {
-  const { content } = rescued;
-  const report = `${rescued.report}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`;
   const box = document.createElement("section");
   box.className = "loupe-crash";
   box.lang = lang.startsWith("zh") ? "zh-Hans" : "en";
@@ -24,6 +22,18 @@ export function crashBox(
   box.setAttribute("role", "alert");
   const title = document.createElement("h2");
   title.textContent = messages.crash_title(lang);
+  box.append(title, ...crashDetails({ lang, rescued, error }, again, messages.element_all_stopped(lang)));
+  return box;
+}
+
+/** What follows the title of a crash screen. */
+export function crashDetails(
+  { lang, rescued, error }: { lang: string; rescued: Rescued; error: unknown },
+  again: () => void,
+  ...notes: string[]
+): HTMLElement[] {
+  const { content } = rescued;
+  const report = `${rescued.report}\n${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`;
   const actions = document.createElement("p");
   actions.className = "crash-actions";
   const start = button(content === null ? messages.crash_restart(lang) : messages.crash_restore(lang), again);
@@ -41,15 +51,13 @@ export function crashBox(
   text.readOnly = true;
   text.value = report;
   text.setAttribute("aria-label", messages.crash_report(lang));
-  box.append(
-    title,
+  return [
     paragraph(content === null ? messages.crash_not_recovered(lang) : messages.crash_recovered(lang)),
     actions,
-    paragraph(messages.element_all_stopped(lang)),
+    ...notes.map(paragraph),
     paragraph(messages.crash_privacy(lang)),
     text,
-  );
-  return box;
+  ];
 }
 
 function paragraph(text: string): HTMLElement {

@@ -1,6 +1,6 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, rescue, sampleNames, setYamlParser, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, rescue, sampleNames, setYamlParser, setStageClass, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
 import { PLAYER_BYTES } from "../dist/generated/element.js";
@@ -8,6 +8,7 @@ import * as messages from "../dist/locales/messages.js";
 import { shareGestures, withPassivePanels } from "./element/gestures.js";
 import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
+import { Stage } from "./stage/stage.js";
 
 export { crashBox, lessonNames, Player, sampleNames };
 
@@ -54,6 +55,7 @@ export async function start(
 async function restart(parser: Once<Parser>): Promise<void> {
   // build.mjs makes this function asynchronous.
   await __wbg_reset_state();
+  setStageClass(Stage);
   useYaml(() => parser.start());
   failed = false;
 }
@@ -165,6 +167,7 @@ async function begin(source: ModuleSource, parser: Once<Parser>): Promise<void> 
     reportProgress(module.clone()).catch(() => {});
   }
   ({ memory } = await init({ module_or_path: module }));
+  setStageClass(Stage);
   useYaml(() => parser.start());
   addEventListener("error", (event) => watch(event, event.error));
   addEventListener("unhandledrejection", (event) => watch(event, event.reason));

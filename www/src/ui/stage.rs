@@ -1,5 +1,6 @@
 //! Shows the engine's clips. The script that plays them is shared with figures: see `web/npm/src/stage`.
 
+use js_sys::{Array, Function, Reflect};
 use kubeloupe_core::object::Time;
 use kubeloupe_engine::figure::Viewport;
 use kubeloupe_engine::picture::{Clip, Rect};
@@ -10,18 +11,34 @@ use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::prelude::*;
 
-#[wasm_bindgen(module = "/src/ui/stage.js")]
+#[wasm_bindgen]
 extern "C" {
-    #[wasm_bindgen(js_name = Stage)]
-    type ScenarioSource;
-    #[wasm_bindgen(constructor, js_class = "Stage")]
-    fn new(host: &Element, listener: &Closure<dyn Fn(String)>) -> ScenarioSource;
-    #[wasm_bindgen(method, js_class = "Stage")]
-    fn load(this: &ScenarioSource, clip: &str, position: usize, seconds: f64);
-    #[wasm_bindgen(method, js_class = "Stage")]
-    fn select(this: &ScenarioSource, controls: Vec<String>);
-    #[wasm_bindgen(method, js_class = "Stage")]
-    fn close(this: &ScenarioSource);
+    /// An instance of the `Stage` class.
+    type Script;
+    #[wasm_bindgen(method)]
+    fn load(this: &Script, clip: &str, position: usize, seconds: f64);
+    #[wasm_bindgen(method)]
+    fn select(this: &Script, controls: Vec<String>);
+    #[wasm_bindgen(method)]
+    fn close(this: &Script);
+}
+
+thread_local! {
+    static CLASS: RefCell<Option<Function>> = const { RefCell::new(None) };
+}
+
+/// Sets the `Stage` class. The host supplies it, because it plays lessons and figures with the same code.
+#[wasm_bindgen(js_name = setStageClass)]
+pub fn set_stage_class(class: Function) {
+    CLASS.set(Some(class));
+}
+
+impl Script {
+    fn new(host: &Element, listener: &Closure<dyn Fn(String)>) -> Option<Self> {
+        let class = CLASS.with_borrow(Clone::clone)?;
+        let script = Reflect::construct(&class, &Array::of2(host, listener.as_ref()));
+        Some(script.ok()?.unchecked_into())
+    }
 }
 
 #[derive(Deserialize)]
@@ -122,7 +139,7 @@ impl PartialEq for Props {
 /// not interactive.
 #[component]
 pub fn Stage(props: &Props) -> Html {
-    let (host, script) = (use_node_ref(), use_mut_ref(|| None::<ScenarioSource>));
+    let (host, script) = (use_node_ref(), use_mut_ref(|| None::<Script>));
     let latest = use_mut_ref(|| props.clone());
     latest.replace(props.clone());
     let slot = script.clone();
@@ -138,10 +155,10 @@ pub fn Stage(props: &Props) -> Html {
         });
         slot.replace(
             host.cast::<Element>()
-                .map(|host| ScenarioSource::new(&host, &listener)),
+                .and_then(|host| Script::new(&host, &listener)),
         );
         move || {
-            slot.take().inspect(ScenarioSource::close);
+            slot.take().inspect(Script::close);
             drop(listener);
         }
     });

@@ -1,0 +1,60 @@
+// Loads the app's WebAssembly module, which has the workbench and the engine.
+import { Stage } from "../stage/stage.js";
+import { assetBytes, fetchAsset, importAsset, worksOffline } from "./assets.js";
+import { watchForCrashes } from "./crash.js";
+
+export type Module = typeof import("../../dist/wasm/player.js");
+type YamlModule = typeof import("../../dist/wasm/yaml.js");
+export type OnProgress = (fraction: number) => void;
+
+const MODULE = "kubeloupe-www_bg.wasm";
+
+let loading: Promise<Module> | undefined;
+let received = 0;
+const listeners = new Set<OnProgress>();
+
+/** The module, ready for use in a language. A call after a failure tries again. */
+export async function prepare(_lang: string, onProgress: OnProgress = () => {}): Promise<Module> {
+  loading ??= load().catch((error: unknown) => {
+    [loading, received] = [undefined, 0];
+    throw error;
+  });
+  listeners.add(onProgress);
+  onProgress(received);
+  return loading.finally(() => listeners.delete(onProgress));
+}
+
+/** The bindings of the YAML parser, which is a module of its own. */
+export async function loadYaml(): Promise<YamlModule> {
+  const [yaml, response] = await Promise.all([
+    importAsset<YamlModule>("kubeloupe-yaml.js"),
+    fetchAsset("kubeloupe-yaml_bg.wasm"),
+  ]);
+  await yaml.default({ module_or_path: response });
+  return yaml;
+}
+
+async function load(): Promise<Module> {
+  // The low priority lets a lesson's file overtake the download.
+  const [module, response] = await Promise.all([importAsset<Module>("kubeloupe-www.js"), fetchAsset(MODULE, "low")]);
+  // The browser caches compiled code only for the original response. If the download fails, its reader reports that.
+  reportProgress(response.clone()).catch(() => {});
+  await module.default({ module_or_path: response });
+  module.setStageClass(Stage);
+  // biome-ignore lint/correctness/useHookAtTopLevel: not a React hook
+  module.useYaml(loadYaml);
+  watchForCrashes(module.rescue);
+  // The worker downloads the whole site, so it starts last. If it is refused, the app still works online.
+  if (worksOffline) navigator.serviceWorker?.register("./offline.js", { scope: "./" }).catch(() => {});
+  return module;
+}
+
+async function reportProgress(response: Response): Promise<void> {
+  // Content-Length is the compressed size, if the server compresses.
+  const total = assetBytes(MODULE) ?? Number(response.headers.get("Content-Length"));
+  const write = (chunk: Uint8Array) => {
+    received = Math.min(1, received + chunk.length / total);
+    for (const listener of listeners) listener(received);
+  };
+  await response.body?.pipeTo(new WritableStream({ write }));
+}
