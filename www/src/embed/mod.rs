@@ -3,5 +3,6 @@
 mod exports;
 mod figure;
 mod lesson;
+mod library;
 mod requests;
 mod slot;
