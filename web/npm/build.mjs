@@ -109,6 +109,7 @@ function shipReachableTypes() {
   }
   rmSync(join(out, "cli"), { recursive: true });
   rmSync(join(out, "element"), { recursive: true });
+  rmSync(join(out, "lesson"), { recursive: true });
   rmSync(join(out, "site"), { recursive: true });
   rmSync(join(out, "stage"), { recursive: true });
 }

@@ -5,6 +5,7 @@ api_stream_not_kept = simulate() 无法再次读取 { $name }，因为它是超�
 api_invalid_seed = 随机种子 { $seed } 无效：请使用 0 到 18446744073709551615 之间的整数
 module_fetch_failed = kubeloupe：无法获取 { $url }；请检查 URL 和页面的内容安全策略
 module_read_failed = kubeloupe：无法读取 { $url }；请检查路径或重新安装软件包
+module_not_found = kubeloupe：{ $url } 返回了 HTTP 404；请将软件包的 wasm 文件夹与其脚本放在同一目录，若使用 Vite 或 Astro，请在 Vite 配置中把 `optimizeDeps.exclude` 设为 `["kubeloupe"]`
 module_wrong_type = kubeloupe：{ $url } 的 Content-Type 为 "{ $type }"；请将服务器配置为发送 application/wasm
 module_out_of_memory = 输入所需的内存超过了 WebAssembly 能分配的上限；请减少命名空间或资源类型的数量
 module_text_too_long = 文本超过了 JavaScript 字符串的最大长度；请使用更小的输入，或选择更少的对象

@@ -3,12 +3,11 @@ import { FIGURES } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
 import type { Rescued } from "./crash.js";
 import { button } from "./element/dom.js";
-import { FigureView } from "./element/figure-view.js";
-import { parseFrameFile } from "./element/frame-file.js";
 import { type Engine, PlayerView } from "./element/player-view.js";
 import { Shell } from "./element/shell.js";
 import { builtInFrames, INLINE_NAME, readSource, type Source, textSource } from "./element/source.js";
-import type { FrameFile } from "./figure-types.js";
+import { type FrameFile, parseFrameFile } from "./lesson/frame-file.js";
+import { LessonPlayer } from "./lesson/player.js";
 import type { ModuleSource } from "./loader.js";
 import type { ForecastSummary } from "./types.js";
 
@@ -102,7 +101,7 @@ export class KubeLoupe extends Base {
   static readonly observedAttributes: readonly string[] = ATTRIBUTES;
 
   readonly #shell = new Shell(this);
-  #view: FigureView | PlayerView | undefined;
+  #view: LessonPlayer | PlayerView | undefined;
   #visibility: IntersectionObserver | undefined;
   #loading: Promise<void> | undefined;
   /** Cancels the downloads and observers of the current content. */
@@ -234,7 +233,7 @@ export class KubeLoupe extends Base {
       if (lang !== before.lang) view.call((player) => player.setLanguage(lang));
       if (theme !== before.theme) view.call((player) => player.setTheme(theme));
     } else if (this.#isFigure && this.#loading !== undefined && lang !== before.lang) {
-      void this.#load(view?.frame);
+      void this.#load(view?.position.page);
     }
   }
 
@@ -283,12 +282,13 @@ export class KubeLoupe extends Base {
     return engine;
   }
 
-  #showFigure(file: FrameFile, frame: number): FigureView {
-    const view: FigureView = new FigureView({
+  #showFigure(file: FrameFile, frame: number): LessonPlayer {
+    const view: LessonPlayer = new LessonPlayer({
       file,
+      layout: "embedded",
       lang: this.#lang,
-      emit: (type, detail) => queueMicrotask(() => this.#emit(type, detail)),
-      onTry: () => this.#tryFigure(file, view.frame),
+      emit: (type, detail) => this.#emit(type, detail),
+      onTry: () => this.#tryFigure(file, view.position.page),
     });
     this.#view = view;
     this.#shell.content.append(view.element);
@@ -298,8 +298,8 @@ export class KubeLoupe extends Base {
   }
 
   #tryFigure(file: FrameFile, frame: number): void {
-    const back = button("return", messages.element_return(this.#lang), () =>
-      this.#replace(async () => this.#showFigure(file, frame).tryButton.focus()),
+    const back = button("return", messages.player_return(this.#lang), () =>
+      this.#replace(async () => this.#showFigure(file, frame).element.querySelector<HTMLElement>(".try")?.focus()),
     );
     void this.#replace((signal) => {
       this.#shell.content.append(back);

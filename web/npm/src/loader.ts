@@ -42,6 +42,9 @@ function localFile(source: string | URL): BufferSource | undefined {
 }
 
 function checked(response: Response): Response {
+  if (response.status === 404) {
+    throw new ModuleError(messages.module_not_found(pageLanguage(), response), "module");
+  }
   if (!response.ok) {
     throw new ModuleError(`kubeloupe: ${messages.http_failed(pageLanguage(), response)}`, "module");
   }

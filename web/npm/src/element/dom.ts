@@ -16,8 +16,21 @@ export function setAttributes(element: Element, attributes: Record<string, strin
   }
 }
 
-export function button(className: string, label: string, onClick: () => void): HTMLButtonElement {
+export function button(className: string, label: Node | string, onClick: () => void): HTMLButtonElement {
   const element = create("button", { type: "button", class: `loupe-button ${className}` }, label);
   element.addEventListener("click", onClick);
   return element;
+}
+
+/** The position at which a box of `size` is closest to `wanted`, within `space`. */
+export const fit = (wanted: number, size: number, space: number, margin = 6): number =>
+  Math.max(margin, Math.min(wanted, space - size - margin));
+
+/** Shows a popover below its anchor, or above it if there is no room. It is in the top layer, so nothing clips it. */
+export function showBeside(popover: HTMLElement, anchor: Element): void {
+  popover.showPopover();
+  const [box, { width, height }] = [anchor.getBoundingClientRect(), popover.getBoundingClientRect()];
+  const top = box.bottom + height + 16 < innerHeight ? box.bottom + 8 : box.top - height - 8;
+  const left = fit(box.left, width, document.documentElement.clientWidth);
+  popover.style.inset = `${fit(top, height, innerHeight) + scrollY}px auto auto ${left + scrollX}px`;
 }

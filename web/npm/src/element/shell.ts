@@ -1,6 +1,7 @@
 import tokens from "../../../../www/style/tokens.css";
 import { RESERVE_CSS } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
+import lessonCss from "../lesson/styles.js";
 import { create } from "./dom.js";
 import css from "./element.css";
 import { Site } from "./site.js";
@@ -38,7 +39,7 @@ export class Shell {
   adopt(...sheets: CSSStyleSheet[]): void {
     if (sharedSheet === undefined) {
       sharedSheet = new CSSStyleSheet();
-      sharedSheet.replaceSync(tokens + RESERVE_CSS + css);
+      sharedSheet.replaceSync(tokens + RESERVE_CSS + lessonCss + css);
     }
     this.#root.adoptedStyleSheets = [...sheets, sharedSheet];
   }
@@ -56,7 +57,7 @@ export class Shell {
 
   /** Shows a progress indicator, and returns a function that sets it to a fraction. */
   showProgress(lang: string): (fraction: number) => void {
-    const label = messages.element_loading(lang);
+    const label = messages.player_loading(lang);
     const progress = create("progress", { "aria-label": label });
     this.#showStatus("loading", create("p", { role: "status" }, label), progress);
     return (fraction) => {

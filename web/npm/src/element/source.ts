@@ -1,8 +1,7 @@
 // Finds and loads the content that an element's attributes and children name.
 import { FIGURES } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
-import type { FrameFile } from "../figure-types.js";
-import { isFrameFile, parseFrameFile } from "./frame-file.js";
+import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
 
 export const INLINE_NAME = "kube-loupe.yaml";
 

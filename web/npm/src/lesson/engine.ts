@@ -1,0 +1,60 @@
+// What the player needs from the WebAssembly module. Structured values travel as JSON.
+import type { FrameFile } from "./types.js";
+
+/** A running challenge. `view`, `play`, `undo` and `reset` return a `Turn`. */
+export interface ChallengeHandle {
+  view(layout?: string): string;
+  play(input: string): string;
+  undo(): string;
+  reset(): string;
+  complete(line: string): string;
+  scenario(): string;
+  free(): void;
+}
+
+interface FigureHandle {
+  scenario(scene: number, variant: number): string;
+  challenge(layout: string): ChallengeHandle;
+  free(): void;
+}
+
+export interface LessonEngine {
+  FigureHandle: new (
+    name: string,
+    text: string,
+    lens: string,
+    lang: string,
+    readFile: (name: string) => string | undefined,
+  ) => FigureHandle;
+}
+
+/** Loads the engine, with the YAML parser if the lesson needs it. */
+export type LoadEngine = (onProgress: (fraction: number) => void) => Promise<LessonEngine>;
+
+/** The place at which the reader wants to continue in the workbench. */
+export interface TryRequest {
+  file: FrameFile;
+  scene: number;
+  /** The index of the last frame at or before the scene. */
+  frame: number;
+  /** The challenge with the reader's moves. */
+  scenario?: string;
+}
+
+/** Simulates the source of a file for the duration of `use`. */
+export function withFigure<T>(engine: LessonEngine, file: FrameFile, use: (figure: FigureHandle) => T): T {
+  const { name, text, files } = file.source;
+  const figure = new engine.FigureHandle(name, text, "", file.lesson?.lang ?? file.lang, (name) => files[name]);
+  try {
+    return use(figure);
+  } finally {
+    figure.free();
+  }
+}
+
+/** The text of the scenario that the reader was looking at. */
+export function scenarioOf(engine: LessonEngine, { file, scene, scenario }: TryRequest): string {
+  if (!file.lesson) return file.source.text;
+  const variant = file.lesson.scenes[scene]?.variant ?? 0;
+  return scenario ?? withFigure(engine, file, (figure) => figure.scenario(scene, variant));
+}

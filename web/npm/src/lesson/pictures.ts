@@ -1,0 +1,158 @@
+// The pictures of one scene: a single one, or variants side by side or behind tabs.
+import { button, create, setAttributes } from "../element/dom.js";
+import type { Clip, Group } from "../figure-types.js";
+import { bounds } from "../stage/blend.js";
+import type { Progress } from "../stage/picture.js";
+import { Stage } from "../stage/stage.js";
+import { blendTo, plain } from "./script.js";
+import type { Wording } from "./strings.js";
+import { richText } from "./text.js";
+import type { RichText } from "./types.js";
+
+const COLUMN_GAP = 16;
+const LABEL_HEIGHT = 36;
+/** A picture that would have to be smaller than this scrolls instead. */
+const MIN_SCALE = 0.8;
+
+export interface Showing {
+  /** One clip for each variant. */
+  clips: Clip[];
+  labels?: readonly RichText[];
+  sideBySide?: boolean;
+  /** The variant that the caption is about. Only its subjects can be selected. */
+  current?: number;
+  /** The subjects that are buttons. */
+  controls?: readonly (string | undefined)[];
+  /** Called during the motion, and with `undefined` once all pictures are at rest. */
+  onProgress?(progress?: Progress): void;
+}
+
+export class Pictures {
+  readonly element = create("div", { class: "scene", role: "group" });
+  /** Holds what sits on the pictures. Its coordinates are those of `content`. */
+  readonly overlay = create("div", { class: "overlay" });
+  readonly #tabs = create("div", { class: "tabs", role: "group" });
+  readonly #row = create("div", { class: "variants" });
+  readonly #content = create("div", { class: "scene-content" }, this.#tabs, this.#row, this.overlay);
+  readonly #columns: { element: HTMLElement; label: HTMLElement; stage: Stage }[] = [];
+  readonly #fills: boolean;
+  readonly #onActivate: (subject: string) => void;
+  #showing: Showing = { clips: [] };
+  #tab = 0;
+  #end: Progress | undefined;
+  #selected: string[] = [];
+
+  /** Pictures that fill their space are scaled to it. The others keep their size. */
+  constructor(fills: boolean, onActivate: (subject: string) => void) {
+    this.#fills = fills;
+    this.#onActivate = onActivate;
+    this.element.append(this.#content);
+  }
+
+  show(showing: Showing, wording: Wording): void {
+    const { clips, labels = [], sideBySide, current } = showing;
+    this.#showing = showing;
+    this.#tab = Math.min(current ?? 0, clips.length - 1);
+    const tabs = clips.length > 1 && !sideBySide ? labels : [];
+    this.#tabs.replaceChildren(...tabs.map((label, tab) => button("", richText(label), () => this.#showTab(tab))));
+    setAttributes(this.#tabs, wording.label("variants"));
+    setAttributes(this.element, { "aria-label": wording.text("picture") });
+    this.#play(showing.clips, showing.onProgress);
+  }
+
+  /** Draws a ring around these subjects. */
+  select(subjects: (string | undefined)[]): void {
+    this.#selected = subjects.filter((subject) => subject !== undefined);
+    for (const { stage } of this.#columns) stage.select(this.#selected);
+  }
+
+  /** The button of a subject, if it is drawn. */
+  control(subject: string | undefined): SVGElement | undefined {
+    const controls = this.#row.querySelectorAll<SVGElement>("[data-control]");
+    return [...controls].find(({ dataset }) => dataset.control === subject);
+  }
+
+  /** Scales the pictures to their space. */
+  fit(): void {
+    const { clips, sideBySide } = this.#showing;
+    const beats = clips.flatMap(({ beats }) => beats.slice(-1));
+    const columns = this.#columns.length;
+    const [width, height] = [
+      Math.max(...beats.map((beat) => beat.width)),
+      Math.max(...beats.map((beat) => beat.height)),
+    ];
+    if (this.#fills) {
+      const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
+      const down =
+        (this.element.clientHeight - 8 - (clips.length > 1 ? LABEL_HEIGHT + (sideBySide ? 0 : 8) : 0)) / height;
+      const scale = Math.min(across, Math.max(down, MIN_SCALE));
+      this.element.style.setProperty("--scaled-width", `${Math.floor(width * scale)}px`);
+    }
+    // A picture that overflows needs a tab stop, so that it can be scrolled by keyboard.
+    if (this.#fills && this.element.scrollHeight > this.element.clientHeight) this.element.tabIndex = 0;
+    else this.element.removeAttribute("tabindex");
+  }
+
+  close(): void {
+    for (const { stage } of this.#columns) stage.close();
+  }
+
+  #showTab(tab: number): void {
+    const { clips, onProgress } = this.#showing;
+    this.#tab = tab;
+    const stills = clips.map(({ groups, beats }) => ({ groups, beats: blendTo(beats) }));
+    this.#play(stills, (progress) => progress || onProgress?.());
+  }
+
+  #play(clips: Clip[], onProgress: Showing["onProgress"]): void {
+    const { labels, sideBySide, current, controls = [] } = this.#showing;
+    const shown = sideBySide ? [...clips.keys()] : [this.#tab];
+    for (const { element, stage } of this.#columns.splice(shown.length)) {
+      stage.close();
+      element.remove();
+    }
+    while (this.#columns.length < shown.length) this.#addColumn();
+    for (const [tab, element] of [...this.#tabs.children].entries()) element.ariaPressed = String(tab === this.#tab);
+    this.fit();
+    const start = this.#end;
+    this.#end = clips[this.#tab]?.beats.at(-1);
+    let moving = shown.length;
+    this.#columns.forEach(({ element, label, stage }, column) => {
+      const variant = shown[column] ?? 0;
+      const name = shown.length > 1 ? labels?.[variant] : undefined;
+      label.replaceChildren(name ? richText(name) : "");
+      setAttributes(element, name ? { role: "group", "aria-label": plain(name) } : { role: "none" });
+      if (!name) element.removeAttribute("aria-label");
+      element.classList.toggle("current", variant === current);
+      const clip = withControls(clips[variant] as Clip, variant === (current ?? 0) ? controls : []);
+      stage.play(clip, start, (progress) => {
+        if (progress ? variant === this.#tab : --moving === 0) onProgress?.(progress);
+      });
+      stage.select(this.#selected);
+    });
+  }
+
+  #addColumn(): void {
+    const [label, host] = [create("p", { class: "variant-label" }), create("div", { class: "variant-picture" })];
+    const stage = new Stage(host, (json) => {
+      const { type, control } = JSON.parse(json);
+      if (type === "activate") this.#onActivate(control);
+    });
+    const element = create("div", { class: "variant" }, label, host);
+    this.#columns.push({ element, label, stage });
+    this.#row.append(element);
+  }
+}
+
+/** Makes the largest group of each subject a button, and no other group, whatever the file says. */
+function withControls({ groups, beats }: Clip, subjects: readonly (string | undefined)[]): Clip {
+  const area = (group: Group) => bounds(group).width * bounds(group).height;
+  const drawn = beats.at(-1)?.groups.flatMap((index) => groups[index] ?? []) ?? [];
+  const candidates = drawn.filter(({ subject }) => subject !== undefined && subjects.includes(subject));
+  const keys = new Map(candidates.sort((a, b) => area(a) - area(b)).map(({ subject, key }) => [subject, key]));
+  const mark = (group: Group): Group => {
+    const control = keys.get(group.subject) === group.key ? group.subject : undefined;
+    return control || group.control || group.handle ? { ...group, control, handle: false } : group;
+  };
+  return { groups: groups.map(mark), beats };
+}

@@ -1,0 +1,49 @@
+// Finds the place for a card on a picture. Nothing here touches the DOM.
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export type Side = "right" | "left" | "below" | "above" | "inside";
+
+const GAP = 14;
+
+const overlap = (a: Box, b: Box) =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
+
+/**
+ * The place next to `anchor`, or inside a large one, at which a card covers the least of `obstacles`. Returns
+ * `undefined` if every place within `space` would hide a part of the picture.
+ */
+export function place(
+  { width, height }: Pick<Box, "width" | "height">,
+  anchor: Box,
+  obstacles: readonly Box[],
+  space: Box,
+): (Box & { side: Side }) | undefined {
+  const [right, bottom] = [anchor.x + anchor.width, anchor.y + anchor.height];
+  const columns = [anchor.x + (anchor.width - width) / 2, anchor.x, right - width];
+  const rows = [anchor.y + (anchor.height - height) / 2, anchor.y, bottom - height];
+  const at = (side: Side, x: number, y: number) => {
+    const isBeside = side === "left" || side === "right";
+    const clamped = Math.max(space.x, Math.min(x, space.x + space.width - width));
+    const level = Math.max(space.y, Math.min(y, space.y + space.height - height));
+    return { side, x: isBeside ? x : clamped, y: isBeside ? level : y, width, height };
+  };
+  const isRoomy = anchor.width > width + GAP && anchor.height > 3 * height;
+  const candidates = [
+    ...(isRoomy ? [anchor.y + GAP / 2, bottom - height - GAP / 2] : []).map((y) =>
+      at("inside", right - width - GAP / 2, y),
+    ),
+    ...rows.flatMap((y) => [at("right", right + GAP, y), at("left", anchor.x - GAP - width, y)]),
+    ...columns.flatMap((x) => [at("above", x, anchor.y - GAP - height), at("below", x, bottom + GAP)]),
+  ];
+  const cost = (box: Box) => obstacles.reduce((sum, obstacle) => sum + overlap(box, obstacle), 0);
+  return candidates
+    .filter((box) => overlap(box, space) > width * height - 1 && cost(box) < 0.02 * width * height)
+    .sort((a, b) => cost(a) - cost(b))[0];
+}

@@ -1,0 +1,429 @@
+// Plays a figure or a lesson from its frame file.
+import { button, create, setAttributes } from "../element/dom.js";
+import type { Clip } from "../figure-types.js";
+import type { Action } from "./actions.js";
+import { Challenge, type ChallengeOptions } from "./challenge.js";
+import type { LoadEngine, TryRequest } from "./engine.js";
+import type { MainAction } from "./navigation.js";
+import { QuestionView } from "./question.js";
+import { Route } from "./route.js";
+import { blendTo, plain, scriptOf, sheetOf } from "./script.js";
+import { type Strings, Wording } from "./strings.js";
+import type { FrameFile, SceneSheet, Width } from "./types.js";
+import { View } from "./view.js";
+
+/** Playback shows a scene for this long, plus the time to read its caption or to watch its motion. */
+const SCENE_MS = 1200;
+const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
+/** On a page of its own, the wide pictures shrink to this share of their width before the narrow ones replace them. */
+const MIN_WIDE_SCALE = 0.7;
+
+export interface LessonPlayerOptions {
+  file: FrameFile;
+  /** `page` fills its parent and scales the picture. `embedded` has its natural height. */
+  layout: "page" | "embedded";
+  /** The language of the player's own strings. */
+  lang: string;
+  strings?: Strings | undefined;
+  /** Shows the title, as in a lesson. The default is true on a page. */
+  heading?: boolean;
+  /** Precedes the title. */
+  kicker?: string | undefined;
+  start?: { page: number } | undefined;
+  engine?: LoadEngine;
+  /** The main button on the last page. */
+  onward?: { label: Node | string; href?: string; onSelect?(): void } | undefined;
+  onTry?(request: TryRequest): void;
+  /** Receives `step`, `answer` and `complete`. */
+  emit(type: string, detail: unknown): void;
+}
+
+export class LessonPlayer {
+  readonly element: HTMLElement;
+  /** The title row. Controls that are appended to it stay there. */
+  readonly header = create("div", { class: "head" });
+  #options: LessonPlayerOptions;
+  #route: Route;
+  #wording!: Wording;
+  #view!: View;
+  #sheets: Partial<Record<Width, SceneSheet>> = {};
+  #sheet: SceneSheet | undefined;
+  #question: QuestionView | undefined;
+  #challenge: Challenge | undefined;
+  #inputs: ChallengeOptions["inputs"] = [];
+  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#onResize()));
+  #isMoving = false;
+  #isComplete = false;
+  #isClosed = false;
+  #timer: number | undefined;
+
+  constructor(options: LessonPlayerOptions) {
+    this.#options = { heading: options.layout === "page", ...options };
+    const { heading, layout } = this.#options;
+    const attributes = { class: `loupe-player ${heading ? "lesson" : "loupe-figure figure"}`, "data-layout": layout };
+    this.element = create(heading ? "div" : "figure", {
+      ...attributes,
+      part: heading ? "lesson" : "figure",
+      tabindex: "-1",
+    });
+    this.element.addEventListener("keydown", (event) => this.handleKey(event));
+    this.#route = new Route(scriptOf(options.file));
+    this.#route.seek(options.start?.page ?? 0);
+    this.#build();
+  }
+
+  get position(): { page: number } {
+    return { page: this.#route.page };
+  }
+
+  /** Replaces the file with the same lesson in another language or layout. */
+  setFile(file: FrameFile, lang = this.#options.lang, options: Partial<LessonPlayerOptions> = {}): void {
+    const [script, { page }] = [scriptOf(file), this.#route];
+    this.#options = { ...this.#options, ...options, file, lang };
+    if (script.scenes.length !== this.#route.script.scenes.length) {
+      this.#route = new Route(script);
+      this.#route.seek(page);
+    }
+    this.#route.script = script;
+    this.#build();
+  }
+
+  play(): void {
+    if (this.#timer !== undefined) return;
+    this.#view.showPlaying(true);
+    if (this.#route.isAtEnd) this.#move(() => this.#route.seek(0));
+    else this.#advance();
+    this.#playOn();
+  }
+
+  pause(): void {
+    if (this.#timer !== undefined) this.#view.showPlaying(false);
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  /** Shows a step of the main line. */
+  seek(page: number): void {
+    this.pause();
+    this.#move(() => this.#route.seek(page));
+  }
+
+  step(steps: number): void {
+    this.seek(this.#route.page + steps);
+  }
+
+  /** Handles the keys that turn the pages. Returns whether the event was one of them. */
+  handleKey(event: KeyboardEvent): boolean {
+    const keys: Record<string, () => void> = {
+      ArrowLeft: () => this.#back(),
+      ArrowRight: () => this.#forward(),
+      Home: () => this.seek(0),
+      End: () => this.seek(Infinity),
+    };
+    const isTyping = (event.composedPath()[0] as Element).matches?.("input, textarea, select, .log");
+    const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+    if (!keys[event.key] || isTyping || isModified || event.defaultPrevented) return false;
+    event.preventDefault();
+    keys[event.key]?.();
+    return true;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#release();
+    this.element.remove();
+  }
+
+  #release(): void {
+    this.pause();
+    this.#resized.disconnect();
+    this.#view?.pictures.close();
+    this.#challenge?.close();
+    this.#challenge = undefined;
+  }
+
+  #build(): void {
+    const { file, lang, strings, layout, heading = false, kicker, onTry } = this.#options;
+    const { script } = this.#route;
+    this.#release();
+    for (const element of this.#view?.titles ?? []) element.remove();
+    this.#wording = new Wording(lang, { ...strings, ...script.strings }, file.lesson?.lang);
+    this.#sheets = { narrow: sheetOf(file, "narrow"), wide: sheetOf(file, "wide") };
+    this.#view = new View({
+      script,
+      heading,
+      kicker,
+      wording: this.#wording,
+      isPage: layout === "page",
+      hasClock: !!file.lesson && file.lens !== "hash",
+      onActivate: (subject) => this.#activate(subject),
+      onBack: () => this.#back(),
+      onPlay: () => (this.#timer === undefined ? this.play() : this.pause()),
+      onRestart: () => this.#restart(),
+      onTry:
+        onTry &&
+        (() =>
+          onTry({
+            file,
+            scene: this.#route.index,
+            frame: this.#route.page,
+            scenario: this.#activeChallenge?.scenario,
+          })),
+    });
+    this.header.prepend(...this.#view.titles);
+    this.#keepingFocus(() => this.element.replaceChildren(heading ? this.header : "", ...this.#view.body));
+    setAttributes(this.element, {
+      lang: file.lang,
+      ...(!heading && { "aria-label": plain(script.title) || file.title }),
+    });
+    this.element.toggleAttribute("data-scripted", !!file.lesson);
+    this.#resized.observe(this.#view.pictures.element);
+    this.#showScene(false);
+  }
+
+  get #activeChallenge(): Challenge | undefined {
+    return this.#route.isChallenge ? this.#challenge : undefined;
+  }
+
+  /** A change can remove the focused control, and the keys must still work afterwards. */
+  #keepingFocus(change: () => void): void {
+    const hadFocus = this.element.matches(":focus-within");
+    change();
+    if (hadFocus && !this.element.querySelector(":focus:not([hidden])")) this.element.focus({ preventScroll: true });
+  }
+
+  #move(change: () => void): void {
+    const { index, scene } = this.#route;
+    change();
+    const now = this.#route.index;
+    const follows = scene.next === now || !!scene.options?.some((option) => option.scene === now);
+    if (now !== index) this.#keepingFocus(() => this.#showScene(follows));
+    else this.#emitStep();
+  }
+
+  #back(): void {
+    this.pause();
+    this.#move(() => this.#route.back());
+  }
+
+  #forward(): void {
+    this.pause();
+    this.#advance();
+  }
+
+  #advance(): void {
+    const route = this.#route;
+    const { following, scene } = route;
+    if (route.isAsking) {
+      route.response.checked = true;
+      this.#showResponse();
+      if (this.#options.layout === "page") this.#view.status.scrollIntoView({ block: "nearest" });
+      const answers = [...route.response.selected]
+        .sort((a, b) => a - b)
+        .map((index) => plain(scene.question?.answers[index]?.label));
+      this.#emit("answer", { step: route.page, question: plain(scene.text), answers, correct: route.isCorrect });
+    } else if (following !== undefined) {
+      this.#move(() => route.go(following));
+    }
+  }
+
+  #go(scene: number): void {
+    this.pause();
+    this.#move(() => this.#route.go(scene));
+  }
+
+  #restart(): void {
+    this.#route = new Route(this.#route.script);
+    this.#inputs = [];
+    this.#isComplete = false;
+    this.#build();
+  }
+
+  /** Playback stops where the reader has to act. */
+  #playOn(): void {
+    const { scene, index, isAtEnd, isAsking } = this.#route;
+    const reading = plain(scene.text).length * CHARACTER_MS[this.#options.file.lang];
+    const motion = this.#sheet?.scenes[index]?.[0]?.reduce((sum, { millis }) => sum + millis, 0) ?? 0;
+    this.#timer = window.setTimeout(() => {
+      this.#advance();
+      this.#playOn();
+    }, SCENE_MS + Math.max(reading, motion));
+    if (isAtEnd || isAsking || (scene.options?.length ?? 0) > 1) this.pause();
+  }
+
+  #activate(subject: string): void {
+    const answer = this.#route.scene.question?.answers.findIndex(({ on }) => on === subject) ?? -1;
+    if (answer >= 0) this.#toggle(answer);
+    else this.#view.actions.activate(subject);
+  }
+
+  #toggle(answer: number): void {
+    if (!this.#route.isAsking) return;
+    this.#route.toggle(answer);
+    this.#showResponse();
+  }
+
+  #showScene(animates: boolean): void {
+    const [route, view, wording] = [this.#route, this.#view, this.#wording];
+    const { scene, script, index, page, pages } = route;
+    const { question, options, back } = scene;
+    if (route.isChallenge) this.#challenge ??= this.#createChallenge();
+    const challenge = this.#activeChallenge;
+    const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
+    view.showCaption(challenge ? "challenge" : question ? "predict" : options && "choose", scene.text, cause?.command);
+    this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
+    const offersReturn = back !== undefined && scene.next !== undefined;
+    const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
+    view.details.replaceChildren(...[this.#question?.element, challenge?.element, again].flatMap((one) => one ?? []));
+    view.below.replaceChildren(challenge?.prompt?.element ?? "");
+    const kind = challenge ? "challenge" : question ? "question" : options ? "choice" : "caption";
+    setAttributes(this.element, {
+      "data-page": page,
+      "data-pages": pages,
+      "data-frame": page,
+      "data-frames": pages,
+      "data-scene": index,
+      "data-kind": kind,
+    });
+    this.#showResponse();
+    this.#draw(animates);
+    this.#emitStep();
+  }
+
+  #showResponse(): void {
+    const { scene, response } = this.#route;
+    this.#view.status.replaceChildren(this.#question?.update(this.#route) ?? "");
+    // Once a prediction is checked, the picture marks the right answer.
+    const marked = scene.question?.answers.filter(({ correct }, index) =>
+      response.checked ? correct : response.selected.has(index),
+    );
+    this.#view.pictures.select((marked ?? scene.options ?? []).map(({ on }) => on));
+    this.#showNavigation();
+  }
+
+  #showNavigation(): void {
+    const { page, pages, index, isAtEnd, script } = this.#route;
+    const isSolved = this.#activeChallenge?.solved ?? false;
+    this.element.toggleAttribute("data-solved", isSolved);
+    this.#view.navigation.update(this.#mainAction(), page, pages, index > 0);
+    this.#view.showEnd(isAtEnd);
+    if (this.#isComplete || !(script.challenge ? isSolved : isAtEnd)) return;
+    this.#isComplete = true;
+    this.#emit("complete", { title: plain(script.title) || this.#options.file.title });
+  }
+
+  #mainAction(): MainAction {
+    const [{ scene, script, response, isAsking, isAtEnd }, wording] = [this.#route, this.#wording];
+    const [{ onward }, challenge, wait] = [this.#options, this.#activeChallenge, script.challenge?.wait];
+    const { next, back, options } = scene;
+    const run = () => this.#forward();
+    if (isAsking) {
+      const hasAnswered = response.selected.size > 0;
+      return { label: wording.span(hasAnswered ? "check" : "reveal"), run, quiet: !hasAnswered };
+    }
+    if (challenge && wait && !challenge.solved) {
+      const label = wording.span("wait", { time: wording.duration(wait) });
+      return {
+        label,
+        className: "wait",
+        run: challenge.isRunning ? () => challenge.send({ play: "wait" }) : undefined,
+      };
+    }
+    if (isAtEnd && onward) return { ...onward, run: onward.onSelect, quiet: challenge && !challenge.solved };
+    if (back !== undefined && next === undefined)
+      return { label: wording.span("chooseAgain"), run: () => this.#go(back) };
+    return { label: wording.span("next"), run: isAtEnd ? undefined : run, quiet: !!options };
+  }
+
+  #createChallenge(): Challenge | undefined {
+    const [{ file, engine }, intro] = [this.#options, this.#route.script.challenge];
+    return (
+      intro &&
+      new Challenge({
+        file,
+        intro,
+        engine,
+        wording: this.#wording,
+        inputs: this.#inputs,
+        onVerdict: () => {
+          this.#showNavigation();
+          if (this.#options.layout === "page")
+            this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
+        },
+        onTurn: ({ clip, goals, seconds }, moves, onRest) => {
+          if (!this.#route.isChallenge) return;
+          this.#view.goals.show(goals, this.#wording);
+          this.#keepingFocus(() => this.#playClips([clip], moves, seconds, onRest));
+        },
+      })
+    );
+  }
+
+  #chooseSheet(): SceneSheet | undefined {
+    const { narrow, wide } = this.#sheets;
+    const width = Number.parseFloat(getComputedStyle(this.#view.pictures.element).width);
+    const needed = (wide?.width ?? Infinity) * (this.#options.layout === "page" ? MIN_WIDE_SCALE : 1);
+    return this.element.isConnected ? (width < needed ? (narrow ?? wide) : (wide ?? narrow)) : undefined;
+  }
+
+  #onResize(): void {
+    if (this.#isClosed || !this.element.isConnected) return;
+    if (this.#chooseSheet() !== this.#sheet) this.#draw(false);
+    this.#view.pictures.fit();
+    if (!this.#isMoving) this.#keepingFocus(() => this.#view.actions.place());
+  }
+
+  #draw(animates: boolean): void {
+    const [{ scene, index }, challenge, sheet] = [this.#route, this.#activeChallenge, this.#chooseSheet()];
+    const motions = sheet?.scenes[index];
+    this.#sheet = sheet;
+    if (!sheet || !motions) return;
+    this.element.style.setProperty("--sheet-height", `${sheet.height + (this.#route.script.variants?.[1] ? 44 : 0)}px`);
+    if (!challenge?.isRunning) {
+      const clips = motions.map((beats) => ({ groups: sheet.groups, beats: animates ? beats : blendTo(beats) }));
+      const choices = (scene.options ?? []).map((option) => ({
+        ...option,
+        tried: !option.main && this.#route.hasVisited(option.scene) ? this.#wording.text("tried") : undefined,
+        run: () => this.#go(option.scene),
+      }));
+      this.#view.goals.show(scene.goals ?? [], this.#wording);
+      this.#playClips(clips, choices, scene.seconds);
+    }
+    const { width = 0, height } = motions[0]?.at(-1) ?? {};
+    challenge?.show(this.#options.layout === "page" ? { width, height } : { width });
+  }
+
+  #playClips(clips: Clip[], actions: Action[], seconds: number, onRest?: () => void): void {
+    const [view, { scene, script, isChallenge }] = [this.#view, this.#route];
+    this.#isMoving = true;
+    view.actions.show(actions, !isChallenge);
+    view.pictures.show(
+      {
+        clips,
+        labels: script.variants,
+        sideBySide: (this.#sheet?.columns ?? 1) > 1,
+        current: scene.variant,
+        controls: [...actions, ...(scene.question?.answers ?? [])].map(({ on }) => on),
+        onProgress: (progress) => {
+          view.goals.reach(progress?.position ?? Infinity);
+          view.showTime(progress?.seconds ?? seconds);
+          if (progress) return;
+          this.#isMoving = false;
+          view.actions.place();
+          onRest?.();
+        },
+      },
+      this.#wording,
+    );
+  }
+
+  #emitStep(): void {
+    const { page, pages, scene } = this.#route;
+    this.#emit("step", { step: page, steps: pages - 1, complete: true, seconds: scene.seconds });
+  }
+
+  /** Listeners run later, so that they can call the player. */
+  #emit(type: string, detail: unknown): void {
+    queueMicrotask(() => this.#isClosed || this.#options.emit(type, detail));
+  }
+}

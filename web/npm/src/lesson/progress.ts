@@ -1,0 +1,100 @@
+// A reader's progress, in `localStorage`. Each lesson has its own key, so tabs do not overwrite each other.
+import { button, create } from "../element/dom.js";
+import { between, flag, list, object, oneOf, string } from "./check.js";
+import { type Strings, Wording } from "./strings.js";
+
+const FILE_NAME = "kubeloupe-progress.json";
+const MAX_FILE_BYTES = 1_000_000;
+
+export interface LessonProgress {
+  /** The current step of the main line, from 0. */
+  page: number;
+  completed: boolean;
+}
+
+export interface ProgressOptions {
+  lessons: readonly { id: string; title: string }[];
+  lang: string;
+  strings?: Strings | undefined;
+  onImport(): void;
+}
+
+const key = (id: string) => `kubeloupe.lesson.${id}`;
+const progressFile = object({
+  kubeloupeProgress: oneOf(1),
+  lessons: list(object({ id: string, page: between(0, 1000), completed: flag })),
+});
+
+/** The records that the browser refused to store. They last for this visit. */
+const unsaved = new Map<string, string>();
+
+/** A missing or damaged record counts as no progress. */
+export function loadProgress(id: string): LessonProgress {
+  try {
+    const { page, completed } = JSON.parse(unsaved.get(id) ?? localStorage.getItem(key(id)) ?? "{}");
+    return { page: Number.isInteger(page) && page > 0 ? page : 0, completed: completed === true };
+  } catch {
+    return { page: 0, completed: false };
+  }
+}
+
+/** A completed lesson stays completed. */
+export function saveProgress(id: string, { page, completed }: LessonProgress): void {
+  const record = JSON.stringify({ page, completed: completed || loadProgress(id).completed });
+  try {
+    localStorage.setItem(key(id), record);
+    unsaved.delete(id);
+  } catch {
+    unsaved.set(id, record);
+  }
+}
+
+/** The id of a lesson that has no name: the CRC-32 of its text. */
+export function fileId(text: string): string {
+  let crc = -1;
+  for (const byte of new TextEncoder().encode(text)) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return `file-${(~crc >>> 0).toString(16).padStart(8, "0")}`;
+}
+
+/** The buttons that export and import progress as a file. An import never loses progress. */
+export function progressButtons({ lessons, lang, strings, onImport }: ProgressOptions): HTMLElement {
+  const wording = new Wording(lang, strings);
+  const status = create("span", { role: "status" });
+  const input = create("input", { type: "file", accept: ".json,application/json", hidden: "" });
+  const download = () => {
+    const records = lessons.map(({ id, title }) => ({ id, title, ...loadProgress(id) }));
+    const json = JSON.stringify({ kubeloupeProgress: 1, lessons: records }, undefined, 2);
+    const href = URL.createObjectURL(new Blob([json], { type: "application/json" }));
+    create("a", { href, download: FILE_NAME }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  };
+  input.addEventListener("change", async () => {
+    const file = input.files?.[0];
+    if (!file) return;
+    const records = await readRecords(file);
+    input.value = "";
+    if (!records) return status.replaceChildren(wording.span("importInvalid", { name: file.name }));
+    const known = records.filter((record) => lessons.some(({ id }) => id === record.id));
+    for (const { id, page, completed } of known)
+      saveProgress(id, { page: Math.max(page, loadProgress(id).page), completed });
+    status.replaceChildren(wording.span("imported", { count: known.length, total: records.length }));
+    onImport();
+  });
+  const buttons = [
+    button("export", wording.span("export"), download),
+    button("import", wording.span("import"), () => input.click()),
+  ];
+  return create("div", { class: "loupe-progress" }, ...buttons, input, status);
+}
+
+async function readRecords(file: File): Promise<(LessonProgress & { id: string })[] | undefined> {
+  try {
+    const content = file.size <= MAX_FILE_BYTES && JSON.parse(await file.text());
+    return progressFile(content) === undefined ? content.lessons : undefined;
+  } catch {
+    return undefined;
+  }
+}

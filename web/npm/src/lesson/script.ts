@@ -1,0 +1,35 @@
+// Gives figures and lessons one form: a script of scenes, and a sheet of pictures for each width.
+import type { Beat, Sheet } from "../figure-types.js";
+import type { FrameFile, RichText, SceneSheet, Script, Width } from "./types.js";
+
+/** The time to blend two pictures that have no motion between them. */
+const BLEND_MS = 350;
+
+export const plain = (text: RichText | undefined): string => text?.spans.map((span) => span.text).join("") ?? "";
+
+/** A file without a lesson is a line of scenes. */
+export function scriptOf({ lesson, frames, lang }: FrameFile): Script {
+  const scenes = frames.map(({ caption, position, seconds }, step) => ({
+    text: { lang, spans: [{ text: caption }] },
+    step,
+    position,
+    seconds,
+    next: step + 1 < frames.length ? step + 1 : undefined,
+  }));
+  return lesson ?? { lang, scenes };
+}
+
+export function sheetOf(file: FrameFile, width: Width): SceneSheet | undefined {
+  const sheet: Sheet | undefined = file[width];
+  if (!sheet || file.lesson) return sheet as SceneSheet | undefined;
+  const still = { width: sheet.width, height: sheet.height, millis: BLEND_MS, elapses: false, position: 0, seconds: 0 };
+  const scenes = sheet.frames.map((groups, frame) => {
+    const motion = file.motion?.[width][frame - 1];
+    return [motion?.length ? motion : [{ ...still, groups }]];
+  });
+  return { ...sheet, columns: 1, scenes };
+}
+
+/** One beat that leads straight to the last picture of a motion. */
+export const blendTo = (beats: readonly Beat[], millis = BLEND_MS): Beat[] =>
+  beats.slice(-1).map((beat) => ({ ...beat, millis, elapses: false }));

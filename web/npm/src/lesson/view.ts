@@ -1,0 +1,139 @@
+// The elements of the player. `player.ts` decides what they show.
+import { button, create } from "../element/dom.js";
+import { Actions } from "./actions.js";
+import { Goals } from "./goals.js";
+import { Navigation } from "./navigation.js";
+import { Pictures } from "./pictures.js";
+import { plain } from "./script.js";
+import type { StringKey, Wording } from "./strings.js";
+import { richText } from "./text.js";
+import type { RichText, Scene, Script } from "./types.js";
+
+export interface ViewOptions {
+  script: Script;
+  wording: Wording;
+  isPage: boolean;
+  /** A lesson has a heading and Restart. A figure has Play instead. */
+  heading: boolean;
+  kicker: string | undefined;
+  hasClock: boolean;
+  onActivate(subject: string): void;
+  onBack(): void;
+  onPlay(): void;
+  onRestart(): void;
+  onTry: (() => void) | undefined;
+}
+
+export class View {
+  readonly titles: HTMLElement[];
+  readonly body: HTMLElement[];
+  readonly pictures: Pictures;
+  readonly actions: Actions;
+  readonly navigation: Navigation;
+  readonly goals = new Goals();
+  /** Holds the prompt of a challenge. */
+  readonly below = create("div", { class: "below" });
+  /** Holds the answers of a question, or the controls of a challenge. */
+  readonly details = create("div", { class: "details" });
+  readonly status = create("div", { role: "status" });
+  readonly #kind = create("p", { class: "kind" });
+  readonly #caption = create("p", { class: "caption", part: "caption" });
+  readonly #command = create("pre", { class: "command" });
+  readonly #time = create("span", {});
+  readonly #text: HTMLElement;
+  readonly #play: HTMLElement;
+  readonly #try: HTMLElement;
+  readonly #options: ViewOptions;
+
+  constructor(options: ViewOptions) {
+    const { script, wording, isPage, heading, kicker, hasClock, onTry } = options;
+    this.#options = options;
+    this.pictures = new Pictures(isPage, options.onActivate);
+    this.actions = new Actions(this.pictures);
+    this.#play = button("play", wording.span("play"), options.onPlay);
+    this.#try = button("try", wording.span(heading ? "workbench" : "try"), () => onTry?.());
+    this.#try.hidden = !onTry;
+    const clock = create("span", { class: "clock", role: "timer", ...wording.label("clock") }, this.#time);
+    clock.hidden = !hasClock;
+    const restart = button("restart", "", options.onRestart);
+    restart.title = restart.ariaLabel = wording.text("restart");
+    this.navigation = heading
+      ? new Navigation(wording, options.onBack, [], [restart])
+      : new Navigation(wording, options.onBack, [this.#play], [clock, this.#try]);
+
+    const [title, question] = script.question ? [script.title, script.question] : [undefined, script.title];
+    const titles = create(
+      "div",
+      { class: "titles" },
+      create("p", { class: "note" }, kicker ?? "", kicker && title ? " · " : "", title ? richText(title) : ""),
+      question ? create(isPage ? "h1" : "p", { class: "title" }, richText(question)) : "",
+    );
+    this.titles = heading ? [titles, clock] : [];
+
+    const announced = create("div", { "aria-live": "polite", "aria-atomic": "true" }, this.#kind, this.#caption);
+    const current = create(
+      "div",
+      { class: "words" },
+      announced,
+      this.#command,
+      this.goals.element,
+      this.actions.element,
+      this.details,
+      this.status,
+      heading ? this.#try : "",
+    );
+    this.#text = create(
+      "div",
+      isPage ? { class: "captions", tabindex: "0" } : { class: "captions" },
+      current,
+      ...this.#spacers(),
+    );
+    const panel = create("div", { class: "panel" }, this.#text, this.navigation.element);
+    this.body = [this.pictures.element, this.below, panel];
+  }
+
+  /** `command` is what the reader's choice stood for. */
+  showCaption(kind: StringKey | undefined, text: RichText, command = ""): void {
+    const { wording, script, heading } = this.#options;
+    this.#kind.replaceChildren(kind && heading ? wording.span(kind) : "");
+    this.#caption.replaceChildren(richText(text, script.terms));
+    this.#command.textContent = command;
+    this.#text.scrollTop = 0;
+  }
+
+  showTime(seconds: number): void {
+    const text = this.#options.wording.duration(seconds);
+    if (this.#time.textContent !== text) this.#time.textContent = text;
+  }
+
+  showPlaying(isPlaying: boolean): void {
+    this.#play.replaceChildren(this.#options.wording.span(isPlaying ? "pause" : "play"));
+  }
+
+  /** A lesson offers the workbench only at its end. */
+  showEnd(isAtEnd: boolean): void {
+    const { heading, onTry } = this.#options;
+    this.#try.hidden = !onTry || (heading && !isAtEnd);
+  }
+
+  /** Invisible copies of the captions share a grid cell with the current one, so that stepping moves no button. */
+  #spacers(): HTMLElement[] {
+    const { script, heading } = this.#options;
+    const commands = new Map(
+      script.scenes.flatMap(({ options = [] }) => options.map((one) => [one.scene, one.command])),
+    );
+    const copy = (name: string, text: string | undefined) =>
+      text ? create("p", { "data-copy": name, "data-text": text }) : "";
+    const spacer = ({ text, goals = [], options, question }: Scene, index: number) =>
+      question || index === script.challenge?.scene
+        ? []
+        : create(
+            "div",
+            { class: "spacer" },
+            create("div", {}, copy("kind", options && heading ? "." : ""), copy("caption", plain(text))),
+            copy("command", commands.get(index)),
+            goals.length > 0 ? create("div", {}, ...goals.map((goal) => copy("goal", plain(goal.text)))) : "",
+          );
+    return script.scenes.flatMap(spacer);
+  }
+}
