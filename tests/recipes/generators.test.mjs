@@ -29,6 +29,15 @@ const GENERATORS = {
     routesInBrowser: true,
     darkSwitch: [".VPNavBarAppearance button"],
   },
+  starlight: {
+    article: "src/content/docs/deletion.md",
+    command: () => [join(TOOLS, ".bin/astro"), "build", "--outDir", "out"],
+    address: "deletion/",
+    // A site below a base path covers the root too, and saves a build.
+    bases: ["/team/handbook/"],
+    routesInBrowser: false,
+    darkSwitch: ["header starlight-theme-select select"],
+  },
   mkdocs: {
     article: "docs/deletion/index.md",
     assets: "docs/kubeloupe",
@@ -78,12 +87,24 @@ async function createSite(t, name, edit) {
   return site;
 }
 
-for (const [name, { address, article, assets, command, darkSwitch, routesInBrowser }] of Object.entries(GENERATORS)) {
-  const build = (site, url) => run(site, command(url), { BASE_PATH: url.pathname, SITE_URL: url.href });
+for (const [name, generator] of Object.entries(GENERATORS)) {
+  const {
+    address,
+    article,
+    assets,
+    bases = ["/", "/team/handbook/"],
+    command,
+    darkSwitch,
+    routesInBrowser,
+  } = generator;
+  const build = (site, url) =>
+    run(site, command(url), { BASE_PATH: url.pathname, SITE_URL: url.href, ASTRO_TELEMETRY_DISABLED: "1" });
 
-  for (const base of ["/", "/team/handbook/"]) {
+  for (const base of bases) {
     test(`${name}: figures work in a site at ${base}`, async (t) => {
-      const site = await createSite(t, name, (text) => text.replace(/^title: .*/m, () => `title: '${TITLE}'`));
+      const site = await createSite(t, name, (text) =>
+        text.replace(/^title: A dependent .*/m, () => `title: '${TITLE}'`),
+      );
       // The first entry keeps the server from falling back to the package in the checkout.
       const folders = {
         "/kubeloupe/": join(site, base === "/" ? "out/kubeloupe/" : "none/"),
@@ -114,7 +135,9 @@ for (const [name, { address, article, assets, command, darkSwitch, routesInBrows
         assert.equal(await paintedTheme(own), "light");
         await page.evaluate(() => scrollTo(0, 0));
         for (const control of darkSwitch) {
-          await page.locator(control).click();
+          await (control.endsWith(" select")
+            ? page.locator(control).selectOption("dark")
+            : page.locator(control).click());
         }
         await eventuallyEqual(() => paintedTheme(own), "dark");
         await openPlayer(own);
@@ -130,7 +153,8 @@ for (const [name, { address, article, assets, command, darkSwitch, routesInBrows
 
   if (assets === undefined) {
     test(`${name}: a failed expectation fails the build with file and line`, async (t) => {
-      const edit = (text) => `---\ndescription: Front matter\n---\n\n${text.replace("fate: deleted", "fate: stuck")}`;
+      const frontMatter = (text) => (text.startsWith("---") ? "" : "---\ndescription: Front matter\n---\n\n");
+      const edit = (text) => frontMatter(text) + text.replace("fate: deleted", "fate: stuck");
       const site = await createSite(t, name, edit);
       const lines = (await readFile(join(site, article), "utf8")).split("\n");
       const line = lines.findIndex((text) => text.includes("fate: stuck")) + 1;

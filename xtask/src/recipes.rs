@@ -11,9 +11,10 @@ use crate::{
 };
 
 /// The title of each test starts with one of these names and a colon.
-const CASES: [&str; 8] = [
+const CASES: [&str; 9] = [
     "docusaurus",
     "vitepress",
+    "starlight",
     "mkdocs",
     "hugo",
     "mdbook",
