@@ -7,7 +7,9 @@ mod timeline;
 mod view_names;
 
 pub use deletion::KeySteps;
-pub(crate) use deletion::{Check, ObjectRecord, finalizers, is_visible_write, verb_name};
+pub(crate) use deletion::{
+    Check, ObjectRecord, finalizers, is_visible_write, switched_off_controller, verb_name,
+};
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;
 pub(crate) use timeline::Importance;
@@ -24,6 +26,17 @@ pub fn names() -> impl Iterator<Item = &'static str> {
         .into_iter()
         .flatten()
         .copied()
+}
+
+/// Whether a subject or detail matches a pattern, in which `*` stands for any characters. An empty one matches all.
+pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
+    let mut parts = pattern.split('*');
+    let (Some(first), Some(last)) = (parts.next(), parts.next_back()) else {
+        return pattern.is_empty() || pattern == text;
+    };
+    text.strip_prefix(first)
+        .and_then(|rest| parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
+        .is_some_and(|rest| rest.ends_with(last))
 }
 
 /// Formats an object as the subject of an event.

@@ -97,7 +97,7 @@ struct Motion {
 }
 
 /// `<` is escaped, so that the text can be pasted into a `script` element.
-fn to_json(file: &impl Serialize) -> String {
+pub(crate) fn to_json(file: &impl Serialize) -> String {
     serde_json::to_string(file)
         .unwrap_or_default()
         .replace('<', "\\u003c")

@@ -1,3 +1,4 @@
+use crate::events::matches_wildcard;
 use crate::lens::Lens;
 
 /// The two widths of a figure.
@@ -69,5 +70,25 @@ impl From<Lens> for StoryOptions {
 impl Default for StoryOptions {
     fn default() -> Self {
         Lens::Deletion.into()
+    }
+}
+
+/// A lesson's adjustments to its pictures.
+#[derive(Clone, Default)]
+pub(crate) struct Appearance {
+    /// The kinds and subjects that the deletion view omits.
+    pub hide: Vec<String>,
+}
+
+impl Appearance {
+    pub(crate) fn hides(&self, subject: &str) -> bool {
+        self.hide.iter().any(|entry| Self::matches(entry, subject))
+    }
+
+    /// Whether an entry of `hide` names a subject or its kind.
+    pub(crate) fn matches(entry: &str, subject: &str) -> bool {
+        subject
+            .split_once(' ')
+            .is_some_and(|(kind, _)| kind == entry || matches_wildcard(entry, subject))
     }
 }

@@ -1,6 +1,6 @@
 //! The interface between a story and a view.
 
-use super::{FigureError, StoryOptions, Viewport};
+use super::{Appearance, FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};
 use crate::picture::{Clip, Drawing, Transition};
 use crate::recorder::RecordedStep;
@@ -46,6 +46,7 @@ pub(super) struct FinishedRun<'a> {
     pub file: &'a ScenarioFile,
     pub scenario: &'a Scenario,
     pub options: StoryOptions,
+    pub appearance: &'a Appearance,
     pub run: &'a mut Run<EventLog>,
     /// The story's key events. The view can change the list, but must not leave it empty.
     pub events: &'a mut Vec<KeyEvent>,

@@ -1,10 +1,11 @@
 use super::painter::{FinishedRun, Painter};
-use super::{FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
+use super::{Appearance, FigureError, StoryOptions, Viewport, Width, deletion, hash, nodes, workloads};
 use crate::events::{EventLog, KeyEvent};
 use crate::lens::Lens;
 use crate::picture::{Clip, Drawing};
 use crate::run::Run;
 use crate::scenario_file::ScenarioFile;
+use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ExpectationResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, run_scenario};
@@ -28,7 +29,9 @@ pub struct Story {
     options: StoryOptions,
     end: World,
     events: Vec<KeyEvent>,
-    painter: Rc<dyn Painter>,
+    pub(super) painter: Rc<dyn Painter>,
+    /// The time at each position.
+    pub(super) times: Rc<[Time]>,
 }
 
 impl Story {
@@ -43,6 +46,15 @@ impl Story {
         file: ScenarioFile,
         scenario: Arc<Scenario>,
         options: StoryOptions,
+    ) -> Result<Self, FigureError> {
+        Self::with_appearance(file, scenario, options, &Appearance::default())
+    }
+
+    pub(crate) fn with_appearance(
+        file: ScenarioFile,
+        scenario: Arc<Scenario>,
+        options: StoryOptions,
+        appearance: &Appearance,
     ) -> Result<Self, FigureError> {
         if !options.lens.applies_to(&scenario) {
             return Err(FigureError::NothingToShow(options.lens));
@@ -61,6 +73,7 @@ impl Story {
             file: &file,
             scenario: &scenario,
             options,
+            appearance,
             run: &mut run,
             events: &mut events,
         };
@@ -76,6 +89,7 @@ impl Story {
             scenario,
             options,
             end: run.world().clone(),
+            times: run.times().into(),
             events,
             painter,
         })

@@ -91,7 +91,7 @@ pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
     Some(body)
 }
 
-fn patch_command(cluster: &Cluster, key: ObjectKey, form: &str, body: &Value) -> String {
+pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, form: &str, body: &Value) -> String {
     format!(
         "kubectl patch {} --type={form} -p {}",
         target(cluster, key),

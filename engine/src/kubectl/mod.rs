@@ -20,6 +20,7 @@ mod select;
 mod strategic;
 
 pub use complete::{Completion, complete};
+pub(crate) use equivalent::patch_command;
 pub use equivalent::{delete_command, equivalent, patch_body, remove_finalizer_command};
 
 use args::{Args, Verb};

@@ -1,16 +1,22 @@
 //! A reader's work on a challenge.
 
+use super::action::{REACTION, duration, world_at};
+use super::compiled::GoalState;
+use super::cursor::Cursor;
 use super::overrides::ScenarioDraft;
+use super::text::Language;
 use super::{Challenge, GoalStatus, LessonError};
-use crate::figure::Story;
+use crate::figure::{Moment, Story};
 use crate::kubectl::{self, Completion, Context, Outcome};
 use kubeloupe_core::apiserver::Policy;
-use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::object::{Duration, Object, Time};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
+
+/// The time that a move takes if the reader controls the clock.
+pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 
 /// The challenge's scenario with the reader's commands and settings.
 ///
@@ -18,49 +24,75 @@ use std::rc::Rc;
 /// evaluated.
 #[derive(Clone)]
 pub struct Attempt {
-    challenge: Rc<Challenge>,
+    pub(super) challenge: Rc<Challenge>,
+    /// The picture, and the motion of the latest change.
+    pub(super) cursor: Cursor,
+    /// The virtual time since the reader last changed something.
+    pub(super) waited: Duration,
     chosen: Vec<usize>,
-    draft: ScenarioDraft,
-    story: Rc<Story>,
-    /// The state that commands see, if they run before the end of the story.
-    paused: Option<Rc<World>>,
+    /// The state that commands see.
+    world: Rc<World>,
     namespace: String,
     goals: Vec<GoalStatus>,
+    /// Whether every goal is met at the end of the run.
+    ends_well: bool,
 }
 
 impl Attempt {
     pub(super) fn new(challenge: Rc<Challenge>, chosen: Vec<usize>) -> Result<Self, LessonError> {
-        let draft = challenge.draft(&chosen)?;
-        Self::play(challenge, chosen, draft)
+        let cursor = Cursor::start(challenge.draft(&chosen)?)?;
+        let scenario = cursor.story.scenario();
+        let after_actions = scenario
+            .actions
+            .last()
+            .map_or(Time::START, |last| last.at + MOVE_TIME);
+        let clock = challenge
+            .wait
+            .map(|_| challenge.start_at.unwrap_or(after_actions));
+        Self::show(challenge, chosen, cursor, clock)
     }
 
-    fn play(challenge: Rc<Challenge>, chosen: Vec<usize>, draft: ScenarioDraft) -> Result<Self, LessonError> {
-        let story = draft.play(challenge.options)?;
-        let scenario: &Scenario = story.scenario();
-        let paused = challenge.commands_at.map(|time| {
-            let until = Until::Time(time.min(story.world().now()));
-            let mut run = ScenarioRun::owned(
-                Scenario {
-                    until,
-                    ..scenario.clone()
-                },
-                RunOptions::default(),
-            );
-            run.advance(u64::MAX);
-            Rc::new(run.world().clone())
+    /// Moves the picture to `clock`, or to the end of the run, and evaluates the goals there.
+    fn show(
+        challenge: Rc<Challenge>,
+        chosen: Vec<usize>,
+        mut cursor: Cursor,
+        clock: Option<Time>,
+    ) -> Result<Self, LessonError> {
+        match clock {
+            Some(time) => cursor.wait_until(time)?,
+            None => cursor.to = cursor.story.last_moment(),
+        }
+        let (story, scenario) = (&cursor.story, cursor.story.scenario());
+        let world = match clock.or(challenge.commands_at) {
+            Some(time) => world_at(scenario, time.min(story.world().now())),
+            None => story.world().clone(),
+        };
+        let goals = challenge.goals.iter().map(|goal| GoalStatus {
+            text: goal.text.clone(),
+            met: goal.is_met(story, cursor.to),
         });
+        let goals: Vec<_> = goals.collect();
+        let holds = || {
+            challenge
+                .goals
+                .iter()
+                .all(|goal| goal.is_met(story, story.last_moment()))
+        };
         Ok(Attempt {
-            goals: challenge.goals.iter().map(|goal| goal.evaluate(&story)).collect(),
+            ends_well: goals.iter().all(|goal| goal.met) && (clock.is_none() || holds()),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
-            story: story.into(),
+            world: world.into(),
+            waited: Duration(0),
+            goals,
             challenge,
             chosen,
-            draft,
-            paused,
+            cursor,
         })
     }
 
-    /// Runs a kubectl command, and then the cluster until nothing changes.
+    /// Runs a kubectl command, and then the cluster: for a second if the challenge has `wait`, and otherwise until
+    /// nothing changes.
     ///
     /// If the result exceeds a figure's limits, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
@@ -68,32 +100,89 @@ impl Attempt {
         if outcome.actions.is_empty() {
             return outcome;
         }
-        let mut draft = self.draft.clone();
+        let (mut draft, at) = self.next_change();
+        for action in &outcome.actions {
+            draft.act(String::new(), action.clone(), at);
+        }
+        self.continue_with(draft, false)
+            .map_or_else(|error| refusal(error, lang), |()| outcome)
+    }
+
+    /// Takes one entry of a solution: `wait`, the name of a move or of a setting's option, or a kubectl command.
+    /// Returns the command with its outcome, if there was one.
+    pub(super) fn take(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
+        let (challenge, input) = (self.challenge.clone(), input.trim());
+        let option = challenge
+            .settings
+            .iter()
+            .enumerate()
+            .find_map(|(index, setting)| {
+                Some((
+                    index,
+                    setting.options.iter().position(|option| option.name == input)?,
+                ))
+            });
+        let result = if let Some((setting, option)) = option {
+            self.choose(setting, option).map(|()| None)
+        } else if let Some(authored) = challenge.find_move(input) {
+            let (mut draft, at) = self.next_change();
+            authored.action.apply(&mut draft, at, lang).and_then(|outcome| {
+                if !outcome.failed {
+                    self.continue_with(draft, !authored.action.set.is_empty())?;
+                }
+                Ok(authored.action.command().map(|command| (command, outcome)))
+            })
+        } else if let Some((rest, default)) = wait_argument(input).zip(challenge.wait) {
+            let time = if rest.is_empty() {
+                Ok(default)
+            } else {
+                duration(String::new(), rest)
+            };
+            time.and_then(|time| self.wait(time)).map(|()| None)
+        } else if challenge.has_kubectl {
+            Ok(Some((input.to_owned(), self.run(input, lang))))
+        } else {
+            Err(LessonError::new("", |lang| {
+                tr!(lang, lesson_no_such_move).to_owned()
+            }))
+        };
+        result.unwrap_or_else(|error| Some((input.to_owned(), refusal(error, lang))))
+    }
+
+    fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
+        let (mut cursor, waited) = (self.cursor.clone(), Duration(self.waited.0 + duration.0));
+        cursor.rest();
+        let clock = self.now() + duration;
+        *self = Self::show(self.challenge.clone(), self.chosen.clone(), cursor, Some(clock))?;
+        self.waited = waited;
+        Ok(())
+    }
+
+    /// The scenario to add the reader's next change to, and the time of that change.
+    fn next_change(&self) -> (ScenarioDraft, Time) {
+        let mut draft = ScenarioDraft::clone(&self.cursor.draft);
+        if self.challenge.wait.is_some() {
+            return (draft, self.now() + REACTION);
+        }
         let at = self.challenge.commands_at.unwrap_or_else(|| {
             draft.remove("until");
             // Use the next whole second. An action at the current time would run before the controllers' last steps.
-            let seconds = (self.story.world().now() - Time::START).0 / Duration::from_secs(1).0;
+            let seconds = (self.story().world().now() - Time::START).0 / MOVE_TIME.0;
             Time::START + Duration::from_secs(seconds + 1)
         });
-        for mut action in outcome.actions.iter().cloned() {
-            action["at"] = at.to_string().into();
-            draft.add_action(String::new(), action);
+        (draft, at)
+    }
+
+    /// Plays a changed scenario. The motion starts at the picture, unless the change `rewrites` the past.
+    fn continue_with(&mut self, draft: ScenarioDraft, rewrites: bool) -> Result<(), LessonError> {
+        let (mut cursor, now) = (Cursor::start(draft)?, self.now());
+        cursor.rewinds = rewrites || self.challenge.commands_at.is_some();
+        if !cursor.rewinds {
+            cursor.from = cursor.story.moment_at(now);
         }
-        match Self::play(self.challenge.clone(), self.chosen.clone(), draft) {
-            Ok(attempt) => {
-                *self = attempt;
-                outcome
-            }
-            Err(mut error) => {
-                error.field.clear();
-                let note = tr!(lang, lesson_command_undone, cause = error.describe(lang));
-                Outcome {
-                    failed: true,
-                    notes: vec![note],
-                    ..Outcome::default()
-                }
-            }
-        }
+        let clock = self.challenge.wait.map(|_| now + MOVE_TIME);
+        *self = Self::show(self.challenge.clone(), self.chosen.clone(), cursor, clock)?;
+        Ok(())
     }
 
     /// Completes the last word of a command.
@@ -101,12 +190,12 @@ impl Attempt {
         kubectl::complete(self.context(lang), line)
     }
 
-    /// The commands that a click on a subject in the picture offers: deleting it, and removing each finalizer.
+    /// The commands that delete a subject in the picture, and that remove each of its finalizers.
     pub fn commands(&self, subject: &str) -> Vec<String> {
-        let (cluster, api) = (self.world().cluster(), self.world().api());
-        let object = ObjectRef::parse(subject)
-            .and_then(|reference| api.objects().find(|object| reference.matches(cluster, object)));
-        let Some(object) = object else { return Vec::new() };
+        let (cluster, api) = (self.world.cluster(), self.world.api());
+        let Some(object) = self.object(subject) else {
+            return Vec::new();
+        };
         let mut policies = vec![None];
         let mut references = api.objects().flat_map(|other| other.meta.owner_references.iter());
         if references.any(|reference| reference.uid == object.meta.uid) {
@@ -132,6 +221,7 @@ impl Attempt {
             let mut chosen = self.chosen.clone();
             chosen[setting] = option;
             *self = Self::new(self.challenge.clone(), chosen)?;
+            self.cursor.rewinds = true;
         }
         Ok(())
     }
@@ -141,9 +231,9 @@ impl Attempt {
         &self.chosen
     }
 
-    /// The run so far.
+    /// The run so far. If the challenge has `wait`, it continues past the reader's clock.
     pub fn story(&self) -> &Story {
-        &self.story
+        &self.cursor.story
     }
 
     /// The namespace of commands without `-n`.
@@ -156,26 +246,69 @@ impl Attempt {
         &self.goals
     }
 
-    /// Whether every goal is met.
+    /// Whether every goal is met, and stays met if the reader does nothing more.
     pub fn is_solved(&self) -> bool {
-        self.goals.iter().all(|goal| goal.met)
+        self.ends_well
     }
 
     /// The scenario as JSON, with the reader's commands as actions.
     pub fn scenario(&self) -> String {
-        self.story.file().text.clone()
+        self.story().file().text.clone()
     }
 
-    fn world(&self) -> &World {
-        self.paused.as_deref().unwrap_or(self.story.world())
+    /// The goals for the player. With `from`, each change since then has its position.
+    pub(super) fn goal_states(&self, from: Option<Moment>, language: &Language) -> Vec<GoalState> {
+        let cursor = Cursor {
+            from: from.unwrap_or(self.cursor.to),
+            ..self.cursor.clone()
+        };
+        let states = self
+            .challenge
+            .goals
+            .iter()
+            .map(|goal| goal.state(&cursor, language));
+        let is_final = !self.challenge.rewrites_past();
+        let states = states.map(|state| GoalState {
+            failed: state.failed && is_final,
+            ..state
+        });
+        states.collect()
+    }
+
+    pub(super) fn now(&self) -> Time {
+        self.cursor.event().time
+    }
+
+    pub(super) fn world(&self) -> &World {
+        &self.world
+    }
+
+    pub(super) fn object(&self, subject: &str) -> Option<&Object> {
+        let (reference, mut objects) = (ObjectRef::parse(subject)?, self.world.api().objects());
+        Some(objects.find(|object| reference.matches(self.world.cluster(), object))?)
     }
 
     fn context(&self, lang: Lang) -> Context<'_> {
         Context {
-            world: self.world(),
-            epoch: self.story.scenario().epoch,
+            world: &self.world,
+            epoch: self.story().scenario().epoch,
             namespace: &self.namespace,
             lang,
         }
+    }
+}
+
+/// The duration of `wait` or `wait 30s`, which is empty for the default.
+pub(super) fn wait_argument(input: &str) -> Option<&str> {
+    let (word, rest) = input.split_once(' ').unwrap_or((input, ""));
+    (word == "wait").then(|| rest.trim())
+}
+
+fn refusal(mut error: LessonError, lang: Lang) -> Outcome {
+    error.field.clear();
+    Outcome {
+        failed: true,
+        notes: vec![tr!(lang, lesson_command_undone, cause = error.describe(lang))],
+        ..Outcome::default()
     }
 }

@@ -1,20 +1,24 @@
 //! The exercise at the end of a lesson.
 
-use super::error::{check_length, check_unique, invalid_value, one_of, unknown_name};
-use super::format::{ChallengeSpec, Overrides, SettingSpec};
+use super::action::{duration, failure};
+use super::attempt::wait_argument;
+use super::error::{check_length, check_unique, one_of, requires, unknown_name};
+use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
 use super::goal::Goal;
+use super::moves::AuthoredMove;
 use super::overrides::ScenarioDraft;
 use super::{Attempt, LessonError, Text};
-use crate::figure::StoryOptions;
-use kubeloupe_core::object::Time;
+use crate::text::format_duration;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::Lang;
 
 pub(super) const FIELD: &str = "lesson.challenge";
 /// The length limit of each list in a challenge.
 const MAX_ENTRIES: usize = 12;
+const MAX_INPUTS: usize = 30;
 
-/// A task that the reader solves with kubectl commands, or by choosing settings.
+/// A task that the reader solves with moves and kubectl commands, or by choosing settings.
 #[derive(Clone)]
 pub struct Challenge {
     /// The instructions.
@@ -31,7 +35,13 @@ pub struct Challenge {
     pub wrong: Vec<Vec<String>>,
     pub(super) goals: Vec<Goal>,
     pub(super) commands_at: Option<Time>,
-    pub(super) options: StoryOptions,
+    /// The time that Wait takes, if the reader controls the clock.
+    pub(super) wait: Option<Duration>,
+    pub(super) start_at: Option<Time>,
+    pub(super) has_kubectl: bool,
+    pub(super) moves: Vec<AuthoredMove>,
+    /// One for each wrong solution.
+    pub(super) reasons: Vec<Option<Text>>,
     base: ScenarioDraft,
 }
 
@@ -69,40 +79,68 @@ impl From<SettingSpec> for Setting {
 }
 
 impl Challenge {
-    pub(super) fn new(
-        spec: ChallengeSpec,
-        mut base: ScenarioDraft,
-        options: StoryOptions,
-    ) -> Result<Self, LessonError> {
+    pub(super) fn new(spec: ChallengeSpec, mut base: ScenarioDraft) -> Result<Self, LessonError> {
         base.remove("actions");
         base.remove("expect");
         base.apply(format!("{FIELD}.set"), &spec.set)?;
-        let commands_at = spec.commands_at.map(|text| match parse_duration(&text) {
-            _ if !spec.settings.is_empty() => Err(one_of(FIELD, "commandsAt, settings")),
-            Some(duration) if duration.0 >= 0 => Ok(Time::START + duration),
-            _ => Err(invalid_value(format!("{FIELD}.commandsAt"), &text, "1s, 2m")),
-        });
+        let read_time = |key, text: &Option<String>| {
+            text.as_ref()
+                .map(|text| duration(format!("{FIELD}.{key}"), text))
+                .transpose()
+        };
+        let (wait, start_at) = (
+            read_time("wait", &spec.wait)?,
+            read_time("startAt", &spec.start_at)?,
+        );
+        let commands_at = read_time("commandsAt", &spec.commands_at)?;
+        let has_settings = !spec.settings.is_empty();
+        if u8::from(has_settings) + u8::from(wait.is_some()) + u8::from(commands_at.is_some()) > 1 {
+            return Err(one_of(FIELD, "commandsAt, settings, wait"));
+        } else if has_settings && !spec.moves.is_empty() {
+            return Err(one_of(FIELD, "moves, settings"));
+        } else if start_at.is_some() && wait.is_none() {
+            return Err(requires(format!("{FIELD}.startAt"), "wait"));
+        }
+        check_length(&format!("{FIELD}.moves"), spec.moves.len(), 0..=MAX_ENTRIES)?;
+        let moves = spec.moves.iter().enumerate();
+        let moves = moves.map(|(index, spec)| AuthoredMove::new(format!("{FIELD}.moves[{index}]"), spec));
         let mut challenge = Challenge {
             task: spec.task,
             hint: spec.hint,
             why: spec.why,
             settings: spec.settings.into_iter().map(Setting::from).collect(),
             right: spec.right,
-            wrong: spec.wrong,
+            wrong: Vec::new(),
             goals: Vec::new(),
-            commands_at: commands_at.transpose()?,
-            options,
+            commands_at: commands_at.map(|time| Time::START + time),
+            wait,
+            start_at: start_at.map(|time| Time::START + time),
+            has_kubectl: !has_settings && spec.kubectl != Some(false),
+            moves: moves.collect::<Result<_, _>>()?,
+            reasons: Vec::new(),
             base,
         };
+        for (index, value) in spec.wrong.iter().enumerate() {
+            let field = format!("{FIELD}.wrong[{index}]");
+            let (inputs, why) = match value.is_object() {
+                true => parse_at(&field, value).map(|MistakeSpec { inputs, why }| (inputs, why))?,
+                false => (parse_at(&field, value)?, None),
+            };
+            challenge.wrong.push(inputs);
+            challenge.reasons.push(why);
+        }
+        check_unique(
+            &format!("{FIELD}.moves"),
+            challenge.moves.iter().map(|one| &one.name),
+        )?;
         challenge.validate_settings()?;
         challenge.validate_solutions()?;
-        check_length(&format!("{FIELD}.goals"), spec.goals.len(), 1..=MAX_ENTRIES)?;
-        let scenario = challenge.draft(&challenge.defaults())?.read()?;
-        for (index, goal) in spec.goals.into_iter().enumerate() {
-            challenge
-                .goals
-                .push(Goal::new(&format!("{FIELD}.goals[{index}]"), goal, &scenario)?);
-        }
+        challenge.goals = Goal::list(
+            FIELD,
+            &spec.goals,
+            1,
+            &challenge.draft(&challenge.defaults())?.read()?,
+        )?;
         Ok(challenge)
     }
 
@@ -132,8 +170,54 @@ impl Challenge {
         lines.collect()
     }
 
+    /// The first right solution as the reader sees it. Waits in a row are added up.
+    pub(super) fn solution_lines(&self) -> Vec<Text> {
+        if !self.settings.is_empty() {
+            let line = |index: usize| Text::literal(|lang| self.solution(lang).swap_remove(index));
+            return (0..self.settings.len()).map(line).collect();
+        }
+        let wait = |input: &String| Some(parse_duration(wait_argument(input)?).unwrap_or(self.wait?));
+        let runs = self.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
+        let lines = runs.map(|inputs| match self.find_move(&inputs[0]) {
+            Some(authored) => match authored.on.as_deref().filter(|_| authored.name.contains(' ')) {
+                Some(subject) => authored.label.about(subject),
+                None => authored.label,
+            },
+            None if wait(&inputs[0]).is_some() => {
+                let total = Duration(inputs.iter().filter_map(wait).map(|time| time.0).sum());
+                Text::literal(|lang| tr!(lang, lesson_solution_wait, time = format_duration(lang, total)))
+            }
+            None => Text::code(&inputs[0]),
+        });
+        lines.collect()
+    }
+
+    /// Plays a solution. A failed command is an error even in a wrong solution, which would otherwise pass because of
+    /// a typo.
+    pub(super) fn try_solution(&self, solution: &[String], lang: Lang) -> Result<Attempt, String> {
+        let attempt = Attempt::new(self.clone().into(), self.chosen_by(solution));
+        let mut attempt = attempt.map_err(|error| error.describe(lang))?;
+        for input in solution.iter().filter(|_| self.settings.is_empty()) {
+            if let Some((command, outcome)) = attempt.take(input, lang).filter(|(_, outcome)| outcome.failed)
+            {
+                return Err(failure(&command, &outcome, lang));
+            }
+        }
+        Ok(attempt)
+    }
+
+    pub(super) fn find_move(&self, input: &str) -> Option<AuthoredMove> {
+        self.moves.iter().find_map(|authored| authored.resolve(input))
+    }
+
+    /// Whether a later move can change what has already happened.
+    pub(super) fn rewrites_past(&self) -> bool {
+        let has_overrides = self.moves.iter().any(|authored| !authored.action.set.is_empty());
+        has_overrides || self.commands_at.is_some() || !self.settings.is_empty()
+    }
+
     /// For each setting, the option that `solution` names, or the default.
-    pub(super) fn chosen_by(&self, solution: &[String]) -> Vec<usize> {
+    fn chosen_by(&self, solution: &[String]) -> Vec<usize> {
         let named = |setting: &Setting| {
             setting
                 .options
@@ -191,7 +275,13 @@ impl Challenge {
             check_length(&format!("{FIELD}.{key}"), solutions.len(), min..=MAX_ENTRIES)?;
             for (index, solution) in solutions.iter().enumerate() {
                 let field = format!("{FIELD}.{key}[{index}]");
-                check_length(&field, solution.len(), 1..=MAX_ENTRIES)?;
+                check_length(&field, solution.len(), 1..=MAX_INPUTS)?;
+                if self.wait.is_none()
+                    && self.settings.is_empty()
+                    && solution.iter().any(|input| wait_argument(input).is_some())
+                {
+                    return Err(requires(field, "wait"));
+                }
                 let unknown = solution
                     .iter()
                     .find(|&name| !self.option_names().any(|known| known == name));

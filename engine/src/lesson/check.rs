@@ -1,12 +1,17 @@
 //! Validates a lesson for its author, as `kubeloupe run` does.
 
 use super::challenge::FIELD;
-use super::format::{Outline, parse};
+use super::cursor::Cursor;
+use super::format::{Outline, Overrides, parse};
+use super::goal::expect;
 use super::pattern::Pattern;
-use super::{Attempt, Challenge, Lesson, LessonError, play_variants, split};
+use super::script::{play_variants, split};
+use super::text::Language;
+use super::warnings::{Vocabulary, run_doubts};
+use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
 use kubeloupe_formats::Source;
-use kubeloupe_formats::scenario::locate;
+use kubeloupe_formats::scenario::{Expectation, Scenario, locate};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
@@ -14,7 +19,7 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Report {
     pub title: String,
-    /// The captions, the answer to each prediction, and the result of each solution.
+    /// The captions, the answer to each prediction, and the result of each option and solution.
     pub checks: Vec<Check>,
 }
 
@@ -30,102 +35,190 @@ pub struct Check {
     pub message: String,
 }
 
-/// Reads a lesson, answers its predictions and runs its solutions.
+/// A [`Report`] with warnings, and with the runs that were checked.
+#[derive(Serialize)]
+#[non_exhaustive]
+pub struct Review {
+    pub title: String,
+    pub checks: Vec<Check>,
+    pub warnings: Vec<Warning>,
+    pub runs: Vec<CheckedRun>,
+}
+
+/// The run of an option or a solution.
+#[derive(Serialize)]
+#[non_exhaustive]
+pub struct CheckedRun {
+    /// The path of the option or solution.
+    pub field: String,
+    /// The top-level scenario fields that differ from the file. `null` stands for a removed field.
+    pub set: Overrides,
+}
+
+/// Reads a lesson, answers its predictions and runs its options and solutions.
 pub fn check(source: Source<'_>, lang: Lang) -> Result<Report, LessonError> {
-    let lesson = Lesson::read(source)?;
-    let mut checks = Vec::new();
-    let mut add = |field: String, ok, message| {
-        checks.push(Check {
-            ok,
-            line: locate(source, &field).line,
-            field,
-            message,
-        });
-    };
-    let captions = lesson
-        .steps
-        .iter()
-        .filter(|step| step.prediction.is_none())
-        .count();
-    add(
-        "lesson.steps".to_owned(),
-        true,
-        tr!(lang, lesson_check_captions, count = captions),
-    );
-    for (index, step) in lesson.steps.iter().enumerate() {
-        let Some(prediction) = &step.prediction else {
-            continue;
+    review(source, lang).map(|Review { title, checks, .. }| Report { title, checks })
+}
+
+/// Like [`check()`], and also looks for misspellings.
+pub fn review(source: Source<'_>, lang: Lang) -> Result<Review, LessonError> {
+    Script::read(source, None)?.review(lang)
+}
+
+impl Script {
+    /// See [`review`].
+    pub fn review(&self, lang: Lang) -> Result<Review, LessonError> {
+        let (source, language) = (self.source(), self.language(lang.tag()));
+        let (mut checks, mut runs) = (Vec::new(), Vec::<(String, Cursor)>::new());
+        let mut add = |field: &str, ok, message| {
+            let (line, field) = (locate(source, field).line, field.to_owned());
+            checks.push(Check {
+                ok,
+                field,
+                line,
+                message,
+            });
         };
-        let correct = prediction.choices.iter().filter(|choice| choice.correct);
-        let labels: Vec<_> = correct.map(|choice| choice.label.plain(lang)).collect();
-        let (question, answer) = (step.text.plain(lang), labels.join(lang.comma()));
-        let message = tr!(
-            lang,
-            lesson_check_answer,
-            question = question,
-            count = labels.len(),
-            answer = answer
+        let captions = self
+            .scenes
+            .iter()
+            .filter(|scene| scene.prediction.is_none())
+            .count();
+        add(
+            "lesson.steps",
+            true,
+            tr!(lang, lesson_check_captions, count = captions),
         );
-        add(format!("lesson.steps[{index}]"), true, message);
-    }
-    if let Some(challenge) = &lesson.challenge {
-        if challenge
-            .start()
-            .map_err(|error| error.locate(source))?
-            .is_solved()
+        for (scene, prediction) in self
+            .scenes
+            .iter()
+            .filter_map(|scene| Some((scene, scene.prediction.as_ref()?)))
         {
-            add(
-                format!("{FIELD}.goals"),
-                false,
-                tr!(lang, lesson_check_already_solved).to_owned(),
+            let correct = prediction.choices.iter().filter(|choice| choice.correct);
+            let labels: Vec<_> = correct.map(|choice| language.plain(&choice.label)).collect();
+            let (question, answer) = (language.plain(&scene.text), labels.join(lang.comma()));
+            let message = tr!(
+                lang,
+                lesson_check_answer,
+                question = question,
+                count = labels.len(),
+                answer = answer
             );
+            add(&scene.field, true, message);
         }
-        for (key, solutions, solves) in [
-            ("right", &challenge.right, true),
-            ("wrong", &challenge.wrong, false),
-        ] {
-            for (index, solution) in solutions.iter().enumerate() {
-                let field = format!("{FIELD}.{key}[{index}]");
-                match try_solution(challenge, solution, lang) {
-                    Ok(attempt) => add(
-                        field,
-                        attempt.is_solved() == solves,
-                        describe_goals(&attempt, lang),
-                    ),
-                    Err(message) => add(field, false, message),
+        for branch in &self.branches {
+            let (field, story) = (&branch.action.field, &branch.run.story);
+            let outcome = story.event_at(story.last_moment());
+            let label = language.plain(&branch.label);
+            add(
+                field,
+                true,
+                tr!(
+                    lang,
+                    lesson_setting_value,
+                    setting = label,
+                    option = outcome.caption(lang)
+                ),
+            );
+            runs.push((field.clone(), branch.run.clone()));
+        }
+        for failure in self.failed_options() {
+            add(&failure.field, false, failure.cause(lang).to_owned());
+        }
+        if let Some(challenge) = &self.challenge {
+            if challenge
+                .start()
+                .map_err(|error| error.locate(source))?
+                .is_solved()
+            {
+                add(
+                    &format!("{FIELD}.goals"),
+                    false,
+                    tr!(lang, lesson_check_already_solved).to_owned(),
+                );
+            }
+            for (key, solutions, solves) in [
+                ("right", &challenge.right, true),
+                ("wrong", &challenge.wrong, false),
+            ] {
+                for (index, solution) in solutions.iter().enumerate() {
+                    let field = format!("{FIELD}.{key}[{index}]");
+                    match challenge.try_solution(solution, lang) {
+                        Ok(attempt) => {
+                            add(
+                                &field,
+                                attempt.is_solved() == solves,
+                                describe_goals(&attempt, &language),
+                            );
+                            runs.push((field, attempt.cursor));
+                        }
+                        Err(message) => add(&field, false, message),
+                    }
                 }
             }
         }
-    }
-    Ok(Report {
-        title: lesson.title.plain(lang),
-        checks,
-    })
-}
-
-/// Plays a solution. A failed command is an error even in a wrong solution, which would otherwise pass because of a
-/// typo.
-fn try_solution(challenge: &Challenge, solution: &[String], lang: Lang) -> Result<Attempt, String> {
-    let attempt = Attempt::new(challenge.clone().into(), challenge.chosen_by(solution));
-    let mut attempt = attempt.map_err(|error| error.describe(lang))?;
-    for command in solution.iter().filter(|_| challenge.settings.is_empty()) {
-        let outcome = attempt.run(command, lang);
-        if outcome.failed {
-            let output = format!("{} {}", outcome.output, outcome.notes.join(" "));
-            return Err(tr!(
-                lang,
-                lesson_check_command_failed,
-                command = command,
-                output = output.trim()
-            ));
+        let (mut vocabulary, mut doubts) = (Vocabulary::default(), self.doubts.clone());
+        for cursor in self.scenes[0]
+            .pictures
+            .iter()
+            .chain(runs.iter().map(|run| &run.1))
+        {
+            vocabulary.add(&cursor.story);
+            doubts.extend(run_doubts(&cursor.draft, cursor.story.scenario()));
         }
+        doubts.extend(vocabulary.doubts(self));
+        let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
+            field,
+            set: cursor.draft.changes_from(&self.base),
+        });
+        Ok(Review {
+            title: self.plain_title(&language),
+            checks,
+            warnings: Warning::list(doubts, source, lang),
+            runs: runs.collect(),
+        })
     }
-    Ok(attempt)
+
+    /// The entries of `expect` that do not hold, in the scenario and in its options.
+    pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
+        let scenario = self.base.read().map_err(|error| error.locate(self.source()))?;
+        let mut failures = failures("expect.objects", &scenario, &scenario.expectations);
+        failures.extend(self.failed_options());
+        Ok(Warning::list(failures, self.source(), lang))
+    }
+
+    fn failed_options(&self) -> Vec<LessonError> {
+        let lists = self.branches.iter().flat_map(|branch| {
+            let field = format!("{}.expect", branch.action.field);
+            failures(&field, branch.run.story.scenario(), &branch.expectations)
+        });
+        lists.collect()
+    }
 }
 
-fn describe_goals(attempt: &Attempt, lang: Lang) -> String {
-    let missed = attempt.goals().iter().filter(|goal| !goal.met);
-    let missed: Vec<_> = missed.map(|goal| goal.text.plain(lang)).collect();
+fn failures(field: &str, scenario: &Scenario, expectations: &[Expectation]) -> Vec<LessonError> {
+    let results = expect(scenario, expectations, u64::MAX).into_iter().enumerate();
+    let failures = results.filter(|(_, result)| !result.ok).map(|(index, result)| {
+        LessonError::new(format!("{field}[{index}]"), |lang| {
+            let (object, expected, actual) = (&result.reference, &result.expected, &result.actual);
+            tr!(
+                lang,
+                lesson_check_expectation,
+                object = object,
+                expected = expected,
+                actual = actual
+            )
+        })
+    });
+    failures.collect()
+}
+
+fn describe_goals(attempt: &Attempt, language: &Language) -> String {
+    let (lang, missed) = (language.labels, attempt.goals().iter().filter(|goal| !goal.met));
+    let missed: Vec<_> = missed.map(|goal| language.plain(&goal.text)).collect();
+    if missed.is_empty() && !attempt.is_solved() {
+        return tr!(lang, lesson_turn_unsettled).to_owned();
+    }
     tr!(
         lang,
         lesson_check_goals,
@@ -136,37 +229,44 @@ fn describe_goals(attempt: &Attempt, lang: Lang) -> String {
 
 /// Lists the events of a scenario as steps refer to them, with their times and default captions.
 ///
-/// The `lesson` section can be missing or unfinished. If it is valid, the events of its first right solution follow.
+/// The `lesson` section can be missing or unfinished. If it is valid, the events of each option and of its first right
+/// solution follow.
 pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError> {
-    let variants = split(source).and_then(|(draft, section)| {
-        let outline: Outline = parse(&section)?;
-        play_variants(&draft, outline.variants, outline.view.into())
-    });
     let mut lines = Vec::new();
-    for variant in variants.map_err(|error| error.locate(source))? {
-        lines.extend(variant.label.map(|_| format!("in: {}", variant.name)));
-        lines.extend(event_table(&variant.story, lang));
+    let variants = split(source).and_then(|(mut draft, section)| {
+        let outline: Outline = parse(&section)?;
+        draft.options = outline.view.into();
+        Ok((play_variants(&draft, &outline.variants)?, outline.variants))
+    });
+    let (cursors, variants) = variants.map_err(|error| error.locate(source))?;
+    for (index, cursor) in cursors.iter().enumerate() {
+        lines.extend(variants.get(index).map(|variant| format!("in: {}", variant.name)));
+        lines.extend(event_table(&cursor.story, 0, lang));
     }
-    if let Ok(Lesson {
-        challenge: Some(challenge),
-        ..
-    }) = Lesson::read(source)
-        && let Ok(attempt) = try_solution(&challenge, &challenge.right[0], lang)
+    let Ok(script) = Script::read(source, None) else {
+        return Ok(lines.join("\n"));
+    };
+    for branch in script.branches.iter().filter(|branch| !branch.action.is_empty()) {
+        lines.push(format!("{}:", branch.action.field));
+        lines.extend(event_table(&branch.run.story, branch.run.to.event + 1, lang));
+    }
+    if let Some(Ok(attempt)) =
+        (script.challenge).map(|challenge| challenge.try_solution(&challenge.right[0], lang))
     {
         lines.push(format!("{FIELD}.right[0]:"));
-        lines.extend(event_table(attempt.story(), lang));
+        lines.extend(event_table(attempt.story(), 0, lang));
     }
     Ok(lines.join("\n"))
 }
 
-fn event_table(story: &Story, lang: Lang) -> impl Iterator<Item = String> {
-    let patterns: Vec<_> = story
-        .events()
+fn event_table(story: &Story, first: usize, lang: Lang) -> impl Iterator<Item = String> {
+    let events = &story.events()[first..];
+    let patterns: Vec<_> = events
         .iter()
         .map(|event| Pattern::of(event).to_string())
         .collect();
     let width = patterns.iter().map(String::len).max().unwrap_or(0).min(60);
-    story.events().iter().zip(patterns).map(move |(event, pattern)| {
+    events.iter().zip(patterns).map(move |(event, pattern)| {
         format!(
             "{:>9}  {pattern:width$}  # {}",
             event.time.to_string(),

@@ -1,5 +1,6 @@
 //! Errors in lesson files.
 
+use kubeloupe_formats::error::nearest;
 use kubeloupe_formats::scenario::locate;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Source};
@@ -36,6 +37,18 @@ impl LessonError {
             self.line = locate(source, &self.field).line;
         }
         self
+    }
+
+    /// Names a field if the error has none.
+    pub(super) fn within(mut self, field: &str) -> Self {
+        if self.field.is_empty() {
+            field.clone_into(&mut self.field);
+        }
+        self
+    }
+
+    pub(super) fn cause(&self, lang: Lang) -> &str {
+        &self.messages[lang as usize]
     }
 
     /// Formats the error as `file:line: field: cause`. The cause can have several lines.
@@ -117,5 +130,22 @@ pub(super) fn unknown_name<'n>(field: &str, name: &str, known: impl Iterator<Ite
 pub(super) fn invalid_value(field: String, value: &str, examples: &str) -> LessonError {
     LessonError::new(field, |lang| {
         tr!(lang, lesson_invalid_value, value = value, examples = examples)
+    })
+}
+
+pub(super) fn not_allowed(field: String) -> LessonError {
+    LessonError::new(field, |lang| tr!(lang, lesson_not_allowed).to_owned())
+}
+
+/// The known name that `name` could be a misspelling of.
+pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k str> {
+    nearest(name, &Vec::from_iter(known.iter().map(String::as_str)))
+}
+
+/// A sentence to append to a message, or nothing if no known name is similar.
+pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
+    nearest_name(name, known).map_or_else(String::new, |name| {
+        let space = if lang == Lang::En { " " } else { "" };
+        space.to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
     })
 }

@@ -1,26 +1,38 @@
 //! The `lesson` section as it is written. The JSON Schema is generated from these types and their comments.
 
-use super::pattern::Pattern;
+use super::pattern::{Mark, Pattern};
+#[cfg(test)]
+use super::schema::{self, Either};
 use super::{LessonError, Text};
 use crate::Lens;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
-use serde_json::{Map, Value};
+use serde::de::{DeserializeOwned, Deserializer, Error};
+use serde_json::{Map, Value, json};
 use std::fmt;
 use std::num::NonZeroUsize;
 
 /// Top-level scenario fields that override those of the file.
 pub(super) type Overrides = Map<String, Value>;
 
-/// Captions, predictions and a challenge for this scenario.
+/// Captions, choices, predictions and a challenge for this scenario.
 #[derive(Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename = "Lesson", expecting = "a mapping")]
 pub(super) struct LessonSpec {
     /// The heading.
-    pub(super) title: Text,
+    pub(super) title: Option<Text>,
     /// The question that the lesson answers.
-    pub(super) question: Text,
+    pub(super) question: Option<Text>,
+    /// The language tag of plain strings, such as `de`.
+    #[serde(default)]
+    pub(super) lang: String,
+    /// Replacements for the player's own strings.
+    #[serde(default)]
+    #[cfg_attr(test, schemars(with = "std::collections::BTreeMap<String, Text>"))]
+    pub(super) strings: Map<String, Value>,
+    /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard.
+    #[serde(default)]
+    pub(super) hide: Vec<String>,
     /// The view that draws the scenario. The default is `deletion`.
     #[serde(default, deserialize_with = "View::deserialize")]
     #[cfg_attr(test, schemars(with = "View"))]
@@ -31,8 +43,8 @@ pub(super) struct LessonSpec {
     /// Up to three runs to show side by side.
     #[serde(default)]
     pub(super) variants: Vec<VariantSpec>,
-    /// Captions and predictions, in the order of their events.
-    pub(super) steps: Vec<StepSpec>,
+    /// Captions and predictions, in the order of their events. The default is the generated frames and captions.
+    pub(super) steps: Option<Vec<StepSpec>>,
     /// A final exercise that the simulator judges.
     pub(super) challenge: Option<ChallengeSpec>,
 }
@@ -82,8 +94,8 @@ pub(super) struct VariantSpec {
     expecting = "a mapping with `say` or `ask`"
 )]
 pub(super) struct StepSpec {
-    /// Moves the picture to the next matching event.
-    pub(super) at: Option<Pattern>,
+    /// Moves the picture to the next matching event, or to a time since the start.
+    pub(super) at: Option<Mark>,
     /// Moves to the nth next match of `at` instead.
     pub(super) nth: Option<NonZeroUsize>,
     /// The name of the variant that this step is about.
@@ -106,9 +118,57 @@ pub(super) struct StepSpec {
     /// Limits the prediction to the events before this one.
     pub(super) before: Option<Pattern>,
     /// The possible answers. For `all` and `next`, the default is the subjects in the picture.
-    pub(super) choices: Option<Vec<Scalar>>,
+    #[serde(default, deserialize_with = "answers")]
+    #[cfg_attr(test, schemars(with = "Option<Vec<Either<Scalar, AnswerSpec>>>"))]
+    pub(super) choices: Option<Vec<AnswerSpec>>,
     /// The explanation that follows the answer.
     pub(super) why: Option<Text>,
+    /// What the reader can do at this step.
+    pub(super) options: Option<Vec<OptionSpec>>,
+    /// Goals that are shown from this step until another step has `goals`.
+    pub(super) goals: Option<Vec<GoalSpec>>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename = "Answer")]
+pub(super) struct AnswerSpec {
+    /// The subject, time, count or detail.
+    pub(super) value: Scalar,
+    /// What the reader sees. The default is the value.
+    pub(super) label: Option<Text>,
+    /// Shown to a reader who gets this choice wrong.
+    pub(super) why: Option<Text>,
+}
+
+/// An option of a step, or a move of a challenge.
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename = "Option", expecting = "a mapping with `label`")]
+pub(super) struct OptionSpec {
+    /// For a move, the name that solutions refer to.
+    pub(super) name: Option<String>,
+    pub(super) label: Text,
+    /// The subject in the picture that offers it. In a move, `*` is a wildcard, and `$name` is the subject's name.
+    pub(super) on: Option<String>,
+    /// The commands that it runs.
+    #[serde(default, deserialize_with = "lines")]
+    #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
+    pub(super) kubectl: Vec<String>,
+    /// Scenario actions. Their `at` counts from the reader's choice.
+    #[serde(default)]
+    pub(super) actions: Vec<Map<String, Value>>,
+    /// Scenario fields to override. The run is played again from the start.
+    #[serde(default)]
+    pub(super) set: Overrides,
+    /// Delays the commands and actions, such as by `1s`.
+    pub(super) after: Option<String>,
+    /// The command that the reader sees. The default is `kubectl`.
+    pub(super) command: Option<String>,
+    /// For an option, entries as in the scenario's `expect.objects`, which must hold at the end of its run.
+    pub(super) expect: Option<Vec<Map<String, Value>>>,
+    /// A side branch that returns to the choice. An option without steps continues with the next step.
+    pub(super) steps: Option<Vec<StepSpec>>,
 }
 
 #[derive(Deserialize)]
@@ -127,6 +187,15 @@ pub(super) struct ChallengeSpec {
     pub(super) set: Overrides,
     /// Runs all commands at this time, such as `1s`, instead of after the scenario's actions.
     pub(super) commands_at: Option<String>,
+    /// Stops the clock. A move then takes a second, and Wait takes this long, such as `10s`.
+    pub(super) wait: Option<String>,
+    /// With `wait`, the time at which the reader starts. The default is a second after the last action.
+    pub(super) start_at: Option<String>,
+    /// If `false`, there is no prompt, and only `moves` are offered.
+    pub(super) kubectl: Option<bool>,
+    /// What the reader can do, besides kubectl commands.
+    #[serde(default)]
+    pub(super) moves: Vec<OptionSpec>,
     /// The conditions that a solution must meet.
     pub(super) goals: Vec<GoalSpec>,
     /// Settings that the reader chooses instead of typing kubectl commands.
@@ -136,11 +205,23 @@ pub(super) struct ChallengeSpec {
     pub(super) hint: Text,
     /// Shown when the challenge is solved.
     pub(super) why: Option<Text>,
-    /// Solutions that must meet every goal. Each is a list of commands or option names.
+    /// Solutions that must meet every goal. Each is a list of commands, names of moves or options, and `wait`.
     pub(super) right: Vec<Vec<String>>,
     /// Solutions that must miss a goal.
     #[serde(default)]
-    pub(super) wrong: Vec<Vec<String>>,
+    #[cfg_attr(test, schemars(with = "Vec<Either<Vec<String>, MistakeSpec>>"))]
+    pub(super) wrong: Vec<Value>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename = "Mistake")]
+pub(super) struct MistakeSpec {
+    /// The solution.
+    #[serde(rename = "do")]
+    pub(super) inputs: Vec<String>,
+    /// Shown to a reader who does the same.
+    pub(super) why: Option<Text>,
 }
 
 #[derive(Deserialize)]
@@ -162,6 +243,10 @@ pub(super) struct GoalSpec {
     pub(super) times: Option<Scalar>,
     /// Counts only events at these times, such as `"< 2m"`.
     pub(super) at: Option<String>,
+    /// Counts only events before the first match of this one.
+    pub(super) before: Option<Pattern>,
+    /// In a challenge, shown once the goal can no longer be met.
+    pub(super) why: Option<Text>,
 }
 
 #[derive(Deserialize)]
@@ -195,9 +280,34 @@ impl fmt::Display for Scalar {
     }
 }
 
+/// Accepts a value in place of `{ value }`.
+fn answers<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Vec<AnswerSpec>>, D::Error> {
+    let read = |value: &Value| match value.is_object() {
+        true => AnswerSpec::deserialize(value),
+        false => AnswerSpec::deserialize(&json!({ "value": value })),
+    };
+    let values = Option::<Vec<Value>>::deserialize(input)?;
+    values
+        .map(|values| values.iter().map(read).collect())
+        .transpose()
+        .map_err(D::Error::custom)
+}
+
+/// Accepts a string in place of a list.
+fn lines<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<String>, D::Error> {
+    match Value::deserialize(input)? {
+        Value::String(line) => Ok(vec![line]),
+        list => Vec::deserialize(&list).map_err(D::Error::custom),
+    }
+}
+
 pub(super) fn parse<T: DeserializeOwned>(section: &Value) -> Result<T, LessonError> {
-    serde_path_to_error::deserialize(section).map_err(|error| {
-        let field = format!("lesson.{}", error.path());
+    parse_at("lesson", section)
+}
+
+pub(super) fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Result<T, LessonError> {
+    serde_path_to_error::deserialize(value).map_err(|error| {
+        let field = format!("{field}.{}", error.path()).replace(".[", "[");
         let detail = error
             .inner()
             .to_string()
@@ -211,78 +321,4 @@ pub(super) fn parse<T: DeserializeOwned>(section: &Value) -> Result<T, LessonErr
             }
         })
     })
-}
-
-#[cfg(test)]
-mod schema {
-    use super::*;
-    use crate::lesson::text::MAX_CHARACTERS;
-    use schemars::generate::SchemaSettings;
-    use schemars::transform::RecursiveTransform;
-    use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-    use serde_json::json;
-    use std::borrow::Cow;
-
-    pub(super) fn one_of(fields: &[&str]) -> Value {
-        fields
-            .iter()
-            .map(|field| json!({ "required": [field] }))
-            .collect()
-    }
-
-    impl JsonSchema for Text {
-        fn schema_name() -> Cow<'static, str> {
-            "Text".into()
-        }
-
-        fn json_schema(_: &mut SchemaGenerator) -> Schema {
-            let text = json!({ "type": "string", "minLength": 1, "maxLength": MAX_CHARACTERS });
-            json_schema!({
-                "description": "A string, or one for each language. It can contain `code`, *emphasis* and **strong**.",
-                "anyOf": [text, {
-                    "type": "object",
-                    "properties": { "en": text, "zh": text },
-                    "additionalProperties": false,
-                    "minProperties": 1,
-                }],
-            })
-        }
-    }
-
-    impl JsonSchema for Pattern {
-        fn schema_name() -> Cow<'static, str> {
-            "Event".into()
-        }
-
-        fn json_schema(_: &mut SchemaGenerator) -> Schema {
-            let names = Vec::from_iter(std::collections::BTreeSet::from_iter(crate::events::names()));
-            json_schema!({
-                "description": "An event as `name subject (detail)`. `kubeloupe run --events FILE` lists them.",
-                "type": "string",
-                "pattern": format!("^({})( |$)", names.join("|")),
-            })
-        }
-    }
-
-    #[test]
-    fn the_published_schema_is_current() {
-        // Validators do not know the formats of Rust's integers.
-        let without_formats = RecursiveTransform(|schema: &mut Schema| drop(schema.remove("format")));
-        let mut generator = SchemaSettings::draft07()
-            .with_transform(without_formats)
-            .into_generator();
-        let lesson = generator.subschema_for::<LessonSpec>();
-        let mut schema = json!({
-            "$schema": generator.settings().meta_schema,
-            "title": "kubeloupe lesson",
-            "description": "A scenario with a `lesson` section. `kubeloupe run` checks the scenario's other fields.",
-            "type": "object",
-            "required": ["kubeloupe", "lesson"],
-            "properties": { "kubeloupe": { "const": "v1" }, "files": false, "lesson": lesson },
-            "definitions": generator.take_definitions(true),
-        });
-        schema.sort_all_objects();
-        expect_test::expect_file!["../../../web/npm/src/lesson.schema.json"]
-            .assert_eq(&format!("{schema:#}\n"));
-    }
 }

@@ -1,28 +1,40 @@
-//! Evaluates the goals of a challenge.
+//! Evaluates the goals of steps and challenges.
 
-use super::error::{check_length, invalid_value, one_of, requires};
+use super::compiled::GoalState;
+use super::cursor::Cursor;
+use super::error::{check_length, invalid_value, one_of, requires, suggestion};
 use super::format::GoalSpec;
 use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
+use super::text::Language;
 use super::{LessonError, Text};
-use crate::figure::Story;
+use crate::events::subject_of;
+use crate::figure::{Moment, Story};
+use kubeloupe_core::object::Time;
 use kubeloupe_formats::reference::ObjectRef;
-use kubeloupe_formats::scenario::{Comparison, Expectation, RunOptions, Scenario, run_scenario};
+use kubeloupe_formats::result::ExpectationResult;
+use kubeloupe_formats::scenario::{Comparison, Expectation, RunOptions, Scenario, ScenarioRun};
+use serde_json::{Map, Value};
 use std::ops::RangeInclusive;
 
+const MAX_GOALS: usize = 12;
 const MAX_OBJECTS: usize = 100;
 
 /// Whether an attempt meets a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct GoalStatus {
     pub text: Text,
-    /// Whether the goal holds at the end of the run.
+    /// Whether the goal holds at the moment in the picture.
     pub met: bool,
 }
 
 #[derive(Clone)]
 pub(super) struct Goal {
-    text: Text,
+    pub text: Text,
+    /// Shown once the goal can no longer be met.
+    pub why: Option<Text>,
+    /// The goal's path in the file.
+    pub field: String,
     condition: Condition,
 }
 
@@ -34,107 +46,213 @@ enum Condition {
         pattern: Pattern,
         times: RangeInclusive<usize>,
         at: Option<Comparison>,
+        before: Option<Pattern>,
     },
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verdict {
+    Met,
+    Open,
+    Failed,
+}
+
 impl Goal {
-    pub(super) fn new(field: &str, spec: GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
-        let path = |key| format!("{field}.{key}");
-        let times = match spec.times.map(|times| times.to_string()) {
+    /// Reads the `goals` of the step or challenge at `field`, which needs at least `min`.
+    pub(super) fn list(
+        field: &str,
+        specs: &[GoalSpec],
+        min: usize,
+        scenario: &Scenario,
+    ) -> Result<Vec<Self>, LessonError> {
+        check_length(&format!("{field}.goals"), specs.len(), min..=MAX_GOALS)?;
+        let goals = specs.iter().enumerate();
+        goals
+            .map(|(index, spec)| Goal::new(format!("{field}.goals[{index}]"), spec, scenario))
+            .collect()
+    }
+
+    fn new(field: String, spec: &GoalSpec, scenario: &Scenario) -> Result<Self, LessonError> {
+        let path = |key: &str| format!("{field}.{key}");
+        let times = match spec.times.as_ref().map(ToString::to_string) {
             None => 1..=usize::MAX,
             Some(_) if spec.happens.is_none() => return Err(requires(path("times"), "happens")),
             Some(text) => parse_times(&text)
                 .ok_or_else(|| invalid_value(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
         };
-        let at = match spec.at {
-            None => None,
-            Some(_) if spec.happens.is_none() && spec.never.is_none() => {
-                return Err(requires(path("at"), "happens"));
+        for (key, is_set) in [("at", spec.at.is_some()), ("before", spec.before.is_some())] {
+            if is_set && spec.happens.is_none() && spec.never.is_none() {
+                return Err(requires(path(key), "happens"));
             }
-            Some(text) => Some(
-                Comparison::parse(&text)
-                    .ok_or_else(|| invalid_value(path("at"), &text, r#""< 2m", ">= 30s""#))?,
-            ),
+        }
+        let at = spec.at.as_ref().map(|text| {
+            Comparison::parse(text).ok_or_else(|| invalid_value(path("at"), text, r#""< 2m", ">= 30s""#))
+        });
+        let at = at.transpose()?;
+        let events = |pattern: &Pattern, times| Condition::Events {
+            pattern: pattern.clone(),
+            times,
+            at,
+            before: spec.before.clone(),
         };
-        let condition = match (spec.expect, spec.keeps, spec.happens, spec.never) {
+        let condition = match (&spec.expect, &spec.keeps, &spec.happens, &spec.never) {
             (Some(objects), None, None, None) => {
-                check_length(&path("expect"), objects.len(), 1..=MAX_OBJECTS)?;
-                Condition::Expect(
-                    ScenarioDraft::of_expectations(path("expect"), objects.into())
-                        .read()?
-                        .expectations,
-                )
+                Condition::Expect(read_expectations(path("expect"), objects)?)
             }
             (None, Some(objects), None, None) => {
                 check_length(&path("keeps"), objects.len(), 1..=MAX_OBJECTS)?;
-                let find = |name: &String| {
-                    ObjectRef::parse(name)
-                        .filter(|reference| {
-                            scenario
-                                .objects
-                                .iter()
-                                .any(|object| reference.matches(&scenario.cluster, object))
-                        })
-                        .ok_or_else(|| {
-                            LessonError::new(path("keeps"), |lang| {
-                                tr!(lang, lesson_no_such_object, name = name)
-                            })
-                        })
-                };
-                Condition::Keeps(objects.iter().map(find).collect::<Result<_, _>>()?)
+                let found = objects
+                    .iter()
+                    .map(|name| find_object(path("keeps"), name, scenario));
+                Condition::Keeps(found.collect::<Result<_, _>>()?)
             }
-            (None, None, Some(pattern), None) => Condition::Events { pattern, times, at },
-            (None, None, None, Some(pattern)) => Condition::Events {
-                pattern,
-                times: 0..=0,
-                at,
-            },
-            _ => return Err(one_of(field, "expect, keeps, happens, never")),
+            (None, None, Some(pattern), None) => events(pattern, times),
+            (None, None, None, Some(pattern)) => events(pattern, 0..=0),
+            _ => return Err(one_of(&field, "expect, keeps, happens, never")),
         };
         Ok(Goal {
-            text: spec.say,
+            text: spec.say.clone(),
+            why: spec.why.clone(),
+            field,
             condition,
         })
     }
 
-    pub(super) fn evaluate(&self, story: &Story) -> GoalStatus {
-        let scenario: &Scenario = story.scenario();
-        let met = match &self.condition {
-            Condition::Expect(expectations) => {
-                let scenario = Scenario {
-                    expectations: expectations.clone(),
-                    ..scenario.clone()
-                };
-                run_scenario(&scenario, RunOptions::default())
-                    .expectations
-                    .iter()
-                    .all(|result| result.ok)
-            }
-            Condition::Keeps(objects) => objects.iter().all(|reference| {
-                let original = scenario
-                    .objects
-                    .iter()
-                    .find(|object| reference.matches(&scenario.cluster, object));
-                let uid = original.map(|object| object.meta.uid);
-                story
-                    .world()
-                    .api()
-                    .objects()
-                    .any(|object| Some(object.meta.uid) == uid && !object.meta.is_deleting())
-            }),
-            Condition::Events { pattern, times, at } => {
-                let events = story
-                    .events()
-                    .iter()
-                    .filter(|event| at.is_none_or(|at| at.holds(event.time)));
-                times.contains(&events.filter(|event| pattern.matches(event)).count())
-            }
+    /// The events that the goal names, each with its key in the file.
+    pub(super) fn patterns(&self) -> Vec<(&str, &Pattern)> {
+        let Condition::Events {
+            pattern,
+            times,
+            before,
+            ..
+        } = &self.condition
+        else {
+            return Vec::new();
         };
-        GoalStatus {
-            text: self.text.clone(),
-            met,
+        let key = if *times.end() == 0 { "never" } else { "happens" };
+        before
+            .iter()
+            .map(|before| ("before", before))
+            .chain([(key, pattern)])
+            .collect()
+    }
+
+    pub(super) fn is_met(&self, story: &Story, moment: Moment) -> bool {
+        self.verdict(story, moment) == Verdict::Met
+    }
+
+    /// The state in a cursor's picture, and the position at which the motion to it changes that state.
+    pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
+        let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
+        let verdict = self.verdict(story, to);
+        let position = (from != to && self.verdict(story, from) != verdict).then(|| {
+            let between = Vec::from_iter((from.event + 1..=to.event).map(Moment::of_event));
+            let first = between.partition_point(|&moment| self.verdict(story, moment) != verdict);
+            story.event_at(between.get(first).copied().unwrap_or(to)).position
+        });
+        GoalState {
+            text: language.rich(&self.text),
+            met: verdict == Verdict::Met,
+            failed: verdict == Verdict::Failed,
+            position,
         }
     }
+
+    fn verdict(&self, story: &Story, moment: Moment) -> Verdict {
+        let (scenario, now): (&Scenario, _) = (story.scenario(), story.event_at(moment));
+        let is_over = story.event_at(story.last_moment()).position == now.position;
+        let steps = if is_over { u64::MAX } else { now.position as u64 };
+        let (is_met, is_final) = match &self.condition {
+            Condition::Expect(expectations) => (
+                expect(scenario, expectations, steps)
+                    .iter()
+                    .all(|result| result.ok),
+                false,
+            ),
+            Condition::Keeps(objects) => {
+                let mut run = ScenarioRun::new(scenario, RunOptions::default());
+                run.advance(steps);
+                let is_kept = |reference: &ObjectRef| {
+                    let mut originals = scenario.objects.iter();
+                    let original = originals.find(|object| reference.matches(&scenario.cluster, object));
+                    let uid = original.map(|object| object.meta.uid);
+                    let mut objects = run.world().api().objects();
+                    objects.any(|object| Some(object.meta.uid) == uid && !object.meta.is_deleting())
+                };
+                (objects.iter().all(is_kept), true)
+            }
+            Condition::Events {
+                pattern,
+                times,
+                at,
+                before,
+            } => {
+                let past = story
+                    .events()
+                    .iter()
+                    .take_while(|event| event.position <= now.position);
+                let end = past
+                    .clone()
+                    .position(|event| before.as_ref().is_some_and(|before| before.matches(event)));
+                let counted = past
+                    .take(end.unwrap_or(usize::MAX))
+                    .filter(|event| pattern.matches(event));
+                let count = counted
+                    .filter(|event| at.is_none_or(|at| at.holds(event.time)))
+                    .count();
+                let is_late = at.is_some_and(|at| at.holds(Time::START) && !at.holds(now.time));
+                (
+                    times.contains(&count),
+                    count > *times.end() || is_late || end.is_some(),
+                )
+            }
+        };
+        match (is_met, is_final) {
+            (true, _) => Verdict::Met,
+            (false, false) => Verdict::Open,
+            (false, true) => Verdict::Failed,
+        }
+    }
+}
+
+/// Reads entries in the form of a scenario's `expect.objects`.
+pub(super) fn read_expectations(
+    field: String,
+    objects: &[Map<String, Value>],
+) -> Result<Vec<Expectation>, LessonError> {
+    check_length(&field, objects.len(), 1..=MAX_OBJECTS)?;
+    Ok(ScenarioDraft::of_expectations(field, objects.to_vec().into())
+        .read()?
+        .expectations)
+}
+
+/// Checks expectations after at most `steps` steps.
+pub(super) fn expect(
+    scenario: &Scenario,
+    expectations: &[Expectation],
+    steps: u64,
+) -> Vec<ExpectationResult> {
+    if expectations.is_empty() {
+        return Vec::new();
+    }
+    let scenario = Scenario {
+        expectations: expectations.to_vec(),
+        ..scenario.clone()
+    };
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    run.advance(steps);
+    run.finish().expectations
+}
+
+fn find_object(field: String, name: &str, scenario: &Scenario) -> Result<ObjectRef, LessonError> {
+    let (cluster, objects) = (&scenario.cluster, || scenario.objects.iter());
+    let exists = |reference: &ObjectRef| objects().any(|object| reference.matches(cluster, object));
+    ObjectRef::parse(name).filter(exists).ok_or_else(|| {
+        let known: Vec<_> = objects().map(|object| subject_of(cluster, object)).collect();
+        LessonError::new(field, |lang| {
+            tr!(lang, lesson_no_such_object, name = name) + &suggestion(name, &known, lang)
+        })
+    })
 }
 
 fn parse_times(text: &str) -> Option<RangeInclusive<usize>> {

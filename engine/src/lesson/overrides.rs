@@ -1,15 +1,19 @@
 //! Builds the scenario of a variant or a challenge from the file and its `set` fields.
 
 use super::LessonError;
+use super::action::short_name;
 use super::format::Overrides;
 use crate::ScenarioFile;
-use crate::figure::{Story, StoryOptions};
-use kubeloupe_formats::scenario::Scenario;
+use crate::figure::{Appearance, Story, StoryOptions};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::{Scenario, parse_duration};
 use serde_json::{Value, json};
 
 /// A scenario that remembers where its overrides were written, so that errors point to them.
 #[derive(Clone)]
 pub(super) struct ScenarioDraft {
+    pub options: StoryOptions,
+    pub appearance: Appearance,
     name: String,
     tree: Value,
     /// Paths in `tree`, each with its path in the lesson file. Later entries take precedence.
@@ -20,6 +24,8 @@ impl ScenarioDraft {
     pub(super) fn new(name: &str, tree: Value) -> Self {
         let tree = if tree.is_object() { tree } else { json!({}) };
         ScenarioDraft {
+            options: StoryOptions::default(),
+            appearance: Appearance::default(),
             name: name.to_owned(),
             tree,
             origins: Vec::new(),
@@ -28,6 +34,66 @@ impl ScenarioDraft {
 
     pub(super) fn remove(&mut self, key: &str) -> Option<Value> {
         self.tree.as_object_mut()?.remove(key)
+    }
+
+    pub(super) fn has(&self, key: &str) -> bool {
+        !self.tree[key].is_null()
+    }
+
+    pub(super) fn run_until(&mut self, time: Time) {
+        self.tree["until"] = time.to_string().into();
+    }
+
+    /// Adds an action of the reader. If the run would have ended by then, `until` counts from the action.
+    pub(super) fn act(&mut self, origin: String, mut action: Value, at: Time) {
+        action["at"] = at.to_string().into();
+        self.add_action(origin, action);
+        let until = match &self.tree["until"] {
+            Value::String(text) => parse_duration(text),
+            seconds => parse_duration(&format!("{seconds}s")),
+        };
+        if let Some(until) = until.filter(|&until| Time::START + until < at) {
+            self.run_until(at + until);
+        }
+    }
+
+    /// The scenario without the times of its actions, to compare what two readers did.
+    pub(super) fn without_times(&self) -> Value {
+        let mut tree = self.tree.clone();
+        tree["until"] = Value::Null;
+        for action in tree["actions"]
+            .as_array_mut()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_object_mut)
+        {
+            action.remove("at");
+        }
+        tree
+    }
+
+    /// The top-level fields that differ from those of `base`.
+    pub(super) fn changes_from(&self, base: &Self) -> Overrides {
+        let keys = [self, base]
+            .into_iter()
+            .filter_map(|draft| draft.tree.as_object())
+            .flat_map(|fields| fields.keys());
+        let changed = keys.filter(|&key| self.tree[key] != base.tree[key]);
+        changed.map(|key| (key.clone(), self.tree[key].clone())).collect()
+    }
+
+    /// The path in the file of the first action whose target has a subject's name.
+    pub(super) fn action_on(&self, subject: &str) -> Option<String> {
+        let targets = |action: &Value| {
+            let mut verbs = action.as_object().into_iter().flatten();
+            verbs
+                .find(|(_, target)| target["name"] == short_name(subject))
+                .map(|(verb, _)| verb.clone())
+        };
+        let mut actions = self.tree["actions"].as_array()?.iter().enumerate();
+        actions.find_map(|(index, action)| {
+            Some(self.origin(&format!("actions[{index}].{}.name", targets(action)?)))
+        })
     }
 
     pub(super) fn set_default(&mut self, key: &str, value: Value) {
@@ -57,7 +123,7 @@ impl ScenarioDraft {
         Ok(())
     }
 
-    pub(super) fn add_action(&mut self, origin: String, action: Value) {
+    fn add_action(&mut self, origin: String, action: Value) {
         self.set_default("actions", json!([]));
         if let Value::Array(actions) = &mut self.tree["actions"] {
             self.origins.push((format!("actions[{}]", actions.len()), origin));
@@ -81,8 +147,8 @@ impl ScenarioDraft {
         })
     }
 
-    pub(super) fn play(&self, options: StoryOptions) -> Result<Story, LessonError> {
-        Story::new(self.file(), self.read()?.into(), options)
+    pub(super) fn play(&self) -> Result<Story, LessonError> {
+        Story::with_appearance(self.file(), self.read()?.into(), self.options, &self.appearance)
             .map_err(|error| LessonError::new(self.origin(""), |lang| error.describe(lang)))
     }
 

@@ -1,7 +1,9 @@
 //! Selects key events by name, subject and detail.
 
 use super::LessonError;
-use crate::events::{self, KeyEvent};
+use super::error::suggestion;
+use crate::events::{self, KeyEvent, matches_wildcard};
+use kubeloupe_formats::error::nearest;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -13,9 +15,28 @@ const MAX_LISTED: usize = 30;
 #[derive(Clone, Deserialize)]
 #[serde(try_from = "String")]
 pub(super) struct Pattern {
-    name: String,
-    pub(super) subject: String,
-    detail: String,
+    pub name: String,
+    pub subject: String,
+    pub detail: String,
+}
+
+/// The value of a step's `at`.
+#[derive(Deserialize)]
+#[serde(try_from = "String")]
+pub(super) enum Mark {
+    Event(Pattern),
+    Time(String),
+}
+
+impl TryFrom<String> for Mark {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        match text.starts_with(|first: char| first.is_ascii_digit()) {
+            true => Ok(Mark::Time(text)),
+            false => text.try_into().map(Mark::Event),
+        }
+    }
 }
 
 impl TryFrom<String> for Pattern {
@@ -29,8 +50,14 @@ impl TryFrom<String> for Pattern {
             .unwrap_or((text, ""));
         let (name, subject) = head.split_once(' ').unwrap_or((head, ""));
         if !events::names().any(|known| known == name) {
-            let known = Vec::from_iter(BTreeSet::from_iter(events::names())).join(", ");
-            return Err(format!("unknown event `{name}`, expected one of {known}"));
+            let known = Vec::from_iter(BTreeSet::from_iter(events::names()));
+            let meant = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
+            return Err(match meant.or_else(|| nearest(name, &known)) {
+                Some(meant) => {
+                    format!("unknown event `{name}`, expected `{meant}` or another that `--events` lists")
+                }
+                None => format!("unknown event `{name}`, expected one of {}", known.join(", ")),
+            });
         }
         let [name, subject, detail] = [name, subject, detail].map(|part| part.trim().to_owned());
         Ok(Pattern {
@@ -54,11 +81,11 @@ impl Pattern {
     pub(super) fn matches(&self, event: &KeyEvent) -> bool {
         self.name == event.name
             && self.matches_subject(&event.subject)
-            && matches(&self.detail, &event.detail)
+            && matches_wildcard(&self.detail, &event.detail)
     }
 
     pub(super) fn matches_subject(&self, subject: &str) -> bool {
-        matches(&self.subject, subject)
+        matches_wildcard(&self.subject, subject)
     }
 
     /// The error for a pattern that matches too few of the `later` events. It lists those that do happen.
@@ -72,6 +99,26 @@ impl Pattern {
             .collect();
         let event = &self.to_string();
         let count = later.iter().filter(|event| self.matches(event)).count();
+        let alike = later.iter().filter(|event| event.name == self.name).map(|event| {
+            let mut pattern = Pattern::of(event);
+            for (part, written) in [
+                (&mut pattern.subject, &self.subject),
+                (&mut pattern.detail, &self.detail),
+            ] {
+                if matches_wildcard(written, part) {
+                    part.clone_from(written);
+                }
+            }
+            pattern.to_string()
+        });
+        let end = later
+            .last()
+            .filter(|end| end.name == "end" && end.detail == "stuck");
+        // An event about the blocker is missing because the run is stuck, and not because of its spelling.
+        let alike: Vec<_> = alike
+            .filter(|_| end.is_none_or(|end| end.subject != self.subject))
+            .collect();
+        let stuck = |lang| end.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
         LessonError::new(field, |lang| {
             let cause = if count > 0 {
                 tr!(lang, lesson_event_too_rare, event = event, count = count)
@@ -79,6 +126,8 @@ impl Pattern {
                 tr!(lang, lesson_event_passed, event = event)
             } else {
                 tr!(lang, lesson_event_missing, event = event)
+                    + &suggestion(event, &alike, lang)
+                    + &stuck(lang)
             };
             format!(
                 "{cause}\n{}{list}",
@@ -99,14 +148,4 @@ impl fmt::Display for Pattern {
         }
         Ok(())
     }
-}
-
-fn matches(pattern: &str, text: &str) -> bool {
-    let mut parts = pattern.split('*');
-    let (Some(first), Some(last)) = (parts.next(), parts.next_back()) else {
-        return pattern.is_empty() || pattern == text;
-    };
-    text.strip_prefix(first)
-        .and_then(|rest| parts.try_fold(rest, |rest, part| Some(rest.split_once(part)?.1)))
-        .is_some_and(|rest| rest.ends_with(last))
 }

@@ -1,19 +1,19 @@
 //! Derives the answer to a question from the events that follow it.
 
+use super::cursor::Cursor;
 use super::error::{check_length, check_unique, invalid_value, one_of, requires, unknown_name};
-use super::format::StepSpec;
+use super::format::{AnswerSpec, StepSpec};
 use super::pattern::Pattern;
 use super::{LessonError, Text};
-use crate::Lens;
 use crate::events::KeyEvent;
-use crate::figure::{Story, Width};
 use crate::text::format_duration;
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::parse_duration;
-use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
 const MAX_CHOICES: usize = 30;
+/// A time is far from the answer if it is off by more than a quarter, and by more than this.
+const NEGLIGIBLE: Duration = Duration::from_secs(2);
 
 /// A multiple-choice question that the run answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,7 +34,7 @@ pub struct Choice {
     pub subject: Option<String>,
     /// Whether the run confirms it.
     pub correct: bool,
-    /// An explanation from the run, for a reader who gets this choice wrong.
+    /// An explanation for a reader who gets this choice wrong.
     pub(super) reason: Option<Text>,
 }
 
@@ -59,12 +59,12 @@ struct Question<'a> {
 }
 
 impl Prediction {
-    /// The prediction of a step that shows event `shown`, or `None` for a caption.
+    /// The prediction of a step with this picture, or `None` for a caption.
     pub(super) fn of_step(
         field: &str,
         spec: &StepSpec,
-        story: &Story,
-        shown: usize,
+        cursor: &Cursor,
+        doubts: &mut Vec<LessonError>,
     ) -> Result<Option<Self>, LessonError> {
         let kinds = [
             ("all", Kind::All, &spec.all),
@@ -90,7 +90,7 @@ impl Prediction {
             .why
             .clone()
             .ok_or_else(|| requires(format!("{field}.ask"), "why"))?;
-        let (earlier, mut later) = split_events(story, shown);
+        let (earlier, mut later) = cursor.split_events();
         if let Some(before) = &spec.before {
             let end = later.iter().position(|event| before.matches(event));
             later =
@@ -102,17 +102,12 @@ impl Prediction {
             pattern,
             earlier,
             later,
-            drawn: story
-                .draw(shown, Width::Wide, Lang::En)
-                .groups
-                .into_iter()
-                .filter_map(|group| group.subject)
-                .collect(),
+            drawn: cursor.subjects(),
         };
         let written = spec
             .choices
             .as_ref()
-            .map(|choices| choices.iter().map(ToString::to_string).collect());
+            .map(|choices| choices.iter().map(|choice| choice.value.to_string()).collect());
         let is_about_subjects = matches!(kind, Kind::All | Kind::Next);
         let values = written
             .or_else(|| is_about_subjects.then(|| question.default_subjects()))
@@ -120,16 +115,21 @@ impl Prediction {
         question.check_subjects(if is_about_subjects { &values } else { &[] })?;
         check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES)?;
         check_unique(&question.choices_field, values.iter())?;
-        let choices = match kind {
+        let mut choices = match kind {
             Kind::All => values.iter().map(|subject| question.any_match(subject)).collect(),
             Kind::Next => question.next(&values)?,
-            Kind::Time => question.time(&values)?,
+            Kind::Time => question.time(&values, doubts)?,
             Kind::Count => question.exactly(&values, &question.matches().count().to_string(), None)?,
             Kind::Detail => {
                 let event = question.matches().next().ok_or_else(|| question.not_found())?;
                 question.exactly(&values, &event.detail, Some(event))?
             }
         };
+        explain(
+            &mut choices,
+            spec.choices.as_deref().unwrap_or_default(),
+            kind == Kind::All,
+        );
         Ok(Some(Prediction {
             multiple: kind == Kind::All,
             choices,
@@ -138,13 +138,18 @@ impl Prediction {
     }
 }
 
-/// The events that the reader has seen, and the rest. The deletion view shows all events of a step at once.
-fn split_events(story: &Story, shown: usize) -> (&[KeyEvent], &[KeyEvent]) {
-    let events = story.events();
-    let simultaneous = events[shown + 1..].iter().take_while(|event| {
-        story.lens() == Lens::Deletion && event.position == events[shown].position && event.name != "end"
-    });
-    events.split_at(shown + 1 + simultaneous.count())
+/// Applies the author's labels and reasons. In a question with one answer, they replace the reason from the run.
+fn explain(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
+    let keeps_generated = multiple || specs.iter().all(|spec| spec.why.is_none());
+    for (choice, spec) in choices.iter_mut().zip(specs) {
+        choice.reason = spec
+            .why
+            .clone()
+            .or(choice.reason.take().filter(|_| keeps_generated));
+        if let Some(label) = &spec.label {
+            choice.label = label.clone();
+        }
+    }
 }
 
 impl Question<'_> {
@@ -232,7 +237,7 @@ impl Question<'_> {
         Ok(choices)
     }
 
-    fn time(&self, values: &[String]) -> Result<Vec<Choice>, LessonError> {
+    fn time(&self, values: &[String], doubts: &mut Vec<LessonError>) -> Result<Vec<Choice>, LessonError> {
         let parse = |value: &String| match parse_duration(value) {
             Some(duration) if duration.0 >= 0 => Ok(Some(duration)),
             _ if value == "never" => Ok(None),
@@ -253,6 +258,20 @@ impl Question<'_> {
         });
         if !times.contains(&nearest) {
             return Err(self.not_found());
+        }
+        if let Some((event, nearest)) = event.zip(nearest) {
+            let actual = event.time - Time::START;
+            if nearest.0.abs_diff(actual.0) as i64 > (actual.0 / 4).max(NEGLIGIBLE.0) {
+                doubts.push(LessonError::new(&self.choices_field, |lang| {
+                    let [actual, nearest] = [actual, nearest].map(|time| format_duration(lang, time));
+                    tr!(
+                        lang,
+                        lesson_warning_far_answer,
+                        actual = actual,
+                        nearest = nearest
+                    )
+                }));
+            }
         }
         let choices = times.iter().map(|&time| {
             let label = Text::literal(|lang| match time {

@@ -1,117 +1,389 @@
-//! Attaches each step of a lesson to an event in every variant.
+//! Turns the steps of a lesson and of its options into linked scenes.
 
-use super::error::{check_length, one_of, requires, unknown_name};
-use super::format::StepSpec;
-use super::pattern::Pattern;
-use super::{LessonError, Prediction, Text, Variant};
+use super::action::{UserAction, duration};
+use super::cursor::Cursor;
+use super::error::{check_length, not_allowed, one_of, requires, unknown_name};
+use super::format::{OptionSpec, StepSpec, VariantSpec};
+use super::goal::{Goal, read_expectations};
+use super::pattern::{Mark, Pattern};
+use super::{LessonError, Prediction, Text};
+use crate::figure::{FigureError, Moment};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::scenario::Expectation;
+use std::rc::Rc;
 
+/// In all branches together.
 const MAX_STEPS: usize = 100;
+const MAX_OPTIONS: usize = 6;
+const MAX_DEPTH: usize = 3;
 
-/// One page of a lesson.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Step {
+/// One page of a lesson. Links are indexes of scenes.
+pub(super) struct Scene {
     /// The caption or the question.
     pub text: Text,
-    /// For each variant, the index of the event to draw.
-    pub events: Vec<usize>,
-    /// The variant that the step is about. A prediction always has one.
+    /// The index in the main line, or `None` in a side branch.
+    pub step: Option<usize>,
+    /// One for each variant.
+    pub pictures: Vec<Cursor>,
+    /// The variant that the scene is about. A prediction always has one.
     pub variant: Option<usize>,
-    /// The possible answers, if the step is a question.
+    pub goals: Rc<Vec<Goal>>,
     pub prediction: Option<Prediction>,
+    /// Indexes of branches.
+    pub options: Vec<usize>,
+    pub next: Option<usize>,
+    /// The choice to which a side branch returns.
+    pub back: Option<usize>,
+    /// The step's path in the file.
+    pub field: String,
 }
 
-pub(super) fn resolve(specs: Vec<StepSpec>, variants: &[Variant]) -> Result<Vec<Step>, LessonError> {
-    check_length("lesson.steps", specs.len(), 1..=MAX_STEPS)?;
-    let mut shown = vec![0; variants.len()];
-    let mut steps = Vec::new();
-    for (index, spec) in specs.iter().enumerate() {
-        let field = format!("lesson.steps[{index}]");
-        let text = spec
-            .say
-            .clone()
-            .xor(spec.ask.clone())
-            .ok_or_else(|| one_of(&field, "say, ask"))?;
+impl Scene {
+    /// The picture of the variant that the scene is about.
+    pub(super) fn picture(&self) -> &Cursor {
+        &self.pictures[self.variant.unwrap_or(0)]
+    }
+}
+
+/// An option of a choice.
+pub(super) struct Branch {
+    pub label: Text,
+    pub on: Option<String>,
+    pub action: UserAction,
+    /// Its first scene.
+    pub scene: usize,
+    pub is_main: bool,
+    /// The first variant's run.
+    pub run: Cursor,
+    pub expectations: Vec<Expectation>,
+}
+
+#[derive(Default)]
+pub(super) struct Resolved {
+    pub scenes: Vec<Scene>,
+    pub branches: Vec<Branch>,
+    pub doubts: Vec<LessonError>,
+}
+
+/// What one step passes on to the next.
+#[derive(Clone)]
+struct Line {
+    cursors: Vec<Cursor>,
+    goals: Rc<Vec<Goal>>,
+    /// 0 for the main line.
+    depth: usize,
+}
+
+struct Resolver<'a> {
+    variants: &'a [VariantSpec],
+    has_challenge: bool,
+    result: Resolved,
+}
+
+/// Without steps, the scenes are the first variant's key frames. A challenge is the scene after the last.
+pub(super) fn resolve(
+    specs: Option<&[StepSpec]>,
+    variants: &[VariantSpec],
+    cursors: Vec<Cursor>,
+    has_challenge: bool,
+) -> Result<Resolved, LessonError> {
+    let mut resolver = Resolver {
+        variants,
+        has_challenge,
+        result: Resolved::default(),
+    };
+    let line = Line {
+        cursors,
+        goals: Rc::default(),
+        depth: 0,
+    };
+    let exits = match specs {
+        Some(specs) => resolver.steps("lesson.steps", specs, line)?,
+        None => resolver.key_frames(line)?,
+    };
+    if has_challenge {
+        resolver.link(&exits);
+    }
+    Ok(resolver.result)
+}
+
+impl Resolver<'_> {
+    /// Returns the scenes at which the steps end.
+    fn steps(&mut self, field: &str, specs: &[StepSpec], mut line: Line) -> Result<Vec<usize>, LessonError> {
+        check_length(field, specs.len(), 1..=MAX_STEPS)?;
+        let mut exits = Vec::new();
+        for (index, spec) in specs.iter().enumerate() {
+            let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
+            let text = (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of(&field, "say, ask"))?;
+            let mut variant = self.advance(&field, spec, &mut line.cursors)?;
+            let asked = variant.unwrap_or(0);
+            if let Some(goals) = &spec.goals {
+                line.goals = Goal::list(&field, goals, 0, line.cursors[asked].story.scenario())?.into();
+            }
+            let mut subject = line.cursors[asked].clone();
+            if let Some(next) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
+                subject = self.after_choice(&next_field, next, &line.cursors, asked)?;
+            }
+            let prediction = Prediction::of_step(&field, spec, &subject, &mut self.result.doubts)?;
+            if prediction.is_some() {
+                variant = Some(asked);
+            }
+            self.link(&exits);
+            let scene = self.push(field, text, index, &mut line)?;
+            (
+                self.result.scenes[scene].variant,
+                self.result.scenes[scene].prediction,
+            ) = (variant, prediction);
+            exits = match &spec.options {
+                Some(_) if spec.ask.is_some() => {
+                    return Err(requires(
+                        format!("{}.options", self.result.scenes[scene].field),
+                        "say",
+                    ));
+                }
+                Some(options) => {
+                    let continues = index + 1 < specs.len() || line.depth == 0 && self.has_challenge;
+                    self.choice(scene, options, &mut line, continues)?
+                }
+                None => vec![scene],
+            };
+        }
+        Ok(exits)
+    }
+
+    fn key_frames(&mut self, mut line: Line) -> Result<Vec<usize>, LessonError> {
+        let (story, mut exits) = (line.cursors[0].story.clone(), Vec::new());
+        let frames = story.key_frames();
+        if frames.len() > MAX_STEPS {
+            return Err(LessonError::new("lesson", |lang| {
+                FigureError::TooManyFrames(MAX_STEPS).describe(lang)
+            }));
+        }
+        for (step, index) in frames.into_iter().enumerate() {
+            let event = &story.events()[index];
+            line.cursors[0].to = Moment::of_event(index);
+            line.cursors[1..]
+                .iter_mut()
+                .for_each(|cursor| catch_up(cursor, event.time));
+            self.link(&exits);
+            let text = Text::literal(|lang| event.caption(lang).to_owned());
+            exits = vec![self.push("lesson".to_owned(), text, step, &mut line)?];
+        }
+        Ok(exits)
+    }
+
+    fn push(
+        &mut self,
+        field: String,
+        text: Text,
+        step: usize,
+        line: &mut Line,
+    ) -> Result<usize, LessonError> {
+        if self.result.scenes.len() == MAX_STEPS {
+            return Err(LessonError::new(field, |lang| {
+                tr!(lang, lesson_too_many_steps, max = MAX_STEPS)
+            }));
+        }
+        self.result.scenes.push(Scene {
+            text,
+            step: (line.depth == 0).then_some(step),
+            pictures: line.cursors.clone(),
+            variant: None,
+            goals: line.goals.clone(),
+            prediction: None,
+            options: Vec::new(),
+            next: None,
+            back: None,
+            field,
+        });
+        line.cursors.iter_mut().for_each(Cursor::rest);
+        Ok(self.result.scenes.len() - 1)
+    }
+
+    /// Leads scenes to the one that is added next.
+    fn link(&mut self, exits: &[usize]) {
+        for &exit in exits {
+            self.result.scenes[exit].next = Some(self.result.scenes.len());
+        }
+    }
+
+    /// Adds the side branches of a choice, and moves `line` into the main option. Returns the scenes that lead to the
+    /// next step.
+    fn choice(
+        &mut self,
+        choice: usize,
+        options: &[OptionSpec],
+        line: &mut Line,
+        continues: bool,
+    ) -> Result<Vec<usize>, LessonError> {
+        let field = format!("{}.options", self.result.scenes[choice].field);
+        check_length(&field, options.len(), 1..=MAX_OPTIONS)?;
+        let (mut exits, mut main) = (Vec::new(), None);
+        for (index, option) in options.iter().enumerate() {
+            let field = format!("{field}[{index}]");
+            if option.name.is_some() {
+                return Err(not_allowed(format!("{field}.name")));
+            }
+            let action = UserAction::new(field.clone(), option)?;
+            let cursors = line.cursors.iter().map(|cursor| cursor.branch(&action));
+            let cursors = cursors.collect::<Result<Vec<_>, _>>()?;
+            let branch = self.result.branches.len();
+            self.result.scenes[choice].options.push(branch);
+            let expectations = option
+                .expect
+                .as_ref()
+                .map(|list| read_expectations(format!("{field}.expect"), list));
+            self.result.branches.push(Branch {
+                label: option.label.clone(),
+                on: option.on.clone(),
+                action,
+                scene: self.result.scenes.len(),
+                is_main: option.steps.is_none(),
+                run: cursors[0].clone(),
+                expectations: expectations.transpose()?.unwrap_or_default(),
+            });
+            let Some(steps) = &option.steps else {
+                if main.replace((branch, cursors)).is_some() || !continues {
+                    return Err(LessonError::new(field, |lang| {
+                        tr!(lang, lesson_option_needs_steps).into()
+                    }));
+                }
+                continue;
+            };
+            if line.depth == MAX_DEPTH {
+                return Err(LessonError::new(field, |lang| {
+                    tr!(lang, lesson_too_deep, max = MAX_DEPTH)
+                }));
+            }
+            let side = Line {
+                cursors,
+                goals: line.goals.clone(),
+                depth: line.depth + 1,
+            };
+            for exit in self.steps(&format!("{field}.steps"), steps, side)? {
+                // The end of an inner side branch can return to either choice.
+                let scene = &mut self.result.scenes[exit];
+                match scene.back {
+                    None => scene.back = Some(choice),
+                    Some(_) => scene.next = Some(choice),
+                }
+                exits.push(exit);
+            }
+        }
+        let Some((branch, cursors)) = main else {
+            line.cursors.iter_mut().for_each(|cursor| cursor.rewinds = true);
+            return Ok(exits);
+        };
+        self.result.branches[branch].scene = self.result.scenes.len();
+        line.cursors = cursors;
+        Ok(Vec::new())
+    }
+
+    /// The place of a question. If the next step is a choice, the question is about the run of its main option.
+    fn after_choice(
+        &self,
+        field: &str,
+        next: &StepSpec,
+        cursors: &[Cursor],
+        asked: usize,
+    ) -> Result<Cursor, LessonError> {
+        let options = next.options.as_deref().unwrap_or_default();
+        let Some(main) = options.iter().position(|option| option.steps.is_none()) else {
+            return Ok(cursors[asked].clone());
+        };
+        let mut later = cursors.to_vec();
+        self.advance(field, next, &mut later)?;
+        let action = UserAction::new(format!("{field}.options[{main}]"), &options[main])?;
+        let mut cursor = later[asked].branch(&action)?;
+        if cursors[asked].to.event < cursor.to.event {
+            cursor.to = cursors[asked].to;
+        }
+        Ok(cursor)
+    }
+
+    /// Moves the pictures to a step's `at`. Returns the variant that the step names.
+    fn advance(
+        &self,
+        field: &str,
+        spec: &StepSpec,
+        cursors: &mut [Cursor],
+    ) -> Result<Option<usize>, LessonError> {
         let named = spec
             .variant
             .as_ref()
-            .map(|name| find_variant(format!("{field}.in"), name, variants));
-        let mut variant = named.transpose()?;
+            .map(|name| self.find_variant(format!("{field}.in"), name));
+        let variant = named.transpose()?;
         match (&spec.at, spec.nth) {
-            (Some(at), nth) => advance(
-                &field,
-                at,
-                nth.map_or(1, usize::from),
-                variant,
-                variants,
-                &mut shown,
-            )?,
-            (None, Some(_)) => return Err(requires(format!("{field}.nth"), "at")),
+            (Some(Mark::Event(pattern)), nth) => {
+                seek(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
+            }
+            (_, Some(_)) => return Err(requires(format!("{field}.nth"), "at: EVENT")),
+            (Some(Mark::Time(text)), None) => {
+                let field = format!("{field}.at");
+                let time = Time::START + duration(field.clone(), text)?;
+                for cursor in cursors {
+                    let now = cursor.event().time;
+                    if now > time {
+                        return Err(LessonError::new(field, |lang| {
+                            tr!(lang, lesson_time_passed, now = now.to_string())
+                        }));
+                    }
+                    cursor.wait_until(time).map_err(|error| error.within(&field))?;
+                }
+            }
             (None, None) => {}
         }
-        let asked = variant.unwrap_or(0);
-        let prediction = Prediction::of_step(&field, spec, &variants[asked].story, shown[asked])?;
-        if prediction.is_some() {
-            variant = Some(asked);
+        Ok(variant)
+    }
+
+    fn find_variant(&self, field: String, name: &str) -> Result<usize, LessonError> {
+        if self.variants.is_empty() {
+            return Err(requires(field, "variants"));
         }
-        steps.push(Step {
-            text,
-            events: shown.clone(),
-            variant,
-            prediction,
-        });
+        let names = || self.variants.iter().map(|variant| variant.name.as_str());
+        (names().position(|known| known == name)).ok_or_else(|| unknown_name(&field, name, names()))
     }
-    Ok(steps)
 }
 
-fn find_variant(field: String, name: &str, variants: &[Variant]) -> Result<usize, LessonError> {
-    if variants[0].label.is_none() {
-        return Err(requires(field, "variants"));
-    }
-    let names = || variants.iter().map(|variant| variant.name.as_str());
-    names()
-        .position(|known| known == name)
-        .ok_or_else(|| unknown_name(&field, name, names()))
-}
-
-/// Moves each variant (or `only` one) to its `nth` next match. The others catch up to just before that time, which
-/// leaves their simultaneous events for later steps.
-fn advance(
+/// Moves each variant (or `only` one) to its `nth` next match. The others catch up.
+fn seek(
     field: &str,
     pattern: &Pattern,
     nth: usize,
     only: Option<usize>,
-    variants: &[Variant],
-    shown: &mut [usize],
+    cursors: &mut [Cursor],
 ) -> Result<(), LessonError> {
     let (mut now, mut others) = (None, Vec::new());
-    for (index, variant) in variants.iter().enumerate() {
-        let events = variant.story.events();
+    for (index, cursor) in cursors.iter_mut().enumerate() {
+        let events = cursor.story.events();
         // Search after the shown event, unless it is `start` or `end`, which several steps can match.
-        let from = if shown[index] == 0 {
-            0
-        } else {
-            (shown[index] + 1).min(events.len() - 1)
+        let from = match cursor.to == Moment::default() {
+            true => 0,
+            false => (cursor.to.event + 1).min(events.len() - 1),
         };
         let found = (from..events.len())
             .filter(|&at| pattern.matches(&events[at]))
             .nth(nth - 1);
         match found.filter(|_| only.is_none_or(|only| only == index)) {
-            Some(at) => (shown[index], now) = (at, now.max(Some(events[at].time))),
+            Some(at) => (cursor.to, now) = (Moment::of_event(at), now.max(Some(events[at].time))),
             None => others.push(index),
         }
     }
     let Some(now) = now else {
-        let index = only.unwrap_or(0);
-        let (earlier, later) = variants[index].story.events().split_at(shown[index] + 1);
+        let cursor = &cursors[only.unwrap_or(0)];
+        let (earlier, later) = cursor.story.events().split_at(cursor.to.event + 1);
         return Err(pattern.not_found(format!("{field}.at"), earlier, later));
     };
-    for index in others {
-        let passed = variants[index]
-            .story
-            .events()
-            .iter()
-            .rposition(|event| event.time < now);
-        shown[index] = shown[index].max(passed.unwrap_or(0));
-    }
+    others
+        .into_iter()
+        .for_each(|index| catch_up(&mut cursors[index], now));
     Ok(())
+}
+
+/// Moves to just before a time, which leaves simultaneous events for later steps.
+fn catch_up(cursor: &mut Cursor, now: Time) {
+    let passed = cursor.story.events().iter().rposition(|event| event.time < now);
+    if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
+        cursor.to = Moment::of_event(passed);
+    }
 }

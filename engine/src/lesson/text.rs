@@ -1,70 +1,183 @@
-//! Lesson text: one or two languages, with inline code and emphasis.
+//! Lesson text: any number of languages, with inline code and emphasis.
 
+use super::compiled::RichText;
+use crate::picture::is_default;
 use kubeloupe_formats::text::Lang;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use serde::Serialize;
 use serde::de::{Deserialize, Deserializer, Error};
 use serde_json::Value;
 
 pub(super) const MAX_CHARACTERS: usize = 1000;
 
-/// Text in the reader's language, or in the only language that the author wrote.
+/// Text in one or more languages.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Text([Vec<Span>; 2]);
+pub struct Text(
+    /// At least one version. The tag of a plain string is empty.
+    Vec<(String, Vec<Span>)>,
+);
+
+/// Chooses among the versions of a text for one reader.
+pub(super) struct Language {
+    wanted: String,
+    /// The tag of the lesson's plain strings.
+    own: String,
+    /// The language of generated text.
+    pub labels: Lang,
+}
 
 /// Characters with one style. Render `text` as text, never as markup.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Span {
     pub text: String,
     /// Written as `` `code` ``.
+    #[serde(default, skip_serializing_if = "is_default")]
     pub code: bool,
     /// Written as `*emphasis*`.
+    #[serde(default, skip_serializing_if = "is_default")]
     pub emphasis: bool,
     /// Written as `**strong**`.
+    #[serde(default, skip_serializing_if = "is_default")]
     pub strong: bool,
 }
 
 impl Text {
-    /// Text that is not parsed as Markdown.
+    /// Generated text, which is not parsed as Markdown. If it is the same in both languages, it belongs to any.
     pub(super) fn literal(text: impl Fn(Lang) -> String) -> Self {
-        Text(Lang::ALL.map(|lang| {
-            vec![Span {
-                text: text(lang),
-                ..Span::default()
-            }]
-        }))
+        let mut versions = Vec::from(Lang::ALL.map(|lang| version(lang.tag(), text(lang), false)));
+        if versions[0].1 == versions[1].1 {
+            versions.truncate(1);
+            versions[0].0.clear();
+        }
+        Text(versions)
+    }
+
+    /// Generated text in one language.
+    pub(super) fn generated(lang: Lang, text: &str) -> Self {
+        Text(vec![version(lang.tag(), text.to_owned(), false)])
+    }
+
+    pub(super) fn code(text: &str) -> Self {
+        Text(vec![version("", text.to_owned(), true)])
+    }
+
+    /// Names the subject that the text is about.
+    pub(super) fn about(mut self, subject: &str) -> Self {
+        for (_, spans) in &mut self.0 {
+            spans.splice(0..0, version("", format!("{subject}: "), false).1);
+        }
+        self
+    }
+
+    pub(super) fn replace(&self, from: &str, to: &str) -> Self {
+        let mut text = self.clone();
+        for span in text.0.iter_mut().flat_map(|(_, spans)| spans) {
+            span.text = span.text.replace(from, to);
+        }
+        text
     }
 
     /// The styled parts, in order.
     pub fn spans(&self, lang: Lang) -> &[Span] {
-        &self.0[lang as usize]
+        &self.choose(lang.tag(), "").1
     }
 
     /// The text without styles.
     pub fn plain(&self, lang: Lang) -> String {
-        self.spans(lang).iter().map(|span| span.text.as_str()).collect()
+        Language::new(lang.tag(), "").plain(self)
     }
+
+    /// The closest version to the wanted language, or else to the lesson's own, or else to English.
+    fn choose(&self, wanted: &str, own: &str) -> &(String, Vec<Span>) {
+        let closest = |wanted: &str| {
+            let find = |is_match: &dyn Fn(&str) -> bool| self.0.iter().find(|(tag, _)| is_match(tag));
+            find(&|tag| tag.eq_ignore_ascii_case(wanted))
+                .or_else(|| find(&|tag| tag.eq_ignore_ascii_case(primary(wanted))))
+                .or_else(|| find(&|tag| primary(tag).eq_ignore_ascii_case(primary(wanted))))
+        };
+        [wanted, own, "en"]
+            .into_iter()
+            .find_map(closest)
+            .unwrap_or(&self.0[0])
+    }
+}
+
+impl Language {
+    pub(super) fn new(wanted: &str, own: &str) -> Self {
+        let wanted = if is_language_tag(wanted) { wanted } else { "en" };
+        Language {
+            wanted: wanted.to_owned(),
+            own: if own.is_empty() { wanted } else { own }.to_owned(),
+            labels: Lang::of_tag(wanted),
+        }
+    }
+
+    pub(super) fn rich(&self, text: &Text) -> RichText {
+        let (tag, spans) = text.choose(&self.wanted, &self.own);
+        let tag = if tag.is_empty() { &self.own } else { tag };
+        RichText {
+            lang: if tag == "zh" { Lang::Zh.tag() } else { tag }.to_owned(),
+            spans: spans.clone(),
+        }
+    }
+
+    pub(super) fn plain(&self, text: &Text) -> String {
+        self.rich(text).spans.into_iter().map(|span| span.text).collect()
+    }
+
+    /// Whether the reader gets two texts in the same language.
+    pub(super) fn agrees(&self, first: &Text, second: &Text) -> bool {
+        primary(&self.rich(first).lang) == primary(&self.rich(second).lang)
+    }
+}
+
+/// Whether a text has the form of a BCP 47 tag, such as `pt-BR`.
+pub(super) fn is_language_tag(text: &str) -> bool {
+    let is_subtag =
+        |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    let language = primary(text);
+    (2..=3).contains(&language.len())
+        && language.bytes().all(|byte| byte.is_ascii_lowercase())
+        && text.split('-').all(is_subtag)
+}
+
+fn primary(tag: &str) -> &str {
+    tag.split('-').next().unwrap_or(tag)
+}
+
+fn version(tag: &str, text: String, code: bool) -> (String, Vec<Span>) {
+    let span = Span {
+        text,
+        code,
+        ..Span::default()
+    };
+    (tag.to_owned(), vec![span])
 }
 
 impl<'de> Deserialize<'de> for Text {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
-        const LANGUAGES: &[&str] = &["en", "zh"];
-        let value = Value::deserialize(input)?;
-        let mut keys = value.as_object().into_iter().flat_map(|map| map.keys());
-        if let Some(key) = keys.find(|key| !LANGUAGES.contains(&key.as_str())) {
-            return Err(Error::unknown_field(key, LANGUAGES));
-        }
-        let read = |language: &str, fallback: &str| {
-            let text = value.get(language).or(value.get(fallback)).unwrap_or(&value);
+        let read = |tag: &str, text: &Value| {
             let text = <&str>::deserialize(text).map_err(D::Error::custom)?;
             match text.trim().chars().count() {
-                1..=MAX_CHARACTERS => Ok(parse(text)),
+                1..=MAX_CHARACTERS => Ok((tag.to_owned(), parse(text))),
                 count => Err(D::Error::invalid_length(
                     count,
                     &format!("1 to {MAX_CHARACTERS} characters").as_str(),
                 )),
             }
         };
-        Ok(Text([read("en", "zh")?, read("zh", "en")?]))
+        let value = Value::deserialize(input)?;
+        let Some(map) = value.as_object().filter(|map| !map.is_empty()) else {
+            return Ok(Text(vec![read("", &value)?]));
+        };
+        let versions = map.iter().map(|(tag, text)| match is_language_tag(tag) {
+            true => read(tag, text),
+            false => Err(D::Error::custom(format!(
+                "`{tag}` is not a language tag, expected a string or a tag such as `de`"
+            ))),
+        });
+        versions.collect::<Result<_, _>>().map(Text)
     }
 }
 
@@ -84,6 +197,8 @@ fn parse(markdown: &str) -> Vec<Span> {
             Event::Start(Tag::Strong) => strong += 1,
             Event::End(TagEnd::Strong) => strong -= 1,
             Event::Start(Tag::Paragraph) | Event::End(_) => {}
+            // An entity such as `&amp;` stays as it was written.
+            Event::Text(_) if line[range.clone()].starts_with('&') => text = &line[range],
             Event::Text(content) | Event::Code(content) => text = content,
             _ => (copied, text) = (range.end, &line[range]),
         }

@@ -21,6 +21,7 @@ mod tidy;
 mod tone;
 
 pub use crate::compat::renamed::picture::*;
+pub(crate) use drawing::is_default;
 pub use drawing::{Dial, Drawing, Group, Shape};
 pub use edge::{EdgeStyle, label_point};
 pub use fitted::Fitted;

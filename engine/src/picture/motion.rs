@@ -24,9 +24,9 @@ pub struct Clip {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct Beat {
     width: f64,
-    height: f64,
+    pub(crate) height: f64,
     /// Indexes into the clip's groups, from back to front.
-    groups: Vec<usize>,
+    pub(crate) groups: Vec<usize>,
     /// The real time that the transition takes.
     millis: u32,
     /// Whether virtual time elapses. Motion is then linear, numbers in text count, and other changes come at the end.
@@ -103,6 +103,10 @@ impl Clip {
     /// Changes the groups of all drawings.
     pub fn groups_mut(&mut self) -> &mut [Group] {
         &mut self.groups
+    }
+
+    pub(crate) fn has_beats(&self) -> bool {
+        !self.beats.is_empty()
     }
 
     /// Removes the beats. Their indexes stay valid, because the groups remain.

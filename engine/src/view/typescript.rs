@@ -36,3 +36,29 @@ fn figure_types_are_up_to_date() {
         .replace("import type {  } from \"./types.js\";\n", "");
     expect_test::expect_file!["../../../web/npm/src/figure-types.ts"].assert_eq(&text);
 }
+
+#[test]
+fn lesson_types_are_up_to_date() {
+    let mut module = module::Module::default();
+    module.visit::<crate::lesson::LessonFile>();
+    module.visit::<crate::lesson::Turn>();
+    module.visit::<crate::lesson::Layouts>();
+    let shared = [
+        "Anchor",
+        "Beat",
+        "Clip",
+        "Dial",
+        "Frame",
+        "Group",
+        "Ink",
+        "ScenarioFile",
+        "Shape",
+        "Stroke",
+    ];
+    let imports = "{ Beat, Clip, Frame, Group, ScenarioFile } from \"./figure-types.js\"";
+    let text = module.render(&shared).replace(
+        &format!("{{ {} }} from \"./types.js\"", shared.join(", ")),
+        imports,
+    );
+    expect_test::expect_file!["../../../web/npm/src/lesson-types.ts"].assert_eq(&text);
+}

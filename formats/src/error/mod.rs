@@ -243,7 +243,8 @@ impl fmt::Display for LoadError {
 impl std::error::Error for LoadError {}
 
 /// Returns the entry of `known` with the smallest edit distance from `word`, if `word` could be a typo of it.
-pub(crate) fn nearest<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
+#[doc(hidden)]
+pub fn nearest<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
     // Input this long is not a typo, and the cost of the edit distance grows with its length.
     if word.len() > 64 {
         return None;

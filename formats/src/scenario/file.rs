@@ -39,6 +39,7 @@ pub(super) struct File {
     has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
     snapshot: bool,
+    settle: bool,
     pub(super) flags: Vec<Flags>,
 }
 
@@ -82,7 +83,12 @@ pub(super) fn read(
     }
     file.choice = file.choice.then(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
-    resolve(file, names, place, limits)
+    let settles = file.settle;
+    let mut scenario = resolve(file, names, place, limits)?;
+    if settles {
+        super::settle::settle(&mut scenario);
+    }
+    Ok(scenario)
 }
 
 /// Reads a source that contains a single action.
@@ -191,6 +197,7 @@ impl File {
             Field::StepByRequest(on) => self.config.set_step_by_request(on == Some(true)),
             Field::Controllers(names) => self.controllers = Some(names),
             Field::Snapshot(snapshot) => self.snapshot = snapshot == Some(true),
+            Field::Settle(settle) => self.settle = settle == Some(true),
             Field::Flags(flags) => self.flags.push(flags),
             Field::Latency(latency) => {
                 set(&mut self.config.watch_latency, latency.watch);

@@ -17,6 +17,7 @@ mod node_settings;
 mod repeated_keys;
 mod resolve;
 mod schema;
+mod settle;
 mod step;
 mod tree;
 

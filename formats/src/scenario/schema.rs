@@ -40,6 +40,7 @@ pub(super) enum Field {
     StepByRequest(#[serde(with = "OptionalBool")] Option<bool>),
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
+    Settle(#[serde(with = "OptionalBool")] Option<bool>),
     Flags(#[serde(deserialize_with = "record")] Flags),
     Latency(#[serde(deserialize_with = "record")] Latency),
     Finalizers(#[serde(with = "Finalizers")] Vec<(Name, Duration)>),

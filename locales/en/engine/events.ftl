@@ -169,6 +169,7 @@ event_end_terminating =
         [yes] { $object } is stuck in Terminating.
        *[no] The run ends while { $object } is still Terminating.
     }
+event_end_switched_off = { $blocker } waits for the controller { $controller }, which is switched off. To run it, add it to the setting "controllers".
 event_end_blocker =
     { $reason ->
         [remains] Nothing has removed { $blocker }.

@@ -10,7 +10,7 @@ lesson_duplicate = `{ $name }` appears twice. Rename or remove one.
 lesson_one_of = Set exactly one of: { $fields }.
 lesson_requires = This field requires `{ $other }`.
 lesson_unknown_name = Unknown name `{ $name }`. Use one of: { $known }.
-lesson_no_such_object = `{ $name }` is not among the challenge's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
+lesson_no_such_object = `{ $name }` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
 lesson_event_missing = The event `{ $event }` never happens.
 lesson_event_passed = The event `{ $event }` has already happened. Move this step up, or omit `at` to keep the picture.
 lesson_event_too_rare = The event `{ $event }` does not happen that often. Set `nth` to at most { $count }.
@@ -20,6 +20,34 @@ lesson_later_events =
        *[other] These events follow (`kubeloupe run --events FILE` lists all):
     }
 lesson_answer_missing = The simulation's answer is `{ $answer }`. Add it to the choices.
+lesson_not_allowed = This field has no meaning here. Remove it.
+lesson_option_needs_steps = This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.
+lesson_too_many_steps = A lesson can have { $max } steps in all branches together. Split it into several files.
+lesson_too_deep = Choices can be nested { $max } deep. Move this one to the main line.
+lesson_time_passed = The picture is already at { $now }. Use a later time, or move this step up.
+lesson_did_you_mean = Did you mean `{ $name }`?
+
+## Warnings
+
+lesson_warning_unknown = `{ $name }` matches nothing in any run of this lesson.
+lesson_warning_target = `{ $name }` never exists, so the API server refuses this action with 404.
+lesson_warning_far_answer = The event happens at { $actual }, but the nearest choice, which counts as correct, is { $nearest }. Add a choice near { $actual }.
+
+## Moves and their results
+
+lesson_move_delete = Delete
+lesson_move_foreground = Delete in the foreground
+lesson_move_orphan = Delete and orphan its dependents
+lesson_move_force = Force delete
+lesson_move_remove_finalizer = Remove a finalizer
+lesson_move_remove_owner = Remove an owner
+lesson_move_add_owner = Add an owner
+lesson_no_such_move = This challenge has no such move.
+lesson_solution_wait = Wait { $time }
+lesson_turn_solved = Every goal is met.
+lesson_turn_failed = A goal can no longer be met. Undo, and try something else.
+lesson_turn_unsettled = The goals are met for now, but that does not last.
+lesson_turn_unchanged = Nothing has changed.
 
 ## Predictions and challenges
 
@@ -49,3 +77,4 @@ lesson_check_goals =
     }
 lesson_check_already_solved = Every goal is met before the reader does anything. Add a goal that requires a change.
 lesson_check_command_failed = `{ $command }` failed: { $output }
+lesson_check_expectation = { $object }: expected { $expected }, but found { $actual }.

@@ -138,6 +138,7 @@ event_end_terminating =
         [yes] { $object } 卡在 Terminating 状态。
        *[no] 运行结束时，{ $object } 仍处于 Terminating 状态。
     }
+event_end_switched_off = { $blocker } 在等待控制器 { $controller }，而它已被关闭。要运行它，请把它加入 "controllers" 设置。
 event_end_blocker =
     { $reason ->
         [remains] { $blocker } 尚未被移除。

@@ -20,6 +20,34 @@ lesson_later_events =
        *[other] 之后会发生以下事件（`kubeloupe run --events FILE` 可列出全部）：
     }
 lesson_answer_missing = 模拟得到的答案是 `{ $answer }`。请将其加入选项。
+lesson_not_allowed = 此字段在这里没有意义。请删除它。
+lesson_option_needs_steps = 此选项需要自己的 `steps`。一组选项中只能有一个继续执行下一步，而且必须存在下一步。
+lesson_too_many_steps = 一节课的所有分支合计最多 { $max } 步。请拆分为多个文件。
+lesson_too_deep = 选项最多嵌套 { $max } 层。请把这一组移到主线。
+lesson_time_passed = 画面已经到了 { $now }。请使用更晚的时间，或把此步骤前移。
+lesson_did_you_mean = 是不是想写 `{ $name }`？
+
+## Warnings
+
+lesson_warning_unknown = `{ $name }` 在本课的任何一次运行中都没有匹配项。
+lesson_warning_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
+lesson_warning_far_answer = 该事件发生在 { $actual }，但被判为正确的最接近选项是 { $nearest }。请添加一个接近 { $actual } 的选项。
+
+## Moves and their results
+
+lesson_move_delete = 删除
+lesson_move_foreground = 前台删除
+lesson_move_orphan = 删除并孤立其依赖对象
+lesson_move_force = 强制删除
+lesson_move_remove_finalizer = 移除 Finalizer
+lesson_move_remove_owner = 移除属主
+lesson_move_add_owner = 添加属主
+lesson_no_such_move = 本挑战中没有这个操作。
+lesson_solution_wait = 等待 { $time }
+lesson_turn_solved = 所有目标均已达成。
+lesson_turn_failed = 有一个目标已无法达成。请撤销后换一种做法。
+lesson_turn_unsettled = 目标暂时都已达成，但不会一直保持。
+lesson_turn_unchanged = 没有任何变化。
 
 ## Predictions and challenges
 
@@ -45,3 +73,4 @@ lesson_check_goals =
     }
 lesson_check_already_solved = 读者尚未操作，所有目标就已达成。请添加一个需要操作才能达成的目标。
 lesson_check_command_failed = `{ $command }` 执行失败：{ $output }
+lesson_check_expectation = { $object }：期望 { $expected }，实际为 { $actual }。

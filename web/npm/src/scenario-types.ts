@@ -15,6 +15,7 @@ export interface Scenario {
   readonly schedule?: "fair" | "random" | undefined;
   readonly controllers?: readonly Controller[] | undefined;
   readonly snapshot?: boolean | undefined;
+  readonly settle?: boolean | undefined;
   readonly flags?: Readonly<Record<string, string | number | boolean>> | undefined;
   readonly latency?: Latency | undefined;
   readonly finalizers?: Readonly<Record<string, FinalizerController>> | undefined;

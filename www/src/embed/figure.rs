@@ -1,31 +1,44 @@
-//! Turns a scenario into frames or a still, for the element and for `kubeloupe/figure`.
+//! Compiles a scenario or a lesson, for the player and for `kubeloupe/figure`.
 
 use js_sys::{Error, Function, JSON};
 use kubeloupe_engine::figure::{FigureError, FrameFile, Story, Theme, Width};
+use kubeloupe_engine::lesson::{
+    Exercise, Layout, Layouts, LessonError, Script, is_lesson, scenario_warnings,
+};
 use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{locate, read_scenario};
+use kubeloupe_formats::scenario::{files_needed, locate, read_scenario};
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{Problem, Source};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
 
-/// The key frames of a scenario. The `cause` of each error is `{ code, problems: [{ message, line? }] }`.
+/// A simulated scenario or lesson. The `cause` of each error is `{ code, problems: [{ message, line? }] }`.
 #[wasm_bindgen]
 pub struct FigureHandle {
-    story: Story,
-    frames: FrameFile,
+    content: Content,
+    /// The reader's language tag.
+    tag: String,
     lang: Lang,
 }
 
+enum Content {
+    Scenario(Box<(Story, FrameFile)>),
+    Lesson(Box<Script>),
+}
+
+/// A challenge in progress. The methods that change it return the next turn as JSON.
+#[wasm_bindgen]
+pub struct ChallengeHandle(Exercise);
+
 #[wasm_bindgen]
 impl FigureHandle {
-    /// Runs a scenario. An empty `lens` is the default view. `read_file` returns the text of an entry of the scenario's
-    /// `files`, or throws.
+    /// Runs a scenario or a lesson. An empty `lens` is the default view. `read_file` returns the text of an entry of
+    /// the scenario's `files`, or throws.
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, text: &str, lens: &str, lang: &str, read_file: &Function) -> Result<Self, Error> {
-        let lang = Lang::of_tag(lang);
+    pub fn new(name: &str, text: &str, lens: &str, tag: &str, read_file: &Function) -> Result<Self, Error> {
+        let lang = Lang::of_tag(tag);
         let lens = match lens {
             "" => Lens::default(),
             slug => choose("lens", slug, Lens::ALL.map(|lens| (lens.slug(), lens)), lang)?,
@@ -34,46 +47,189 @@ impl FigureHandle {
             name,
             bytes: text.as_bytes(),
         };
-        let mut file = ScenarioFile::new(name, text);
-        let mut load = |name: &str| {
-            let result = read_file.call1(&JsValue::NULL, &name.into());
-            let text = result
-                .clone()
-                .ok()
-                .and_then(|text| text.as_string())
-                .ok_or_else(
-                    || match result.err().and_then(|error| error.dyn_into::<Error>().ok()) {
-                        Some(error) => error.message().into(),
-                        None => tr!(lang, authoring_file_unavailable).to_owned(),
-                    },
-                )?;
-            file.files.insert(name.to_owned(), text.clone());
-            Ok(text.into_bytes())
+        // A lesson cannot load files, so a scenario that does is drawn without its `lesson` section.
+        let content = if is_lesson(source)
+            && files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
+        {
+            let script = Script::read(source, Some(lens)).map_err(|error| lesson_error(error, lang))?;
+            Content::Lesson(script.into())
+        } else {
+            Content::Scenario(play(source, text, lens, lang, read_file)?.into())
         };
-        let (frames, story) = read_scenario(source, &mut load, Limits::default())
-            .map_err(FigureError::Load)
-            .and_then(|scenario| Story::new(file, Arc::new(scenario), lens.into()))
-            .and_then(|story| Ok((FrameFile::new(&story, lang)?, story)))
-            .map_err(|error| scenario_error(error, source, lang))?;
-        Ok(Self { story, frames, lang })
+        let tag = tag.to_owned();
+        Ok(Self { content, tag, lang })
     }
 
-    /// The frame file.
-    pub fn frames(&self) -> String {
-        self.frames.to_animated_json(&self.story, self.lang)
+    /// The frame file. `layouts` is JSON, and applies to a lesson.
+    pub fn frames(&self, layouts: Option<String>) -> Result<String, Error> {
+        match &self.content {
+            Content::Scenario(played) => Ok(played.1.to_animated_json(&played.0, self.lang)),
+            Content::Lesson(script) => {
+                let layouts = layouts.map_or(Ok(Layouts::default()), |json| serde_json::from_str(&json));
+                let json = script.compile(&self.tag, layouts.map_err(option_error)?);
+                json.map_err(|error| lesson_error(error, self.lang))
+            }
+        }
     }
 
-    /// One frame as SVG, if it exists.
-    pub fn still(&self, frame: usize, theme: &str) -> Result<Option<String>, Error> {
+    /// Likely mistakes, as a JSON list of `{ message, line? }`. Throws if an `expect` of a lesson fails.
+    pub fn warnings(&self) -> Result<String, Error> {
+        let (lang, mut problems) = (self.lang, Vec::new());
+        let at_field = |field: &str, message: &str, line| problem(&format!("{field}: {message}"), line);
+        let warnings = match &self.content {
+            Content::Scenario(played) => {
+                let file = played.0.file();
+                let source = Source {
+                    name: &file.name,
+                    bytes: file.text.as_bytes(),
+                };
+                if is_lesson(source) {
+                    problems.push(problem(
+                        tr!(lang, authoring_lesson_ignored),
+                        locate(source, "files").line,
+                    ));
+                }
+                scenario_warnings(source, played.0.scenario(), lang)
+            }
+            Content::Lesson(script) => {
+                let failed = script
+                    .failed_expectations(lang)
+                    .map_err(|error| lesson_error(error, lang))?;
+                if let Some(first) = failed.first() {
+                    problems.extend(
+                        failed
+                            .iter()
+                            .map(|one| at_field(&one.field, &one.message, one.line)),
+                    );
+                    return Err(js_error(&first.message, "expectation", &problems));
+                }
+                let review = script.review(lang).map_err(|error| lesson_error(error, lang))?;
+                let failed = review.checks.iter().filter(|check| !check.ok);
+                problems.extend(failed.map(|check| at_field(&check.field, &check.message, check.line)));
+                review.warnings
+            }
+        };
+        problems.extend(
+            warnings
+                .iter()
+                .map(|one| at_field(&one.field, &one.message, one.line)),
+        );
+        Ok(Value::from(problems).to_string())
+    }
+
+    /// One frame of the main line as SVG, if it exists. The default `layout` is `wide`.
+    pub fn still(&self, frame: usize, theme: &str, layout: Option<String>) -> Result<Option<String>, Error> {
         let themes = [
             ("auto", Theme::Auto),
             ("light", Theme::Light),
             ("dark", Theme::Dark),
         ];
-        Ok(self
-            .frames
-            .still(frame, Width::Wide, choose("theme", theme, themes, self.lang)?))
+        let theme = choose("theme", theme, themes, self.lang)?;
+        let widths = [("wide", Width::Wide), ("narrow", Width::Narrow)];
+        let width = choose("layout", layout.as_deref().unwrap_or("wide"), widths, self.lang)?;
+        Ok(match &self.content {
+            Content::Scenario(played) => played.1.still(frame, width, theme),
+            Content::Lesson(script) => script.frame_file(&self.tag).still(frame, width, theme),
+        })
     }
+
+    /// The run of a scene, as a scenario.
+    pub fn scenario(&self, scene: usize, variant: usize) -> String {
+        match &self.content {
+            Content::Scenario(played) => played.0.file().text.clone(),
+            Content::Lesson(script) => script.scenario(scene, variant).to_owned(),
+        }
+    }
+
+    /// Starts the challenge. `layout` is JSON.
+    pub fn challenge(&self, layout: &str) -> Result<ChallengeHandle, Error> {
+        let exercise = match &self.content {
+            Content::Scenario(_) => None,
+            Content::Lesson(script) => {
+                let exercise = script.exercise(&self.tag, read_layout(layout)?);
+                exercise.map_err(|error| lesson_error(error, self.lang))?
+            }
+        };
+        exercise
+            .map(ChallengeHandle)
+            .ok_or_else(|| option_error(tr!(self.lang, authoring_no_challenge)))
+    }
+}
+
+#[wasm_bindgen]
+impl ChallengeHandle {
+    /// The current state. `layout` is JSON, and replaces the previous one.
+    pub fn view(&mut self, layout: Option<String>) -> Result<String, Error> {
+        Ok(self.0.view(layout.as_deref().map(read_layout).transpose()?))
+    }
+
+    /// Takes the id of a move, `wait`, or a kubectl command.
+    pub fn play(&mut self, input: &str) -> String {
+        self.0.play(input)
+    }
+
+    pub fn undo(&mut self) -> String {
+        self.0.undo()
+    }
+
+    pub fn reset(&mut self) -> String {
+        self.0.reset()
+    }
+
+    /// A JSON list of `{ word, line }`.
+    pub fn complete(&self, line: &str) -> String {
+        self.0.complete(line)
+    }
+
+    /// The scenario with the reader's moves.
+    pub fn scenario(&self) -> String {
+        self.0.scenario()
+    }
+}
+
+fn play(
+    source: Source<'_>,
+    text: &str,
+    lens: Lens,
+    lang: Lang,
+    read_file: &Function,
+) -> Result<(Story, FrameFile), Error> {
+    let mut file = ScenarioFile::new(source.name, text);
+    let mut load = |name: &str| {
+        let result = read_file.call1(&JsValue::NULL, &name.into());
+        let text = result
+            .clone()
+            .ok()
+            .and_then(|text| text.as_string())
+            .ok_or_else(
+                || match result.err().and_then(|error| error.dyn_into::<Error>().ok()) {
+                    Some(error) => error.message().into(),
+                    None => tr!(lang, authoring_file_unavailable).to_owned(),
+                },
+            )?;
+        file.files.insert(name.to_owned(), text.clone());
+        Ok(text.into_bytes())
+    };
+    read_scenario(source, &mut load, Limits::default())
+        .map_err(FigureError::Load)
+        .and_then(|scenario| Story::new(file, Arc::new(scenario), lens.into()))
+        .and_then(|story| FrameFile::new(&story, lang).map(|frames| (story, frames)))
+        .map_err(|error| scenario_error(error, source, lang))
+}
+
+fn read_layout(json: &str) -> Result<Layout, Error> {
+    serde_json::from_str(json).map_err(option_error)
+}
+
+fn option_error(cause: impl ToString) -> Error {
+    let message = cause.to_string();
+    js_error(&message, "option", &[problem(&message, 0)])
+}
+
+fn lesson_error(mut error: LessonError, lang: Lang) -> Error {
+    let (message, line) = (error.describe(lang), std::mem::take(&mut error.line));
+    error.file.clear();
+    js_error(&message, "input", &[problem(&error.describe(lang), line)])
 }
 
 fn choose<T: Copy, const N: usize>(
@@ -93,7 +249,7 @@ fn choose<T: Copy, const N: usize>(
         value = value,
         choices = choices
     );
-    Err(js_error(&message, "option", &[problem(&message, 0)]))
+    Err(option_error(message))
 }
 
 /// Keeps each line number apart from its message, so that a caller can convert it to a line of a Markdown file.

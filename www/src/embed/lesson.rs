@@ -1,6 +1,6 @@
 //! Lesson checks for `kubeloupe run`.
 
-use kubeloupe_engine::lesson;
+use kubeloupe_engine::{ScenarioFile, lesson};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::prelude::*;
@@ -12,10 +12,18 @@ pub fn check_lesson(name: &str, bytes: &[u8], lang: &str) -> Result<Option<Strin
     if !lesson::is_lesson(source) {
         return Ok(None);
     }
-    let report = lesson::check(source, lang).map_err(|error| error.describe(lang))?;
+    let report = lesson::review(source, lang).map_err(|error| error.describe(lang))?;
     serde_json::to_string(&report)
         .map(Some)
         .map_err(|error| error.to_string())
+}
+
+/// The warnings for a scenario without a `lesson` section, as JSON. There are none if it needs other files.
+#[wasm_bindgen(js_name = scenarioWarnings)]
+pub fn scenario_warnings(name: &str, bytes: &[u8], lang: &str) -> String {
+    let scenario = ScenarioFile::new(name, String::from_utf8_lossy(bytes)).read();
+    let find = |scenario| lesson::scenario_warnings(Source { name, bytes }, &scenario, Lang::of_tag(lang));
+    serde_json::to_string(&scenario.map(find).unwrap_or_default()).unwrap_or_default()
 }
 
 /// A scenario's key events, one per line. Throws a string if the scenario is invalid.

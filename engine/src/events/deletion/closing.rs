@@ -3,6 +3,7 @@
 use super::caption::CLAIM_PROTECTION;
 use super::event::{Kind, full_name, identity, short_name};
 use super::extract::finalizers;
+use super::switched_off_controller;
 use crate::events::KeyEvent;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
@@ -55,6 +56,7 @@ pub(super) fn closing(
         );
     };
     let (blocker, reason, finalizer) = find_blocker(world, object);
+    let switched_off = switched_off_controller(world, blocker);
     let [object, blocker] = [object, blocker].map(|object| identity(world.cluster(), object));
     let is_stuck = world.is_quiescent();
     let detail = if is_stuck { "stuck" } else { "running" };
@@ -65,13 +67,22 @@ pub(super) fn closing(
             object = short_name(names, object),
             stuck = is_stuck
         );
-        let second = tr!(
-            lang,
-            event_end_blocker,
-            blocker = short_name(names, blocker),
-            reason = reason,
-            finalizer = names.text(finalizer)
-        );
+        let (blocker, finalizer) = (short_name(names, blocker), names.text(finalizer));
+        let second = match switched_off {
+            Some(controller) => tr!(
+                lang,
+                event_end_switched_off,
+                blocker = blocker,
+                controller = controller
+            ),
+            None => tr!(
+                lang,
+                event_end_blocker,
+                blocker = blocker,
+                reason = reason,
+                finalizer = finalizer
+            ),
+        };
         tr!(lang, event_sentences, first = first, second = second)
     };
     KeyEvent {
@@ -144,7 +155,10 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
             .copied()
             .filter(|_| object.meta.has_finalizer(Name::FOREGROUND_DELETION));
         let finalizer = finalizers(object).next().unwrap_or(Name::EMPTY);
-        let Some(next) = dependent.or_else(|| remaining_content(world, object)) else {
+        let Some(next) = dependent
+            .or_else(|| remaining_content(world, object))
+            .filter(|_| switched_off_controller(world, object).is_none())
+        else {
             let reason = match finalizer {
                 _ if !object.meta.grace_period_is_zero() => "kubelet",
                 Name::EMPTY => "remains",

@@ -9,9 +9,11 @@ mod closing;
 mod event;
 mod extract;
 mod key_steps;
+mod switched_off;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
 pub(crate) use attempts::{Check, verb_name};
 pub(super) use event::{NAMES, full_name};
 pub(crate) use extract::finalizers;
 pub use key_steps::KeySteps;
+pub(crate) use switched_off::switched_off_controller;

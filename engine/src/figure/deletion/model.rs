@@ -113,6 +113,30 @@ impl Model {
         )
     }
 
+    /// Omits the objects whose subject is hidden, and the references to them.
+    pub(super) fn without(
+        &self,
+        world: &World,
+        is_hidden: &dyn Fn(&str) -> bool,
+        limit: usize,
+    ) -> Option<Self> {
+        let is_shown = |uid| {
+            self.find(uid)
+                .is_some_and(|index| !is_hidden(&self.entities[index].reference.to_string()))
+        };
+        let mut records = self.records.clone();
+        records.retain(|record| is_shown(record.object.meta.uid));
+        for record in &mut records {
+            let owners = &mut std::sync::Arc::make_mut(&mut record.object).meta.owner_references;
+            *owners = owners
+                .iter()
+                .copied()
+                .filter(|owner| is_shown(owner.uid))
+                .collect();
+        }
+        Model::new(world, records, limit)
+    }
+
     /// Orders the objects like `uids`. Others come last.
     pub(super) fn sort_records(&mut self, uids: &[Name]) {
         let rank = |uid| uids.iter().position(|&other| other == uid).unwrap_or(usize::MAX);

@@ -62,7 +62,7 @@ fn read_model(finished: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
     let (run, listed) = (&mut *finished.run, &finished.scenario.objects);
     run.seek(0)?;
     let too_many = || FigureError::TooManyObjects(MAX_BOXES);
-    let mut model = select::select(run.world(), &[], MAX_BOXES).ok_or_else(too_many)?;
+    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many)?;
     let uids: Vec<_> = listed.iter().map(|object| object.meta.uid).collect();
     for (index, object) in listed.iter().enumerate() {
         if let Some(first) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
@@ -71,9 +71,14 @@ fn read_model(finished: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
         }
     }
     model.sort_records(&uids);
+    let is_hidden = |subject: &str| finished.appearance.hides(subject);
+    for event in finished.events.iter_mut().filter(|event| event.name != "end") {
+        event.important &= !is_hidden(&event.subject);
+    }
     run.seek(run.length())?;
     match model
-        .with_run(run.world(), run.recorder.key_steps(), MAX_BOXES)
+        .with_run(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
+        .and_then(|model| model.without(run.world(), &is_hidden, MAX_BOXES))
         .ok_or_else(too_many)?
     {
         model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),

@@ -7,6 +7,7 @@ use crate::figure::{FigureError, Viewport};
 use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
 use crate::workloads::{Recording, Scene, thin_out};
+use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,10 +58,21 @@ pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl P
     })
 }
 
+impl StoryPainter {
+    /// The latest known scene at a position, with the clock no earlier than `time`.
+    fn scene(&self, position: usize, time: Time) -> Vec<Scene> {
+        let latest = self.scenes.range(..=position).next_back();
+        Vec::from_iter(latest.map(|(_, scene)| Scene {
+            time: scene.time.max(time),
+            ..scene.clone()
+        }))
+    }
+}
+
 impl Painter for StoryPainter {
     fn draw(&self, _: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
         let sets = self.sets;
-        ExpectationsPicture { viewport, lang, sets }.draw(std::slice::from_ref(&self.scenes[&event.position]))
+        ExpectationsPicture { viewport, lang, sets }.draw(&self.scene(event.position, event.time))
     }
 
     fn animate(
@@ -71,10 +83,15 @@ impl Painter for StoryPainter {
         viewport: Viewport,
         lang: Lang,
     ) {
-        let (from, to, sets) = (events[from].position, events[to].position, self.sets);
-        let scenes = |position: usize| vec![self.scenes[&position].clone()];
-        let positions = thin_out(self.waypoints.iter().copied(), from, to);
-        let waypoints: Vec<_> = positions.into_iter().map(|at| (at, scenes(at))).collect();
-        ExpectationsPicture { viewport, lang, sets }.animate(clip, &scenes(from), &waypoints);
+        let (from, to, sets) = (&events[from], &events[to], self.sets);
+        let mut positions = thin_out(self.waypoints.iter().copied(), from.position, to.position);
+        positions.retain(|&at| at != to.position);
+        let mut waypoints: Vec<_> = positions
+            .into_iter()
+            .map(|at| (at, self.scene(at, Time::START)))
+            .collect();
+        waypoints.push((to.position, self.scene(to.position, to.time)));
+        let start = self.scene(from.position, from.time);
+        ExpectationsPicture { viewport, lang, sets }.animate(clip, &start, &waypoints);
     }
 }

@@ -1,0 +1,37 @@
+//! Finds the built-in controller that a Terminating object waits for, if the simulation does not run it.
+
+use super::caption::CLAIM_PROTECTION;
+use super::extract::finalizers;
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::sim::World;
+
+/// The controller's name in a scenario's `controllers`.
+pub(crate) fn switched_off_controller(world: &World, object: &Object) -> Option<&'static str> {
+    let (config, names) = (world.config(), &world.cluster().names);
+    if !object.meta.is_deleting() {
+        return None;
+    }
+    if matches!(object.facts, Facts::Pod(_)) && !object.meta.grace_period_is_zero() && !config.kubelet {
+        return Some("kubelet");
+    }
+    let is_off = |name| !config.selected().is_some_and(|selected| selected.contains(name));
+    let is_scripted = |finalizer: Name| {
+        config
+            .finalizer_controllers
+            .iter()
+            .any(|known| known.0 == finalizer)
+    };
+    finalizers(object)
+        .filter(|&finalizer| !is_scripted(finalizer))
+        .find_map(|finalizer| {
+            let (controller, is_off) = match names.text(finalizer) {
+                "foregroundDeletion" | "orphan" => ("garbagecollector", !config.garbage_collector),
+                "kubernetes" => ("namespace", !config.namespace_controller),
+                CLAIM_PROTECTION => ("pvc-protection", is_off("pvc-protection")),
+                "kubernetes.io/pv-protection" => ("pv-protection", is_off("pv-protection")),
+                "batch.kubernetes.io/job-tracking" => ("job", is_off("job")),
+                _ => return None,
+            };
+            is_off.then_some(controller)
+        })
+}

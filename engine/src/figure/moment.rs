@@ -1,0 +1,83 @@
+//! Draws a story at an event or at any time between its events.
+
+use super::{Story, Viewport};
+use crate::events::KeyEvent;
+use crate::lens::Lens;
+use crate::picture::{Clip, Drawing, Transition};
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
+
+/// A point in a story. The default is its start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Moment {
+    /// The index of the latest event.
+    pub event: usize,
+    /// The clock, if it has moved on since that event.
+    pub time: Option<Time>,
+}
+
+impl Moment {
+    pub(crate) fn of_event(event: usize) -> Self {
+        Moment { event, time: None }
+    }
+}
+
+impl Story {
+    /// The state after all steps up to `time`.
+    pub(crate) fn moment_at(&self, time: Time) -> Moment {
+        let mut events = self.events().iter();
+        let latest = events.rposition(|event| event.time <= time && event.name != "end");
+        Moment {
+            event: latest.unwrap_or(0),
+            time: Some(time),
+        }
+    }
+
+    pub(crate) fn last_moment(&self) -> Moment {
+        Moment::of_event(self.events().len() - 1)
+    }
+
+    /// The event of a moment. Between events, it is an `end` without a caption, because nothing is in progress.
+    pub(crate) fn event_at(&self, moment: Moment) -> KeyEvent {
+        let Some(time) = moment.time else {
+            return self.events()[moment.event].clone();
+        };
+        let position = self.times.partition_point(|&at| at <= time).saturating_sub(1);
+        KeyEvent::new(position, time, "end", String::new(), String::new(), |_| {
+            String::new()
+        })
+    }
+
+    pub(crate) fn draw_moment(&self, moment: Moment, viewport: Viewport, lang: Lang) -> Drawing {
+        self.painter
+            .draw(moment.event, &self.event_at(moment), viewport, lang)
+    }
+
+    /// Appends the drawing of a moment as one beat.
+    pub(crate) fn show_moment(&self, clip: &mut Clip, moment: Moment, viewport: Viewport, lang: Lang) {
+        let (drawing, event) = (self.draw_moment(moment, viewport, lang), self.event_at(moment));
+        clip.push(drawing, Transition::CHANGE, event.position, event.time);
+    }
+
+    /// Appends the motion between two moments. It has at least one beat.
+    pub(crate) fn animate_moments(
+        &self,
+        clip: &mut Clip,
+        [from, to]: [Moment; 2],
+        viewport: Viewport,
+        lang: Lang,
+    ) {
+        let ends = [from, to].map(|moment| self.event_at(moment));
+        let is_forward = from != to && ends[0].position <= ends[1].position && ends[0].time <= ends[1].time;
+        // The hash painter draws events by their indexes, and the others by their positions and times.
+        let is_indexed = self.lens() == Lens::Hash;
+        if is_forward && !is_indexed {
+            self.painter.animate(clip, &ends, (0, 1), viewport, lang);
+        } else if from.event < to.event && is_indexed {
+            self.animate(clip, from.event, to.event, viewport, lang);
+        }
+        if !clip.has_beats() || !is_forward || is_indexed && to.time.is_some() {
+            self.show_moment(clip, to, viewport, lang);
+        }
+    }
+}

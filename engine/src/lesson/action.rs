@@ -1,0 +1,154 @@
+//! What the reader does by taking an option of a choice or a move of a challenge.
+
+use super::LessonError;
+use super::error::{check_length, invalid_value};
+use super::format::{OptionSpec, Overrides};
+use super::overrides::ScenarioDraft;
+use crate::kubectl::{self, Context, Outcome};
+use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until, parse_duration};
+use kubeloupe_formats::text::Lang;
+use serde_json::Value;
+
+/// The reader acts this long after the picture's time. An action at that very time would run before the steps that the
+/// picture shows.
+pub(super) const REACTION: Duration = Duration::from_millis(1);
+const MAX_ENTRIES: usize = 12;
+
+#[derive(Clone)]
+pub(super) struct UserAction {
+    /// The path of the option or move in the file.
+    pub field: String,
+    pub set: Overrides,
+    kubectl: Vec<String>,
+    actions: Vec<Value>,
+    command: Option<String>,
+    after: Duration,
+}
+
+impl UserAction {
+    pub(super) fn new(field: String, spec: &OptionSpec) -> Result<Self, LessonError> {
+        check_length(&format!("{field}.kubectl"), spec.kubectl.len(), 0..=MAX_ENTRIES)?;
+        check_length(&format!("{field}.actions"), spec.actions.len(), 0..=MAX_ENTRIES)?;
+        let after = spec
+            .after
+            .as_ref()
+            .map(|text| duration(format!("{field}.after"), text));
+        Ok(UserAction {
+            field,
+            set: spec.set.clone(),
+            kubectl: spec.kubectl.clone(),
+            actions: spec.actions.iter().cloned().map(Value::Object).collect(),
+            command: spec.command.clone(),
+            after: after.transpose()?.unwrap_or(Duration(0)),
+        })
+    }
+
+    /// Whether it only lets the run continue.
+    pub(super) fn is_empty(&self) -> bool {
+        self.kubectl.is_empty() && self.actions.is_empty() && self.set.is_empty()
+    }
+
+    /// The command to display, with one line for each.
+    pub(super) fn command(&self) -> Option<String> {
+        (self.command.clone()).or_else(|| (!self.kubectl.is_empty()).then(|| self.kubectl.join("\n")))
+    }
+
+    /// Replaces `$name` with the name of a subject.
+    pub(super) fn on(&self, subject: &str) -> Self {
+        let name = short_name(subject);
+        let mut action = self.clone();
+        for line in action.kubectl.iter_mut().chain(&mut action.command) {
+            *line = line.replace("$name", name);
+        }
+        action
+            .actions
+            .iter_mut()
+            .for_each(|action| replace_name(action, name));
+        action
+    }
+
+    /// Adds the action to a scenario. It stops at a command that fails, and returns the output so far.
+    pub(super) fn apply(
+        &self,
+        draft: &mut ScenarioDraft,
+        at: Time,
+        lang: Lang,
+    ) -> Result<Outcome, LessonError> {
+        let (field, at, mut total) = (&self.field, at + self.after, Outcome::default());
+        if !self.set.is_empty() {
+            draft.apply(format!("{field}.set"), &self.set)?;
+        }
+        for (index, action) in self.actions.iter().enumerate() {
+            let field = format!("{field}.actions[{index}]");
+            let delay = match &action["at"] {
+                Value::Null => Duration(0),
+                Value::String(text) => duration(format!("{field}.at"), text)?,
+                seconds => duration(format!("{field}.at"), &format!("{seconds}s"))?,
+            };
+            draft.act(field, action.clone(), at + delay);
+        }
+        for line in &self.kubectl {
+            let scenario = draft.read()?;
+            let context = Context {
+                world: &world_at(&scenario, at),
+                epoch: scenario.epoch,
+                namespace: &kubectl::default_namespace(&scenario.world(scenario.seed)),
+                lang,
+            };
+            let outcome = kubectl::run(context, line);
+            for action in outcome.actions {
+                draft.act(format!("{field}.kubectl"), action, at);
+            }
+            total.output = format!("{}\n{}", total.output, outcome.output).trim().to_owned();
+            total.notes.extend(outcome.notes);
+            if outcome.failed {
+                total.failed = true;
+                break;
+            }
+        }
+        Ok(total)
+    }
+}
+
+/// The last part of `Kind namespace/name`.
+pub(super) fn short_name(subject: &str) -> &str {
+    subject.rsplit([' ', '/']).next().unwrap_or(subject)
+}
+
+pub(super) fn duration(field: String, text: &str) -> Result<Duration, LessonError> {
+    let is_valid = |duration: &Duration| (0..=Duration::from_secs(365 * 86_400).0).contains(&duration.0);
+    (parse_duration(text).filter(is_valid)).ok_or_else(|| invalid_value(field, text, "1s, 2m"))
+}
+
+/// The state after all steps up to `time`.
+pub(super) fn world_at(scenario: &Scenario, time: Time) -> World {
+    let scenario = Scenario {
+        until: Until::Time(time),
+        ..scenario.clone()
+    };
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    run.world().clone()
+}
+
+/// Describes a command that failed.
+pub(super) fn failure(command: &str, outcome: &Outcome, lang: Lang) -> String {
+    let output = format!("{} {}", outcome.output, outcome.notes.join(" "));
+    tr!(
+        lang,
+        lesson_check_command_failed,
+        command = command,
+        output = output.trim()
+    )
+}
+
+fn replace_name(value: &mut Value, name: &str) {
+    match value {
+        Value::String(text) => *text = text.replace("$name", name),
+        Value::Array(items) => items.iter_mut().for_each(|item| replace_name(item, name)),
+        Value::Object(fields) => fields.values_mut().for_each(|item| replace_name(item, name)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}

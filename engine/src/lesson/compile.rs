@@ -1,0 +1,283 @@
+//! Draws the scenes of a lesson in one language.
+
+use super::compiled::{
+    self, Answer, ChallengeIntro, Layout, Layouts, LessonFile, Question, SceneOption, SceneSheet,
+};
+use super::steps::Scene;
+use super::text::Language;
+use super::{Attempt, LessonError, Prediction, Script};
+use crate::figure::{Frame, FrameFile, Sheet, Viewport, Width, to_json};
+use crate::picture::Clip;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+/// The gap between variants.
+const GAP: f64 = 16.0;
+const MAX_PIXELS: f64 = 4_000.0;
+/// The pictures of a larger file are blended directly.
+const MAX_ANIMATED_BYTES: usize = 4_000_000;
+
+impl Layout {
+    /// The space of each of `count` variants, and how many fit side by side.
+    pub(super) fn divide(self, count: usize) -> (Viewport, usize) {
+        let (least, gaps) = (Width::Narrow.pixels(), GAP * (count - 1) as f64);
+        let width = self.width.clamp(least, MAX_PIXELS);
+        let share = ((width - gaps) / count as f64).floor();
+        let (width, columns) = if share >= least {
+            (share, count)
+        } else {
+            (width, 1)
+        };
+        let viewport = Viewport {
+            width,
+            height: self.height.map(|height| height.clamp(0.0, MAX_PIXELS)),
+            interactive: false,
+        };
+        (viewport, columns)
+    }
+}
+
+impl From<Width> for Layout {
+    fn from(width: Width) -> Self {
+        Layout {
+            width: width.pixels(),
+            height: None,
+        }
+    }
+}
+
+impl Default for Layouts {
+    /// The two widths of a figure.
+    fn default() -> Self {
+        Layouts {
+            narrow: Some(Width::Narrow.into()),
+            wide: Some(Width::Wide.into()),
+        }
+    }
+}
+
+impl Script {
+    /// The frame file for a language tag, as JSON in which `<` is escaped.
+    pub fn compile(&self, tag: &str, layouts: Layouts) -> Result<String, LessonError> {
+        let language = self.language(tag);
+        let attempt = self
+            .challenge
+            .as_ref()
+            .map(|challenge| challenge.start())
+            .transpose();
+        let attempt = attempt.map_err(|error| error.locate(self.source()))?;
+        let task = attempt.as_ref().map(|attempt| self.task_scene(attempt));
+        let scenes: Vec<&Scene> = self.scenes.iter().chain(&task).collect();
+        let json = |animated| {
+            let sheet =
+                |layout: Option<Layout>| Some(self.sheet(&scenes, layout?, language.labels, animated));
+            to_json(&LessonFile {
+                kubeloupe_figure: 1,
+                title: self.plain_title(&language),
+                lang: language.labels.tag(),
+                lens: self.view.slug(),
+                source: self.source.clone(),
+                frames: self.frames(&language),
+                narrow: sheet(layouts.narrow),
+                wide: sheet(layouts.wide),
+                lesson: self.text(&scenes, attempt.as_ref(), &language),
+            })
+        };
+        Ok(Some(json(true))
+            .filter(|json| json.len() <= MAX_ANIMATED_BYTES)
+            .unwrap_or_else(|| json(false)))
+    }
+
+    /// The main line as a plain figure, for stills.
+    pub fn frame_file(&self, tag: &str) -> FrameFile {
+        let language = self.language(tag);
+        let sheet = |width: Width| {
+            let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
+            for picture in self.main_line().map(Scene::picture) {
+                let drawing = picture
+                    .story
+                    .draw_moment(picture.to, width.into(), language.labels);
+                (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
+                sheet.frames.push(clip.intern(drawing.groups));
+            }
+            sheet.groups = clip.into_groups();
+            sheet
+        };
+        FrameFile {
+            kubeloupe_figure: 1,
+            title: self.plain_title(&language),
+            lang: language.labels.tag(),
+            lens: self.view.slug(),
+            source: self.source.clone(),
+            frames: self.frames(&language),
+            narrow: sheet(Width::Narrow),
+            wide: sheet(Width::Wide),
+        }
+    }
+
+    pub(super) fn language(&self, tag: &str) -> Language {
+        Language::new(tag, &self.lang)
+    }
+
+    pub(super) fn plain_title(&self, language: &Language) -> String {
+        match &self.title {
+            Some(title) => language.plain(title),
+            None => self.scenes[0].picture().story.scenario().title.clone(),
+        }
+    }
+
+    fn frames(&self, language: &Language) -> Vec<Frame> {
+        let frames = self.main_line().map(|scene| {
+            let (picture, event) = (scene.picture(), scene.picture().event());
+            Frame {
+                event: picture.story.events()[picture.to.event].name,
+                caption: language.plain(&scene.text),
+                position: event.position,
+                seconds: event.time.0 as f64 / 1e9,
+            }
+        });
+        frames.collect()
+    }
+
+    fn task_scene(&self, attempt: &Attempt) -> Scene {
+        let mut picture = attempt.cursor.clone();
+        picture.rest();
+        Scene {
+            text: attempt.challenge.task.clone(),
+            step: Some(self.main_line().count()),
+            pictures: vec![picture],
+            variant: None,
+            goals: Rc::default(),
+            prediction: None,
+            options: Vec::new(),
+            next: None,
+            back: None,
+            field: String::new(),
+        }
+    }
+
+    fn sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, animated: bool) -> SceneSheet {
+        let mut clip = Clip::default();
+        let mut sheet = SceneSheet {
+            width: layout.divide(1).0.width,
+            height: 0.0,
+            groups: Vec::new(),
+            frames: Vec::new(),
+            columns: layout.divide(scenes[0].pictures.len()).1,
+            scenes: Vec::new(),
+        };
+        for (index, scene) in scenes.iter().enumerate() {
+            let viewport = layout.divide(scene.pictures.len()).0;
+            let clips = scene.pictures.iter().map(|picture| {
+                match animated && index > 0 {
+                    true => picture.animate(&mut clip, viewport, lang),
+                    false => picture.story.show_moment(&mut clip, picture.to, viewport, lang),
+                }
+                clip.take_beats()
+            });
+            let clips: Vec<_> = clips.collect();
+            for (variant, last) in clips.iter().filter_map(|beats| beats.last()).enumerate() {
+                sheet.height = sheet.height.max(last.height);
+                if scene.step.is_some() && index < self.scenes.len() && variant == scene.variant.unwrap_or(0)
+                {
+                    sheet.frames.push(last.groups.clone());
+                }
+            }
+            sheet.scenes.push(clips);
+        }
+        sheet.groups = clip.into_groups();
+        sheet
+    }
+
+    fn text(&self, scenes: &[&Scene], attempt: Option<&Attempt>, language: &Language) -> compiled::Script {
+        let mut compiled: Vec<_> = scenes.iter().map(|scene| self.scene(scene, language)).collect();
+        let challenge = attempt.map(|attempt| {
+            let (challenge, scene) = (&attempt.challenge, self.scenes.len());
+            compiled[scene].goals = attempt.goal_states(None, language);
+            ChallengeIntro {
+                scene,
+                hint: language.rich(&challenge.hint),
+                solution: challenge
+                    .solution_lines()
+                    .iter()
+                    .map(|line| language.rich(line))
+                    .collect(),
+                kubectl: challenge.has_kubectl,
+                namespace: attempt.namespace().to_owned(),
+                wait: challenge.wait.map(|wait| wait.0 as f64 / 1e9),
+            }
+        });
+        let mut strings = std::collections::BTreeMap::new();
+        for (key, text) in self
+            .strings
+            .iter()
+            .filter(|(_, text)| language.agrees(text, &self.scenes[0].text))
+        {
+            strings.insert(key.clone(), language.plain(text));
+        }
+        compiled::Script {
+            lang: compiled[0].text.lang.clone(),
+            title: self.title.as_ref().map(|text| language.rich(text)),
+            question: self.question.as_ref().map(|text| language.rich(text)),
+            strings,
+            variants: self.variants.iter().map(|text| language.rich(text)).collect(),
+            scenes: compiled,
+            challenge,
+        }
+    }
+
+    fn scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {
+        let (picture, event) = (scene.picture(), scene.picture().event());
+        let options = scene
+            .options
+            .iter()
+            .map(|&index| &self.branches[index])
+            .map(|branch| SceneOption {
+                label: language.rich(&branch.label),
+                on: branch.on.clone(),
+                command: branch.action.command(),
+                scene: branch.scene,
+                main: branch.is_main,
+            });
+        compiled::Scene {
+            text: language.rich(&scene.text),
+            step: scene.step,
+            seconds: event.time.0 as f64 / 1e9,
+            position: event.position,
+            variant: scene.variant,
+            goals: scene
+                .goals
+                .iter()
+                .map(|goal| goal.state(picture, language))
+                .collect(),
+            question: scene
+                .prediction
+                .as_ref()
+                .map(|prediction| question(prediction, language)),
+            options: options.collect(),
+            next: scene.next,
+            back: scene.back,
+        }
+    }
+}
+
+fn question(prediction: &Prediction, language: &Language) -> Question {
+    let answers = prediction.choices.iter().map(|choice| {
+        // Generated reasons exist in two languages only.
+        let why = choice
+            .reason
+            .as_ref()
+            .filter(|reason| language.agrees(reason, &prediction.why));
+        Answer {
+            label: language.rich(&choice.label),
+            correct: choice.correct,
+            on: choice.subject.clone(),
+            why: why.map(|why| language.rich(why)),
+        }
+    });
+    Question {
+        multiple: prediction.multiple,
+        answers: answers.collect(),
+        why: language.rich(&prediction.why),
+    }
+}

@@ -1,0 +1,258 @@
+//! The data that the player receives. `web/npm/src/lesson-types.ts` is generated from these types.
+
+use super::Span;
+use crate::ScenarioFile;
+use crate::figure::Frame;
+use crate::picture::{Beat, Clip, Group, is_default};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The size of the stage in CSS pixels.
+#[derive(Clone, Copy, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Layout {
+    pub(super) width: f64,
+    /// The picture grows to this height, and exceeds it only if its content needs more.
+    #[cfg_attr(test, ts(optional))]
+    pub(super) height: Option<f64>,
+}
+
+/// The stages to draw a lesson for.
+#[derive(Clone, Copy, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Layouts {
+    #[cfg_attr(test, ts(optional))]
+    pub(super) narrow: Option<Layout>,
+    #[cfg_attr(test, ts(optional))]
+    pub(super) wide: Option<Layout>,
+}
+
+/// A frame file that was compiled from a lesson.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct LessonFile {
+    #[cfg_attr(test, ts(type = "1"))]
+    pub kubeloupe_figure: u32,
+    pub title: String,
+    /// The language of the labels in pictures.
+    #[cfg_attr(test, ts(type = "'en' | 'zh-Hans'"))]
+    pub lang: &'static str,
+    #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
+    pub lens: &'static str,
+    pub source: ScenarioFile,
+    /// The main line with plain captions, for viewers that do not know scenes.
+    pub frames: Vec<Frame>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) narrow: Option<SceneSheet>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) wide: Option<SceneSheet>,
+    pub(super) lesson: Script,
+}
+
+/// The pictures of all scenes in one layout.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct SceneSheet {
+    pub width: f64,
+    /// The height of the tallest picture.
+    pub height: f64,
+    /// Each distinct group, once.
+    pub groups: Vec<Group>,
+    /// For each frame, indexes into `groups`, from back to front.
+    pub frames: Vec<Vec<usize>>,
+    /// The number of variants that fit side by side, 16 px apart: all of them, or 1.
+    pub columns: usize,
+    /// For each scene and variant, the motion from the previous scene. The last beat is the picture.
+    pub scenes: Vec<Vec<Vec<Beat>>>,
+}
+
+/// The text and structure of a lesson.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Script {
+    /// The lesson's language that best matches the requested one.
+    pub lang: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub title: Option<RichText>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<RichText>,
+    /// Replacements for the player's own strings.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[cfg_attr(test, ts(type = "Record<string, string>"))]
+    pub strings: BTreeMap<String, String>,
+    /// The labels of the variants.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub variants: Vec<RichText>,
+    /// The lesson starts with the first. A side branch follows its choice.
+    pub scenes: Vec<Scene>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub challenge: Option<ChallengeIntro>,
+}
+
+/// Text with its language tag.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct RichText {
+    pub lang: String,
+    pub spans: Vec<Span>,
+}
+
+/// One page. Links are indexes of scenes.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Scene {
+    /// The caption, the question or the challenge's task.
+    pub text: RichText,
+    /// The index in the main line. Absent in a side branch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub step: Option<usize>,
+    /// The virtual time.
+    pub seconds: f64,
+    /// The number of simulation steps so far.
+    pub position: usize,
+    /// The variant that the scene is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub variant: Option<usize>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub goals: Vec<GoalState>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<Question>,
+    /// A scene with options has no `next`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub options: Vec<SceneOption>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<usize>,
+    /// The choice to which the last scene of a side branch returns.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub back: Option<usize>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct GoalState {
+    pub text: RichText,
+    pub met: bool,
+    /// Whether it can no longer be met.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub failed: bool,
+    /// If it has just changed, it does so at the first beat that reaches this position.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub position: Option<usize>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Question {
+    /// Whether the reader selects any number of answers instead of one.
+    pub multiple: bool,
+    pub answers: Vec<Answer>,
+    pub why: RichText,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Answer {
+    pub label: RichText,
+    pub correct: bool,
+    /// The subject that selects this answer in the picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on: Option<String>,
+    /// Shown if the answer is selected but wrong, or correct but not selected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub why: Option<RichText>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct SceneOption {
+    pub label: RichText,
+    /// The subject that it belongs to, which may not be drawn.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on: Option<String>,
+    /// The commands that it stands for, one on each line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
+    pub scene: usize,
+    /// Whether it continues the line of its choice, instead of returning to it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub main: bool,
+}
+
+/// What can be shown of a challenge without the engine.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct ChallengeIntro {
+    /// The scene with the task, the goals and the first picture.
+    pub scene: usize,
+    pub hint: RichText,
+    pub solution: Vec<RichText>,
+    /// Whether the reader can type commands.
+    pub kubectl: bool,
+    /// The namespace of commands without `-n`.
+    pub namespace: String,
+    /// The seconds that Wait takes. Absent if the cluster runs until nothing changes after each move.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub wait: Option<f64>,
+}
+
+/// The state of a challenge after the reader's input.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Turn {
+    /// The motion from the previous picture. It has no beats if nothing has changed.
+    pub clip: Clip,
+    pub seconds: f64,
+    pub(super) goals: Vec<GoalState>,
+    pub solved: bool,
+    pub can_undo: bool,
+    /// The moves on offer, other than Wait.
+    pub(super) moves: Vec<Move>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) message: Option<Message>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) output: Option<Output>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Move {
+    /// The input that makes this move.
+    pub id: String,
+    pub label: RichText,
+    /// The subject that it belongs to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub command: Option<String>,
+    /// The heading of similar moves.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<RichText>,
+    /// For an option of a setting, whether it is the current one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub selected: Option<bool>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Message {
+    #[cfg_attr(test, ts(type = "'neutral' | 'right' | 'wrong'"))]
+    pub tone: &'static str,
+    pub text: RichText,
+}
+
+/// The result of a kubectl command.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Output {
+    pub command: String,
+    pub text: String,
+    /// Remarks of the simulator.
+    pub notes: Vec<String>,
+    pub failed: bool,
+}

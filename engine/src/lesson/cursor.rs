@@ -1,0 +1,130 @@
+//! The reader's place in one run.
+
+use super::LessonError;
+use super::action::{REACTION, UserAction, failure};
+use super::overrides::ScenarioDraft;
+use crate::Lens;
+use crate::events::KeyEvent;
+use crate::figure::{Moment, Story, Viewport, Width};
+use crate::picture::Clip;
+use kubeloupe_core::object::Time;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+#[derive(Clone)]
+pub(super) struct Cursor {
+    pub draft: Rc<ScenarioDraft>,
+    pub story: Rc<Story>,
+    /// Where the motion to `to` starts.
+    pub from: Moment,
+    /// The moment in the picture.
+    pub to: Moment,
+    /// Whether the screen shows something other than `from`, so that the motion has to show it first.
+    pub rewinds: bool,
+}
+
+impl Cursor {
+    pub(super) fn start(draft: ScenarioDraft) -> Result<Self, LessonError> {
+        Ok(Cursor {
+            story: draft.play()?.into(),
+            draft: draft.into(),
+            from: Moment::default(),
+            to: Moment::default(),
+            rewinds: false,
+        })
+    }
+
+    /// The event in the picture.
+    pub(super) fn event(&self) -> KeyEvent {
+        self.story.event_at(self.to)
+    }
+
+    /// The events that the reader has seen, and the rest. The deletion view shows all events of a step at once.
+    pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {
+        let (events, shown) = (self.story.events(), self.to.event);
+        let simultaneous = events[shown + 1..].iter().take_while(|event| {
+            self.story.lens() == Lens::Deletion
+                && event.position == events[shown].position
+                && event.name != "end"
+        });
+        events.split_at(shown + 1 + simultaneous.count())
+    }
+
+    /// The subjects in the picture.
+    pub(super) fn subjects(&self) -> Vec<String> {
+        let drawing = self.story.draw_moment(self.to, Width::Wide.into(), Lang::En);
+        let mut subjects = Vec::new();
+        for subject in drawing.groups.into_iter().filter_map(|group| group.subject) {
+            if !subjects.contains(&subject) {
+                subjects.push(subject);
+            }
+        }
+        subjects
+    }
+
+    /// Starts the next motion at the picture.
+    pub(super) fn rest(&mut self) {
+        (self.from, self.rewinds) = (self.to, false);
+    }
+
+    /// Moves the picture to a time, and continues the run if it ends earlier.
+    pub(super) fn wait_until(&mut self, time: Time) -> Result<(), LessonError> {
+        if self.story.world().now() < time {
+            let mut draft = ScenarioDraft::clone(&self.draft);
+            draft.run_until(time);
+            self.from = self.lasting(self.from);
+            self.story = draft.play()?.into();
+        }
+        self.to = self.story.moment_at(time);
+        Ok(())
+    }
+
+    /// The same place in the run in which the reader takes an option here.
+    pub(super) fn branch(&self, action: &UserAction) -> Result<Self, LessonError> {
+        if action.is_empty() {
+            return Ok(self.clone());
+        }
+        let at = match self.to == Moment::default() {
+            true => Time::START,
+            false => self.event().time + REACTION,
+        };
+        let mut draft = ScenarioDraft::clone(&self.draft);
+        draft.remove("expect");
+        let outcome = action.apply(&mut draft, at, Lang::En)?;
+        if outcome.failed {
+            let command = action.command().unwrap_or_default();
+            let field = format!("{}.kubectl", action.field);
+            return Err(LessonError::new(field, |lang| failure(&command, &outcome, lang)));
+        }
+        let mut cursor = Cursor::start(draft).map_err(|error| error.within(&action.field))?;
+        if action.set.is_empty() {
+            let moment = self.lasting(self.to);
+            cursor.to = match moment.time {
+                Some(time) => cursor.story.moment_at(time),
+                // A random schedule can give the two runs different pasts.
+                None => Moment::of_event(moment.event.min(cursor.story.last_moment().event)),
+            };
+            cursor.rest();
+        } else {
+            cursor.rewinds = self.to != Moment::default();
+        }
+        Ok(cursor)
+    }
+
+    /// Appends the motion to the picture.
+    pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
+        if self.rewinds && self.from != self.to {
+            self.story.show_moment(clip, self.from, viewport, lang);
+        }
+        self.story
+            .animate_moments(clip, [self.from, self.to], viewport, lang);
+    }
+
+    /// A moment in a form that stays valid if the run continues, which moves its `end` event.
+    fn lasting(&self, moment: Moment) -> Moment {
+        match moment == self.story.last_moment() {
+            true => self.story.moment_at(self.story.event_at(moment).time),
+            false => moment,
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! Plays a challenge for the player: each input returns the next turn as JSON.
+
+use super::compiled::{Layout, Message, Output, Turn};
+use super::text::Language;
+use super::{Attempt, LessonError, Script, Text};
+use crate::picture::Clip;
+use serde_json::{Value, json};
+use std::rc::Rc;
+
+/// Older states can only be reached by starting again.
+const MAX_UNDO: usize = 100;
+
+/// A challenge in progress.
+pub struct Exercise {
+    attempt: Attempt,
+    /// The earlier attempts, beginning with the initial one.
+    history: Vec<Attempt>,
+    /// The wrong solutions that have a reason, each played to its end.
+    mistakes: Vec<(Attempt, Text)>,
+    language: Language,
+    layout: Layout,
+}
+
+impl Script {
+    /// Starts the challenge, if there is one.
+    pub fn exercise(&self, tag: &str, layout: Layout) -> Result<Option<Exercise>, LessonError> {
+        let Some(challenge) = &self.challenge else {
+            return Ok(None);
+        };
+        let language = self.language(tag);
+        let mistakes = challenge
+            .wrong
+            .iter()
+            .zip(&challenge.reasons)
+            .filter_map(|(solution, why)| {
+                let why = why.clone()?;
+                Some((challenge.try_solution(solution, language.labels).ok()?, why))
+            });
+        Ok(Some(Exercise {
+            attempt: challenge.start().map_err(|error| error.locate(self.source()))?,
+            history: Vec::new(),
+            mistakes: mistakes.collect(),
+            language,
+            layout,
+        }))
+    }
+}
+
+impl Exercise {
+    /// The current state, in a new layout if there is one.
+    pub fn view(&mut self, layout: Option<Layout>) -> String {
+        self.layout = layout.unwrap_or(self.layout);
+        let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
+        let viewport = self.layout.divide(1).0;
+        cursor
+            .story
+            .show_moment(&mut clip, cursor.to, viewport, self.language.labels);
+        self.turn(clip, false, None)
+    }
+
+    /// Takes the id of a move, `wait`, or a kubectl command.
+    pub fn play(&mut self, input: &str) -> String {
+        let (before, lang, mut clip) = (self.attempt.clone(), self.language.labels, Clip::default());
+        let output = self.attempt.take(input, lang).map(|(command, outcome)| Output {
+            command,
+            text: outcome.output,
+            notes: outcome.notes,
+            failed: outcome.failed,
+        });
+        let cursor = &self.attempt.cursor;
+        let has_changed = !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.to != cursor.to;
+        if has_changed {
+            cursor.animate(&mut clip, self.layout.divide(1).0, lang);
+            if self.history.len() == MAX_UNDO {
+                self.history.remove(1);
+            }
+            self.history.push(before);
+        }
+        self.turn(clip, has_changed, output)
+    }
+
+    /// Takes back the latest move or wait.
+    pub fn undo(&mut self) -> String {
+        if let Some(attempt) = self.history.pop() {
+            self.attempt = attempt;
+        }
+        self.view(None)
+    }
+
+    /// Returns to the initial state.
+    pub fn reset(&mut self) -> String {
+        self.history.truncate(1);
+        self.undo()
+    }
+
+    /// The completions of a command's last word, as a JSON list of `{ word, line }`.
+    pub fn complete(&self, line: &str) -> String {
+        let completions = self.attempt.complete(line, self.language.labels).into_iter();
+        let list: Value = completions
+            .map(|found| json!({ "word": found.word, "line": found.line }))
+            .collect();
+        list.to_string()
+    }
+
+    /// The scenario as JSON, with the reader's moves as actions.
+    pub fn scenario(&self) -> String {
+        self.attempt.scenario()
+    }
+
+    fn turn(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
+        let (attempt, language) = (&self.attempt, &self.language);
+        let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.from), language);
+        let failed = goals.iter().position(|goal| goal.failed);
+        let message = self.message(failed).filter(|_| !self.history.is_empty());
+        let turn = Turn {
+            clip,
+            seconds: attempt.now().0 as f64 / 1e9,
+            goals,
+            solved: attempt.is_solved(),
+            can_undo: !self.history.is_empty(),
+            moves: attempt.moves(language),
+            message: message.map(|(tone, text)| Message {
+                tone,
+                text: language.rich(&text),
+            }),
+            output,
+        };
+        serde_json::to_string(&turn).unwrap_or_default()
+    }
+
+    /// `failed` is the first goal that can no longer be met.
+    fn message(&self, failed: Option<usize>) -> Option<(&'static str, Text)> {
+        let (attempt, challenge) = (&self.attempt, &self.attempt.challenge);
+        if attempt.is_solved() {
+            let solved = || Text::literal(|lang| tr!(lang, lesson_turn_solved).to_owned());
+            return Some(("right", challenge.why.clone().unwrap_or_else(solved)));
+        }
+        if let Some((_, why)) = self.mistakes.iter().find(|(mistake, _)| self.repeats(mistake)) {
+            return Some(("wrong", why.clone()));
+        }
+        if let Some(goal) = failed.map(|index| &challenge.goals[index]) {
+            let lost = || Text::literal(|lang| tr!(lang, lesson_turn_failed).to_owned());
+            return Some(("wrong", goal.why.clone().unwrap_or_else(lost)));
+        }
+        if attempt.goals().iter().all(|goal| goal.met) {
+            return Some((
+                "neutral",
+                Text::literal(|lang| tr!(lang, lesson_turn_unsettled).to_owned()),
+            ));
+        }
+        let (cursor, story) = (&attempt.cursor, attempt.story());
+        let mut frames = story
+            .key_frames()
+            .into_iter()
+            .filter(|&index| story.events()[index].name != "end");
+        let latest = frames.rfind(|index| (cursor.from.event + 1..=cursor.to.event).contains(index));
+        let caption = |lang| match latest {
+            Some(index) => story.events()[index].caption(lang).to_owned(),
+            None => tr!(lang, lesson_turn_unchanged).to_owned(),
+        };
+        Some(("neutral", Text::literal(caption)))
+    }
+
+    /// Whether the reader has made the changes of a wrong solution, has waited as long, and misses the same goals.
+    fn repeats(&self, mistake: &Attempt) -> bool {
+        let attempt = &self.attempt;
+        attempt.waited >= mistake.waited
+            && attempt.goals() == mistake.goals()
+            && attempt.cursor.draft.without_times() == mistake.cursor.draft.without_times()
+    }
+}

@@ -1,0 +1,74 @@
+//! The main line of a lesson, without its side branches.
+
+use super::{Challenge, LessonError, Prediction, Script, Text};
+use crate::Lens;
+use crate::figure::Story;
+use kubeloupe_formats::Source;
+
+/// A simulated lesson. [`Script`] also has its choices.
+pub struct Lesson {
+    pub title: Text,
+    /// The question that the lesson answers.
+    pub question: Text,
+    /// The view that draws it.
+    pub view: Lens,
+    /// The runs that are shown side by side. There is at least one.
+    pub variants: Vec<Variant>,
+    /// The captions and predictions. There is at least one.
+    pub steps: Vec<Step>,
+    /// The final exercise.
+    pub challenge: Option<Challenge>,
+}
+
+/// One run of a lesson's scenario.
+#[non_exhaustive]
+pub struct Variant {
+    /// The heading above its picture, if the lesson declares variants.
+    pub label: Option<Text>,
+    /// The run.
+    pub story: Story,
+    /// The scenario as JSON, without the `lesson` section.
+    pub scenario: String,
+}
+
+/// One page of a lesson.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Step {
+    /// The caption or the question.
+    pub text: Text,
+    /// For each variant, the index of the event to draw.
+    pub events: Vec<usize>,
+    /// The variant that the step is about. A prediction always has one.
+    pub variant: Option<usize>,
+    /// The possible answers, if the step is a question.
+    pub prediction: Option<Prediction>,
+}
+
+impl Lesson {
+    /// Reads and simulates a lesson. Only [`check()`](super::check()) runs the challenge's solutions.
+    pub fn read(source: Source<'_>) -> Result<Self, LessonError> {
+        let script = Script::read(source, None)?;
+        let last = script.main_line().last().map_or(&[][..], |scene| &scene.pictures);
+        let variants = last.iter().enumerate().map(|(index, picture)| Variant {
+            label: script.variants.get(index).cloned(),
+            story: Story::clone(&picture.story),
+            scenario: picture.story.file().text.clone(),
+        });
+        let steps = script.main_line().map(|scene| Step {
+            text: scene.text.clone(),
+            events: scene.pictures.iter().map(|picture| picture.to.event).collect(),
+            variant: scene.variant,
+            prediction: scene.prediction.clone(),
+        });
+        let (variants, steps) = (variants.collect(), steps.collect());
+        let or_empty = |text: Option<Text>| text.unwrap_or_else(|| Text::literal(|_| String::new()));
+        Ok(Lesson {
+            title: or_empty(script.title),
+            question: or_empty(script.question),
+            view: script.view,
+            variants,
+            steps,
+            challenge: script.challenge,
+        })
+    }
+}

@@ -1,0 +1,206 @@
+//! The moves that a challenge offers on the objects in its picture.
+
+use super::action::{UserAction, short_name};
+use super::compiled::Move;
+use super::error::{not_allowed, requires};
+use super::format::OptionSpec;
+use super::text::Language;
+use super::{Attempt, LessonError, Text};
+use crate::Lens;
+use crate::events::matches_wildcard;
+use crate::kubectl::{delete_command, patch_command, remove_finalizer_command};
+use kubeloupe_core::apiserver::{Cluster, Policy};
+use kubeloupe_core::object::{Facts, Name, Object, OwnerReference};
+use kubeloupe_formats::reference::ObjectRef;
+use serde_json::{Value, json};
+
+/// A move that the author wrote.
+#[derive(Clone)]
+pub(super) struct AuthoredMove {
+    pub name: String,
+    pub label: Text,
+    pub on: Option<String>,
+    pub action: UserAction,
+}
+
+impl AuthoredMove {
+    pub(super) fn new(field: String, spec: &OptionSpec) -> Result<Self, LessonError> {
+        for (key, is_set) in [("steps", spec.steps.is_some()), ("expect", spec.expect.is_some())] {
+            if is_set {
+                return Err(not_allowed(format!("{field}.{key}")));
+            }
+        }
+        Ok(AuthoredMove {
+            name: spec.name.clone().ok_or_else(|| requires(field.clone(), "name"))?,
+            label: spec.label.clone(),
+            on: spec.on.clone(),
+            action: UserAction::new(field, spec)?,
+        })
+    }
+
+    /// The move that `input` stands for, if it is this one: its name, and a subject if `on` has a wildcard.
+    pub(super) fn resolve(&self, input: &str) -> Option<Self> {
+        let on = self.on.as_deref().unwrap_or_default();
+        let subject = match input.strip_prefix(&self.name)? {
+            "" if !on.contains('*') => on,
+            rest => rest
+                .strip_prefix(' ')
+                .filter(|subject| on.contains('*') && matches_wildcard(on, subject))?,
+        };
+        Some(AuthoredMove {
+            name: input.to_owned(),
+            label: self.label.replace("$name", short_name(subject)),
+            on: self.on.as_ref().map(|_| subject.to_owned()),
+            action: self.action.on(subject),
+        })
+    }
+}
+
+impl Attempt {
+    pub(super) fn moves(&self, language: &Language) -> Vec<Move> {
+        let (challenge, subjects, mut moves) = (&self.challenge, self.cursor.subjects(), Vec::new());
+        for (setting, &chosen) in challenge.settings.iter().zip(self.chosen()) {
+            moves.extend(setting.options.iter().enumerate().map(|(index, option)| Move {
+                id: option.name.clone(),
+                label: language.rich(&option.label),
+                on: None,
+                command: None,
+                group: Some(language.rich(&setting.label)),
+                selected: Some(index == chosen),
+            }));
+        }
+        for authored in &challenge.moves {
+            let inputs = subjects
+                .iter()
+                .map(|subject| format!("{} {subject}", authored.name));
+            let offered = inputs
+                .chain([authored.name.clone()])
+                .filter_map(|input| authored.resolve(&input));
+            moves.extend(offered.map(|offered| Move {
+                label: language.rich(&offered.label),
+                command: offered.action.command(),
+                id: offered.name,
+                on: offered.on,
+                group: None,
+                selected: None,
+            }));
+        }
+        if challenge.has_kubectl && self.story().lens() == Lens::Deletion {
+            let objects: Vec<_> = subjects
+                .iter()
+                .filter_map(|subject| self.object(subject))
+                .collect();
+            for object in &objects {
+                add_generic_moves(&mut moves, self.world().cluster(), object, &objects, language);
+            }
+        }
+        moves
+    }
+}
+
+/// Deleting an object, removing a finalizer, and changing its owners.
+fn add_generic_moves(
+    moves: &mut Vec<Move>,
+    cluster: &Cluster,
+    object: &Object,
+    drawn: &[&Object],
+    language: &Language,
+) {
+    let (lang, text) = (language.labels, |name| cluster.names.text(name));
+    let rich = |text: &str| language.rich(&Text::generated(lang, text));
+    let subject = ObjectRef::of(cluster, object).to_string();
+    let mut add = |group: Option<&str>, label: &str, command: String| {
+        moves.push(Move {
+            id: command.clone(),
+            label: rich(label),
+            on: Some(subject.clone()),
+            command: Some(command),
+            group: group.map(rich),
+            selected: None,
+        });
+    };
+    let delete =
+        |policy| delete_command(cluster, object.key(), Some(policy)).replace(" --cascade=background", "");
+    add(None, tr!(lang, lesson_move_delete), delete(Policy::Background));
+    add(
+        None,
+        tr!(lang, lesson_move_foreground),
+        delete(Policy::Foreground),
+    );
+    add(None, tr!(lang, lesson_move_orphan), delete(Policy::Orphan));
+    if matches!(object.facts, Facts::Pod(_)) {
+        add(
+            None,
+            tr!(lang, lesson_move_force),
+            delete(Policy::Background) + " --force --grace-period=0",
+        );
+    }
+    for &finalizer in object.meta.finalizers.iter() {
+        let command = remove_finalizer_command(cluster, object, finalizer);
+        add(
+            Some(tr!(lang, lesson_move_remove_finalizer)),
+            text(finalizer),
+            command,
+        );
+    }
+    let owners = &object.meta.owner_references;
+    let set_owners = |removed: Option<Name>, added: Option<&OwnerReference>| {
+        let kept = owners
+            .iter()
+            .filter(|owner| Some(owner.uid) != removed)
+            .chain(added);
+        let list: Value = kept.map(|owner| reference_json(cluster, owner)).collect();
+        patch_command(
+            cluster,
+            object.key(),
+            "merge",
+            &json!({ "metadata": { "ownerReferences": list } }),
+        )
+    };
+    let label = |owner: &OwnerReference| format!("{} {}", text(owner.kind), text(owner.name));
+    for owner in owners.iter() {
+        add(
+            Some(tr!(lang, lesson_move_remove_owner)),
+            &label(owner),
+            set_owners(Some(owner.uid), None),
+        );
+    }
+    for other in drawn {
+        let (kind, uid) = (cluster.kinds.get(other.kind), other.meta.uid);
+        let owner = OwnerReference {
+            api_version: kind.preferred(),
+            kind: kind.kind,
+            name: other.meta.name,
+            uid,
+            ..OwnerReference::default()
+        };
+        if uid != object.meta.uid && owners.iter().all(|known| known.uid != uid) {
+            add(
+                Some(tr!(lang, lesson_move_add_owner)),
+                &label(&owner),
+                set_owners(None, Some(&owner)),
+            );
+        }
+    }
+}
+
+fn reference_json(cluster: &Cluster, owner: &OwnerReference) -> Value {
+    let mut json = json!({});
+    for (key, name) in [
+        ("apiVersion", owner.api_version),
+        ("kind", owner.kind),
+        ("name", owner.name),
+        ("uid", owner.uid),
+    ] {
+        json[key] = cluster.names.text(name).into();
+    }
+    for (key, flag) in [
+        ("controller", owner.controller),
+        ("blockOwnerDeletion", owner.block_owner_deletion),
+    ] {
+        if let Some(flag) = flag {
+            json[key] = flag.into();
+        }
+    }
+    json
+}

@@ -1,0 +1,175 @@
+//! Reads a lesson file and simulates its branches.
+
+use super::cursor::Cursor;
+use super::error::{check_length, check_unique, invalid_value};
+use super::format::{self, LessonSpec, VariantSpec};
+use super::overrides::{ScenarioDraft, files_refused};
+use super::steps::{self, Branch, Scene};
+use super::text::is_language_tag;
+use super::{Challenge, LessonError, Text};
+use crate::figure::{Appearance, StoryOptions};
+use crate::{Lens, ScenarioFile};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{files_needed, read_tree};
+use serde::de::IgnoredAny;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const MAX_BYTES: usize = 256 * 1024;
+const MAX_VARIANTS: usize = 3;
+const MAX_STRINGS: usize = 100;
+
+/// A lesson whose branches have been simulated.
+pub struct Script {
+    pub(super) source: ScenarioFile,
+    pub(super) title: Option<Text>,
+    pub(super) question: Option<Text>,
+    /// The language tag of plain strings. It can be empty.
+    pub(super) lang: String,
+    pub(super) strings: Vec<(String, Text)>,
+    pub(super) view: Lens,
+    /// The labels of the variants. Empty if the lesson declares none.
+    pub(super) variants: Vec<Text>,
+    /// There is at least one.
+    pub(super) scenes: Vec<Scene>,
+    /// The run of each option.
+    pub(super) branches: Vec<Branch>,
+    pub(super) challenge: Option<Challenge>,
+    /// The file's scenario.
+    pub(super) base: ScenarioDraft,
+    /// Doubts about a field that do not stop the lesson from playing.
+    pub(super) doubts: Vec<LessonError>,
+}
+
+/// Whether a file has a `lesson` section. The file can still be invalid.
+pub fn is_lesson(source: Source<'_>) -> bool {
+    let mut lines = source.bytes.split(|&byte| byte == b'\n');
+    if lines.any(|line| line.starts_with(b"lesson:")) {
+        return true;
+    }
+    if source.bytes.len() > MAX_BYTES {
+        // Too large to build a tree, but an oversized lesson must be refused instead of running as a plain scenario.
+        let fields = serde_json::from_slice::<BTreeMap<String, IgnoredAny>>(source.bytes);
+        return fields.is_ok_and(|fields| fields.contains_key("lesson"));
+    }
+    source.bytes.windows(6).any(|word| word == b"lesson")
+        && read_tree(source, Limits::default()).is_ok_and(|tree| tree.get("lesson").is_some())
+}
+
+impl Script {
+    /// Reads and simulates a lesson, but not the challenge's solutions. `view` applies if the file names none.
+    pub fn read(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
+        Self::build(source, view).map_err(|error| error.locate(source))
+    }
+
+    /// The scenario of a scene's run, as JSON. An index that is too large means the last.
+    pub fn scenario(&self, scene: usize, variant: usize) -> &str {
+        let pictures = &self.scenes[scene.min(self.scenes.len() - 1)].pictures;
+        &pictures[variant.min(pictures.len() - 1)].story.file().text
+    }
+
+    /// The scenes outside side branches.
+    pub(super) fn main_line(&self) -> impl Iterator<Item = &Scene> {
+        self.scenes.iter().filter(|scene| scene.step.is_some())
+    }
+
+    pub(super) fn source(&self) -> Source<'_> {
+        Source {
+            name: &self.source.name,
+            bytes: self.source.text.as_bytes(),
+        }
+    }
+
+    fn build(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
+        let (mut draft, section) = split(source)?;
+        let spec: LessonSpec = format::parse(&section)?;
+        let view = view
+            .filter(|_| section.get("view").is_none())
+            .unwrap_or(spec.view);
+        if !spec.lang.is_empty() && !is_language_tag(&spec.lang) {
+            return Err(invalid_value("lesson.lang".into(), &spec.lang, "de, pt-BR"));
+        }
+        check_length("lesson.strings", spec.strings.len(), 0..=MAX_STRINGS)?;
+        let strings = spec.strings.iter().map(|(key, text)| {
+            Ok((
+                key.clone(),
+                format::parse_at(&format!("lesson.strings.{key}"), text)?,
+            ))
+        });
+        let strings = strings.collect::<Result<_, LessonError>>()?;
+        draft.options = StoryOptions {
+            lens: view,
+            queues: spec.queues,
+            cache: spec.queues,
+        };
+        draft.appearance = Appearance { hide: spec.hide };
+        if let Some(title) = &spec.title {
+            draft.set_default("title", title.plain(Default::default()).into());
+        }
+        let label = |spec: &VariantSpec| {
+            spec.label
+                .clone()
+                .unwrap_or_else(|| Text::literal(|_| spec.name.clone()))
+        };
+        let cursors = play_variants(&draft, &spec.variants)?;
+        let challenge = spec.challenge.map(|spec| Challenge::new(spec, draft.clone()));
+        let resolved = steps::resolve(
+            spec.steps.as_deref(),
+            &spec.variants,
+            cursors,
+            challenge.is_some(),
+        )?;
+        Ok(Script {
+            source: ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)),
+            title: spec.title,
+            question: spec.question,
+            lang: spec.lang,
+            strings,
+            view,
+            variants: spec.variants.iter().map(label).collect(),
+            scenes: resolved.scenes,
+            branches: resolved.branches,
+            doubts: resolved.doubts,
+            challenge: challenge.transpose()?,
+            base: draft,
+        })
+    }
+}
+
+/// Separates the scenario from its `lesson` section.
+pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
+    if source.bytes.len() > MAX_BYTES {
+        return Err(LessonError::new("", |lang| {
+            tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
+        }));
+    }
+    // This also reports invalid scenario fields at their original positions.
+    if !files_needed(source, Limits::default())?.is_empty() {
+        return Err(files_refused("files"));
+    }
+    let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
+    let section = draft.remove("lesson").unwrap_or_else(|| serde_json::json!({}));
+    Ok((draft, section))
+}
+
+/// The start of each variant, or of the scenario itself if there are none.
+pub(super) fn play_variants(base: &ScenarioDraft, specs: &[VariantSpec]) -> Result<Vec<Cursor>, LessonError> {
+    check_length("lesson.variants", specs.len(), 0..=MAX_VARIANTS)?;
+    check_unique("lesson.variants", specs.iter().map(|spec| &spec.name))?;
+    if specs.is_empty() {
+        return Ok(vec![Cursor::start(base.clone())?]);
+    }
+    let variants = specs.iter().enumerate().map(|(index, spec)| {
+        let mut draft = base.clone();
+        if !spec.set.is_empty() {
+            draft.remove("expect");
+        }
+        if spec.set.contains_key("actions") {
+            draft.remove("actions");
+        }
+        draft.apply(format!("lesson.variants[{index}].set"), &spec.set)?;
+        Cursor::start(draft)
+    });
+    variants.collect()
+}

@@ -1,0 +1,206 @@
+//! Finds likely mistakes in a file that is valid.
+
+use super::error::{nearest_name, suggestion};
+use super::goal::Goal;
+use super::overrides::ScenarioDraft;
+use super::pattern::Pattern;
+use super::{LessonError, Script};
+use crate::events::{matches_wildcard, subject_of, switched_off_controller};
+use crate::figure::{Appearance, Story, Width};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_tree};
+use kubeloupe_formats::text::Lang;
+use serde::Serialize;
+
+/// Details that a goal can name although no run of the lesson has them.
+const COMMON_DETAILS: &str = "create update patch delete scale finalize solid dangling waiting graphChanges \
+    attemptToDelete attemptToOrphan foregroundDeletion orphan Normal PartialDisruption FullDisruption";
+/// Locating a field parses the file again.
+const MAX_WARNINGS: usize = 20;
+
+/// A field that is probably not what its author meant.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Warning {
+    /// The path of the field.
+    pub field: String,
+    /// The field's line, or 0 if it is unknown.
+    pub line: u64,
+    pub message: String,
+}
+
+impl Warning {
+    pub(super) fn list(doubts: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
+        let mut distinct = Vec::new();
+        for doubt in doubts {
+            if distinct.len() < MAX_WARNINGS && !distinct.contains(&doubt) {
+                distinct.push(doubt);
+            }
+        }
+        let located = distinct.into_iter().map(|doubt| doubt.locate(source));
+        let warnings = located.map(|doubt| Warning {
+            message: doubt.cause(lang).to_owned(),
+            field: doubt.field,
+            line: doubt.line,
+        });
+        warnings.collect()
+    }
+}
+
+/// The warnings for a scenario without a `lesson` section, which was read from `source`.
+pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) -> Vec<Warning> {
+    let tree = read_tree(source, Limits::default()).unwrap_or_default();
+    Warning::list(
+        run_doubts(&ScenarioDraft::new(source.name, tree), scenario),
+        source,
+        lang,
+    )
+}
+
+/// Actions on objects that never exist, and objects that wait for a controller that does not run.
+pub(super) fn run_doubts(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+    let mut run = ScenarioRun::new(scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    let (result, world, mut doubts) = (run.finish(), run.world(), Vec::new());
+    let listed = scenario
+        .objects
+        .iter()
+        .map(|object| subject_of(&scenario.cluster, object));
+    let known: Vec<_> = listed
+        .chain(result.objects.iter().map(|object| object.reference.to_string()))
+        .collect();
+    for refusal in result.refused.iter().filter(|refusal| refusal.code == 404) {
+        let name = &refusal.reference;
+        if let Some(field) = draft.action_on(name).filter(|_| !known.contains(name)) {
+            doubts.push(LessonError::new(field, |lang| {
+                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
+            }));
+        }
+    }
+    let mut objects = world.api().objects();
+    let waiting = objects.find_map(|object| Some((object, switched_off_controller(world, object)?)));
+    doubts.extend(waiting.map(|(object, controller)| {
+        let (blocker, field) = (
+            subject_of(world.cluster(), object),
+            if draft.has("controllers") {
+                "controllers"
+            } else {
+                "kubeloupe"
+            },
+        );
+        LessonError::new(field, |lang| {
+            tr!(
+                lang,
+                event_end_switched_off,
+                blocker = &blocker,
+                controller = controller
+            )
+        })
+    }));
+    doubts
+}
+
+/// The subjects and details that occur in any run of a lesson.
+#[derive(Default)]
+pub(super) struct Vocabulary {
+    subjects: Vec<String>,
+    details: Vec<String>,
+}
+
+impl Vocabulary {
+    pub(super) fn add(&mut self, story: &Story) {
+        let scenario = story.scenario();
+        let drawn = story
+            .draw(usize::MAX, Width::Wide, Lang::En)
+            .groups
+            .into_iter()
+            .filter_map(|group| group.subject);
+        let listed = scenario
+            .objects
+            .iter()
+            .map(|object| subject_of(&scenario.cluster, object));
+        for subject in drawn
+            .chain(listed)
+            .chain(story.events().iter().map(|event| event.subject.clone()))
+        {
+            insert(&mut self.subjects, &subject);
+        }
+        let finalizers = scenario
+            .objects
+            .iter()
+            .flat_map(|object| object.meta.finalizers.iter());
+        let finalizers = finalizers.map(|&name| scenario.cluster.names.text(name));
+        let details = story.events().iter().map(|event| event.detail.as_str());
+        for detail in details.chain(finalizers).chain(COMMON_DETAILS.split_whitespace()) {
+            insert(&mut self.details, detail);
+        }
+    }
+
+    /// The names in a lesson that match nothing.
+    pub(super) fn doubts(&self, script: &Script) -> Vec<LessonError> {
+        let mut doubts = Vec::new();
+        let challenge = script.challenge.iter();
+        let goals = script.scenes.iter().flat_map(|scene| scene.goals.iter());
+        for goal @ Goal { field, .. } in goals.chain(challenge.clone().flat_map(|challenge| &challenge.goals))
+        {
+            for (key, pattern) in goal.patterns() {
+                doubts.extend(self.check_pattern(format!("{field}.{key}"), pattern));
+            }
+        }
+        let options = script.branches.iter().map(|branch| (&branch.action, &branch.on));
+        let moves = challenge
+            .flat_map(|challenge| &challenge.moves)
+            .map(|one| (&one.action, &one.on));
+        for (action, on) in options.chain(moves) {
+            doubts.extend(
+                on.as_ref()
+                    .and_then(|on| self.check_subject(format!("{}.on", action.field), on)),
+            );
+        }
+        for (index, entry) in script.base.appearance.hide.iter().enumerate() {
+            if !self
+                .subjects
+                .iter()
+                .any(|subject| Appearance::matches(entry, subject))
+            {
+                let kinds = self
+                    .subjects
+                    .iter()
+                    .filter_map(|subject| Some(subject.split_once(' ')?.0.to_owned()));
+                let known: Vec<_> = kinds.chain(self.subjects.iter().cloned()).collect();
+                doubts.push(unknown(format!("lesson.hide[{index}]"), entry, &known));
+            }
+        }
+        doubts
+    }
+
+    fn check_pattern(&self, field: String, pattern: &Pattern) -> Option<LessonError> {
+        let detail = &pattern.detail;
+        let is_unseen = !self.details.iter().any(|known| matches_wildcard(detail, known));
+        // A detail that no run has can be correct, as in a goal that forbids it.
+        let is_suspect = pattern.name == "request" || nearest_name(detail, &self.details).is_some();
+        if is_unseen && is_suspect && detail.parse::<u32>().is_err() {
+            return Some(unknown(field, detail, &self.details));
+        }
+        self.check_subject(field, &pattern.subject)
+    }
+
+    fn check_subject(&self, field: String, subject: &str) -> Option<LessonError> {
+        let is_known =
+            subject.is_empty() || self.subjects.iter().any(|known| matches_wildcard(subject, known));
+        (!is_known).then(|| unknown(field, subject, &self.subjects))
+    }
+}
+
+fn unknown(field: String, name: &str, known: &[String]) -> LessonError {
+    LessonError::new(field, |lang| {
+        tr!(lang, lesson_warning_unknown, name = name) + &suggestion(name, known, lang)
+    })
+}
+
+fn insert(list: &mut Vec<String>, text: &str) {
+    if !text.is_empty() && !list.iter().any(|known| known == text) {
+        list.push(text.to_owned());
+    }
+}

@@ -1,0 +1,38 @@
+//! `settle: true`: the controllers create what is missing before the scenario starts.
+
+use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
+use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::Schedule;
+
+/// Any work that is left after this many steps happens in the run itself.
+const MAX_STEPS: usize = 50_000;
+
+/// Replaces the objects with those of a run without actions.
+pub(super) fn settle(scenario: &mut Scenario) {
+    let mut set_up = Scenario {
+        actions: Vec::new(),
+        ..scenario.clone()
+    };
+    // The clock starts again at 0, so the set-up must leave no timestamps that lie far ahead.
+    let config = &mut set_up.config;
+    config.pod_start = config.pod_start.map(|_| Duration(0));
+    (
+        config.nodes.lifecycle,
+        config.nodes.taint_eviction,
+        config.nodes.heartbeats,
+    ) = (false, false, false);
+    let (mut world, mut progress) = (set_up.world(set_up.seed), ScenarioProgress::default());
+    for _ in 0..MAX_STEPS {
+        match next_step(&set_up, Until::Quiescent, &world, Schedule::Fair, &mut progress) {
+            NextStep::Own(action) if world.apply_silently(&action).is_ok() => {}
+            NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,
+        }
+    }
+    // Pictures place objects in this order, so the listed ones come first.
+    let api = world.api();
+    let listed: kubeloupe_core::Set<_> = set_up.objects.iter().map(|object| object.key()).collect();
+    let kept = set_up.objects.iter().filter_map(|object| api.get(&object.key()));
+    let created = api.objects().filter(|object| !listed.contains(&object.key()));
+    scenario.objects = kept.chain(created).cloned().collect();
+    scenario.cluster = world.cluster().clone();
+}
