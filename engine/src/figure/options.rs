@@ -1,3 +1,4 @@
+use super::Detail;
 use crate::events::matches_wildcard;
 use crate::lens::Lens;
 
@@ -78,6 +79,7 @@ impl Default for StoryOptions {
 pub(crate) struct Appearance {
     /// The kinds and subjects that the deletion view omits.
     pub hide: Vec<String>,
+    pub show: Vec<Detail>,
 }
 
 impl Appearance {

@@ -78,7 +78,7 @@ impl Story {
             events: &mut events,
         };
         let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::painter(finished, &[] as &[super::Detail])?),
+            Lens::Deletion => Rc::new(deletion::painter(finished, &appearance.show)?),
             Lens::Nodes => Rc::new(nodes::painter(finished)?),
             Lens::Expectations => Rc::new(workloads::painter(finished)?),
             Lens::Hash => Rc::new(hash::painter(finished)?),

@@ -215,7 +215,8 @@ impl Script {
         {
             strings.insert(key.clone(), language.plain(text));
         }
-        compiled::Script {
+        let mut script = compiled::Script {
+            terms: Vec::new(),
             lang: compiled[0].text.lang.clone(),
             title: self.title.as_ref().map(|text| language.rich(text)),
             question: self.question.as_ref().map(|text| language.rich(text)),
@@ -223,7 +224,9 @@ impl Script {
             variants: self.variants.iter().map(|text| language.rich(text)).collect(),
             scenes: compiled,
             challenge,
-        }
+        };
+        super::terms::link(&mut script);
+        script
     }
 
     fn scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {

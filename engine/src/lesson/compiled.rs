@@ -1,6 +1,5 @@
 //! The data that the player receives. `web/npm/src/lesson-types.ts` is generated from these types.
 
-use super::Span;
 use crate::ScenarioFile;
 use crate::figure::Frame;
 use crate::picture::{Beat, Clip, Group, is_default};
@@ -88,6 +87,9 @@ pub(super) struct Script {
     /// The labels of the variants.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub variants: Vec<RichText>,
+    /// The glossary entries that the text mentions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub terms: Vec<Term>,
     /// The lesson starts with the first. A side branch follows its choice.
     pub scenes: Vec<Scene>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -100,6 +102,30 @@ pub(super) struct Script {
 pub(super) struct RichText {
     pub lang: String,
     pub spans: Vec<Span>,
+}
+
+/// Characters with one style. Render `text` as text, never as markup.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Span {
+    pub text: String,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub code: bool,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub emphasis: bool,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub strong: bool,
+    /// An index into the lesson's `terms`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub term: Option<usize>,
+}
+
+/// A glossary entry.
+#[derive(PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(super) struct Term {
+    pub name: &'static str,
+    pub definition: &'static str,
 }
 
 /// One page. Links are indexes of scenes.

@@ -5,6 +5,7 @@ use super::pattern::{Mark, Pattern};
 use super::schema::{self, Either};
 use super::{LessonError, Text};
 use crate::Lens;
+use crate::figure::Detail;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, Deserializer, Error};
 use serde_json::{Map, Value, json};
@@ -33,6 +34,9 @@ pub(super) struct LessonSpec {
     /// Objects that the deletion view omits: a kind, or `Kind namespace/name` with `*` as a wildcard.
     #[serde(default)]
     pub(super) hide: Vec<String>,
+    /// Further fields for the deletion view to draw.
+    #[serde(default)]
+    pub(super) show: Vec<Detail>,
     /// The view that draws the scenario. The default is `deletion`.
     #[serde(default, deserialize_with = "View::deserialize")]
     #[cfg_attr(test, schemars(with = "View"))]

@@ -25,6 +25,7 @@ mod prediction;
 mod schema;
 mod script;
 mod steps;
+mod terms;
 mod text;
 mod warnings;
 

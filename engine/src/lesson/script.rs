@@ -103,7 +103,10 @@ impl Script {
             queues: spec.queues,
             cache: spec.queues,
         };
-        draft.appearance = Appearance { hide: spec.hide };
+        draft.appearance = Appearance {
+            hide: spec.hide,
+            show: spec.show,
+        };
         if let Some(title) = &spec.title {
             draft.set_default("title", title.plain(Default::default()).into());
         }

@@ -261,12 +261,7 @@ impl Resolver<'_> {
                 depth: line.depth + 1,
             };
             for exit in self.steps(&format!("{field}.steps"), steps, side)? {
-                // The end of an inner side branch can return to either choice.
-                let scene = &mut self.result.scenes[exit];
-                match scene.back {
-                    None => scene.back = Some(choice),
-                    Some(_) => scene.next = Some(choice),
-                }
+                self.result.scenes[exit].back = Some(choice);
                 exits.push(exit);
             }
         }

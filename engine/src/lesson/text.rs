@@ -1,10 +1,8 @@
 //! Lesson text: any number of languages, with inline code and emphasis.
 
-use super::compiled::RichText;
-use crate::picture::is_default;
+use super::compiled::{self, RichText};
 use kubeloupe_formats::text::Lang;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
-use serde::Serialize;
 use serde::de::{Deserialize, Deserializer, Error};
 use serde_json::Value;
 
@@ -27,18 +25,14 @@ pub(super) struct Language {
 }
 
 /// Characters with one style. Render `text` as text, never as markup.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Span {
     pub text: String,
     /// Written as `` `code` ``.
-    #[serde(default, skip_serializing_if = "is_default")]
     pub code: bool,
     /// Written as `*emphasis*`.
-    #[serde(default, skip_serializing_if = "is_default")]
     pub emphasis: bool,
     /// Written as `**strong**`.
-    #[serde(default, skip_serializing_if = "is_default")]
     pub strong: bool,
 }
 
@@ -116,9 +110,16 @@ impl Language {
     pub(super) fn rich(&self, text: &Text) -> RichText {
         let (tag, spans) = text.choose(&self.wanted, &self.own);
         let tag = if tag.is_empty() { &self.own } else { tag };
+        let spans = spans.iter().map(|span| compiled::Span {
+            text: span.text.clone(),
+            code: span.code,
+            emphasis: span.emphasis,
+            strong: span.strong,
+            term: None,
+        });
         RichText {
             lang: if tag == "zh" { Lang::Zh.tag() } else { tag }.to_owned(),
-            spans: spans.clone(),
+            spans: spans.collect(),
         }
     }
 

@@ -2,9 +2,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as messages from "../dist/locales/messages.js";
-import { FigureError, type FigureOptions, figure } from "./figure.js";
+import { FigureError, type FigureOptions, type FigureProblem, figure } from "./figure.js";
+import { describeProblem } from "./figure-error.js";
 
-const OPTIONS = ["lens", "lang", "step", "theme"];
+const OPTIONS = ["lens", "lang", "step", "theme", "width"];
 
 export interface Fence {
   readonly text: string;
@@ -18,10 +19,16 @@ export interface Fence {
 
 /** The attributes of `<kube-loupe>` and its fallback `<img>`. Vue and MDX do not evaluate attribute values. */
 export function renderFence(fence: Fence, defaults: FigureOptions) {
+  const path = fence.path ?? "<markdown>";
+  const inPage = ({ message, line = 0 }: FigureProblem) => ({ message, line: openingLine(fence) + line });
   try {
     const folder = fence.path === undefined ? undefined : dirname(fence.path);
     const options = { folder, ...defaults, ...parseMeta(fence.meta, defaults.lang ?? "en") };
-    const { attributes, frames, svg, alt } = figure(fence.text, options);
+    const { attributes, frames, svg, alt, warnings } = figure(fence.text, options);
+    for (const warning of warnings) {
+      const text = describeProblem(path, inPage(warning));
+      console.warn(`kubeloupe: ${messages.figure_warning(options.lang ?? "en", { text })}`);
+    }
     // Unlike base64, percent-encoded text compresses well.
     const src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
     return { element: { ...attributes, frames }, image: { src, alt } };
@@ -29,9 +36,7 @@ export function renderFence(fence: Fence, defaults: FigureOptions) {
     if (!(error instanceof FigureError)) {
       throw error;
     }
-    const start = openingLine(fence);
-    const problems = error.problems.map(({ message, line = 0 }) => ({ message, line: start + line }));
-    throw new FigureError(error.code, fence.path ?? "<markdown>", problems);
+    throw new FigureError(error.code, path, error.problems.map(inPage));
   }
 }
 

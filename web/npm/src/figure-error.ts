@@ -1,8 +1,13 @@
-/** One reason why a figure cannot be built. */
+/** One reason why a figure cannot be built, or one warning. */
 export interface FigureProblem {
   readonly message: string;
   /** The line in the file, from 1, if it is known. */
   readonly line?: number;
+}
+
+/** Formats a problem as `file:line: message`. */
+export function describeProblem(file: string, { line, message }: FigureProblem): string {
+  return `${file}${line === undefined ? "" : `:${line}`}: ${message}`;
 }
 
 /** A figure cannot be built. The message lists each problem as `file:line: message`. */
@@ -15,6 +20,6 @@ export class FigureError extends Error {
     readonly file: string,
     readonly problems: readonly FigureProblem[],
   ) {
-    super(problems.map(({ line, message }) => `${file}${line === undefined ? "" : `:${line}`}: ${message}`).join("\n"));
+    super(problems.map((problem) => describeProblem(file, problem)).join("\n"));
   }
 }

@@ -3,8 +3,8 @@ import { resolve } from "node:path";
 import * as messages from "../dist/locales/messages.js";
 import { release } from "./disposable.js";
 import { FigureError, type FigureProblem } from "./figure-error.js";
-import type { FrameFile } from "./figure-types.js";
 import { isInside } from "./folder.js";
+import type { Layouts, LessonFile } from "./lesson-types.js";
 import { loadPlayer } from "./node-player.js";
 
 export { FigureError, type FigureProblem };
@@ -15,12 +15,16 @@ export interface FigureOptions {
   readonly name?: string | undefined;
   /** The view. The default is `deletion`. */
   readonly lens?: "deletion" | "nodes" | "expectations" | "hash" | undefined;
-  /** The language of captions and errors. The default is `en`. */
-  readonly lang?: "en" | "zh" | undefined;
+  /** A language tag, which selects among a lesson's texts. Generated text is English or Chinese. The default is `en`. */
+  readonly lang?: string | undefined;
   /** The frame that the still shows, from 0. The default is the first. */
   readonly step?: number | undefined;
   /** The colours of the still. The default, `auto`, follows the reader's colour scheme. */
   readonly theme?: "auto" | "light" | "dark" | undefined;
+  /** The width of the still: `wide` (640 px, the default) or `narrow` (288 px). */
+  readonly width?: "wide" | "narrow" | undefined;
+  /** The stages that a lesson is drawn for. The default is 288 and 640 px wide. */
+  readonly layouts?: Layouts | undefined;
   /** The folder that contains the scenario's `files`. Without it, no file is read. */
   readonly folder?: string | undefined;
 }
@@ -37,20 +41,23 @@ export interface Figure {
   readonly alt: string;
   /** The caption of each frame. */
   readonly captions: readonly string[];
+  /** Likely mistakes in the scenario, such as a misspelled name. */
+  readonly warnings: readonly FigureProblem[];
 }
 
 /**
- * Runs a scenario, given as YAML or JSON text, and draws its key frames. It is synchronous and needs Node.
+ * Runs a scenario, given as YAML or JSON text, and draws its key frames or the steps of its `lesson` section.
+ * It is synchronous and needs Node.
  *
  * @throws {FigureError} if the scenario or an option is invalid, or an expectation fails.
  */
 export function figure(scenario: string, options: FigureOptions = {}): Figure {
-  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, theme = "auto", folder } = options;
+  const { name = "scenario.yaml", lens = "", lang = "en", step = 0, theme = "auto", width, layouts, folder } = options;
   const invalid = (message: string) => new FigureError("option", name, [{ message }]);
   if (typeof scenario !== "string") {
     throw invalid(messages.figure_needs_text(lang));
   }
-  if (!/^(en|zh)(-|$)/.test(lang)) {
+  if (!/^[a-z]{2,3}(-[A-Za-z\d]{1,8})*$/.test(lang)) {
     throw invalid(messages.figure_invalid_lang(lang, { value: lang }));
   }
   const readFile = (file: string) => {
@@ -63,16 +70,18 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   let handle: InstanceType<typeof FigureHandle> | undefined;
   try {
     handle = new FigureHandle(name, scenario, lens, lang, readFile);
-    const frames = handle.frames();
-    const file: FrameFile = JSON.parse(frames);
+    const warnings: FigureProblem[] = JSON.parse(handle.warnings());
+    const frames = handle.frames(layouts && JSON.stringify(layouts));
+    const file: Omit<LessonFile, "lesson"> = JSON.parse(frames);
     const captions = file.frames.map(({ caption }) => caption);
-    const svg = captions[step] === undefined ? undefined : handle.still(step, theme);
+    const svg = captions[step] === undefined ? undefined : handle.still(step, theme, width);
     if (svg === undefined) {
       throw invalid(messages.figure_invalid_step(lang, { last: captions.length - 1 }));
     }
-    const style = `--picture-height:${file.wide.height}px;--picture-height-narrow:${file.narrow.height}px`;
+    const [wide, narrow] = [file.wide ?? file.narrow, file.narrow ?? file.wide].map((sheet) => sheet?.height ?? 0);
+    const style = `--picture-height:${wide}px;--picture-height-narrow:${narrow}px`;
     const alt = [file.title, captions[step]].filter(Boolean).join(": ");
-    return { frames, attributes: { controls: "figure", style }, svg, alt, captions };
+    return { frames, attributes: { controls: "figure", style }, svg, alt, captions, warnings };
   } catch (error) {
     const cause = (error as { cause?: Pick<FigureError, "code" | "problems"> }).cause;
     throw cause?.problems === undefined ? error : new FigureError(cause.code, name, cause.problems);

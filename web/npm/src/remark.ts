@@ -10,10 +10,30 @@ interface MarkdownNode {
   position?: { start: { line: number } } | undefined;
   children?: MarkdownNode[];
   data?: unknown;
+  /** The fenced block that a figure replaces. */
+  block?: MarkdownNode;
 }
 
+interface Processor {
+  data?(): { toMarkdownExtensions?: unknown[] };
+}
+
+/** A handler of mdast-util-to-markdown. */
+type Writer = (
+  node: MarkdownNode,
+  parent: unknown,
+  state: { handle(...all: unknown[]): string },
+  info: unknown,
+) => string;
+
 /** A remark and MDX plugin that turns each fenced `kubeloupe` block into a figure. Blocks can override `defaults`. */
-export default function remarkKubeloupe(defaults: FigureOptions = {}) {
+export default function remarkKubeloupe(this: unknown, defaults: FigureOptions = {}) {
+  // A processor that writes Markdown again gets the original block back.
+  const data = (this as Processor | undefined)?.data?.();
+  if (data !== undefined) {
+    const kubeloupe: Writer = (node, parent, state, info) => state.handle(node.block, parent, state, info);
+    data.toMarkdownExtensions = [...(data.toMarkdownExtensions ?? []), { handlers: { kubeloupe } }];
+  }
   return function transform({ children = [] }: MarkdownNode, file: { readonly path?: string | undefined }): void {
     for (const [index, node] of children.entries()) {
       if (node.type !== "code" || node.lang !== "kubeloupe") {
@@ -25,7 +45,8 @@ export default function remarkKubeloupe(defaults: FigureOptions = {}) {
       const { element, image } = renderFence(fence, defaults);
       // remark-rehype and MDX both build elements from these fields, so raw HTML need not be enabled.
       const hChildren = [{ type: "element", tagName: "img", properties: image, children: [] }];
-      children[index] = { type: "kubeloupe", position, data: { hName: "kube-loupe", hProperties: element, hChildren } };
+      const data = { hName: "kube-loupe", hProperties: element, hChildren };
+      children[index] = { type: "kubeloupe", position, block: node, data };
     }
   };
 }

@@ -52,7 +52,8 @@ test("invalid options are rejected", () => {
     { step: -1 },
     { step: 0.5 },
     { lens: "zones" },
-    { lang: "fr" },
+    { lang: "French" },
+    { width: "tall" },
     { theme: "red" },
   ]) {
     assert.throws(() => figure(OWNER, options), { code: "option", message: new RegExp(Object.keys(options)[0]) });

@@ -117,8 +117,8 @@ impl FigureHandle {
         Ok(Value::from(problems).to_string())
     }
 
-    /// One frame of the main line as SVG, if it exists. The default `layout` is `wide`.
-    pub fn still(&self, frame: usize, theme: &str, layout: Option<String>) -> Result<Option<String>, Error> {
+    /// One frame of the main line as SVG, if it exists. The default `width` is `wide`.
+    pub fn still(&self, frame: usize, theme: &str, width: Option<String>) -> Result<Option<String>, Error> {
         let themes = [
             ("auto", Theme::Auto),
             ("light", Theme::Light),
@@ -126,7 +126,7 @@ impl FigureHandle {
         ];
         let theme = choose("theme", theme, themes, self.lang)?;
         let widths = [("wide", Width::Wide), ("narrow", Width::Narrow)];
-        let width = choose("layout", layout.as_deref().unwrap_or("wide"), widths, self.lang)?;
+        let width = choose("width", width.as_deref().unwrap_or("wide"), widths, self.lang)?;
         Ok(match &self.content {
             Content::Scenario(played) => played.1.still(frame, width, theme),
             Content::Lesson(script) => script.frame_file(&self.tag).still(frame, width, theme),

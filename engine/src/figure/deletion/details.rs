@@ -11,6 +11,7 @@ use serde::Deserialize;
 
 /// An entry of a lesson's `show`.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum Detail {
     /// The UID of each owner, and the one in each reference.

@@ -128,7 +128,7 @@ fn expectations(canvas: &mut Canvas<'_>) {
         counters.verdict.map_or(Ink::Sunk, |_| Ink::Panel),
         outline,
     );
-    pen.describe("", format!("{title}: {verdict}"));
+    pen.describe("controller", format!("{title}: {verdict}"));
     pen.text(centred_on(&title, layout.padding, y, layout.text, Ink::Text).bold());
     pill(pen, area.width - 6.0 - badge / 2.0, y, &verdict, small, colours);
     let size = (0.27 * area.height).clamp(16.0, 32.0).round();

@@ -1,6 +1,7 @@
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, extname } from "node:path";
 import { figure as draw, type Figure, FigureError, type FigureOptions } from "../figure.js";
+import { describeProblem } from "../figure-error.js";
 import type { FrameFile } from "../figure-types.js";
 import { startTag } from "../markup.js";
 import type { Arguments } from "./arguments.js";
@@ -12,7 +13,7 @@ import { readSource } from "./sources.js";
 /** `kubeloupe figure` */
 export const figure: Command = {
   name: "figure",
-  synopsis: "SCENARIO -o NAME.json|NAME.svg [--lens NAME] [--step N] [--theme NAME]",
+  synopsis: "SCENARIO -o NAME.json|NAME.svg [--lens NAME] [--step N] [--theme NAME] [--width NAME]",
   summary: tr("figure_summary"),
   details: tr("figure_details"),
   options: {
@@ -20,6 +21,8 @@ export const figure: Command = {
     lens: { value: "NAME", choices: ["deletion", "nodes", "expectations", "hash"], help: tr("figure_option_lens") },
     step: { value: "N", help: tr("figure_option_step") },
     theme: { value: "NAME", choices: ["auto", "light", "dark"], help: tr("figure_option_theme") },
+    width: { value: "NAME", choices: ["wide", "narrow"], help: tr("figure_option_width") },
+    lang: { value: "TAG", help: tr("figure_option_lang") },
   },
   async run(given, terminal) {
     const { input, json, svg } = paths(given);
@@ -30,7 +33,8 @@ export const figure: Command = {
         // The name is published in the frame file, so it omits the author's folders.
         name: basename(name),
         folder: dirname(input),
-        lang,
+        lang: given.value("lang") ?? lang,
+        width: given.value("width") as FigureOptions["width"],
         lens: given.value("lens") as FigureOptions["lens"],
         theme: given.value("theme") as FigureOptions["theme"],
         step: Number(given.integer("step", 32n) ?? 0),
@@ -41,6 +45,9 @@ export const figure: Command = {
       }
       terminal.remark(`kubeloupe: ${new FigureError(error.code, name, error.problems).message}`.split("\n"));
       return error.code === "expectation" ? 1 : 2;
+    }
+    for (const warning of result.warnings) {
+      terminal.remark([`kubeloupe: ${tr("figure_warning", { text: describeProblem(name, warning) })}`]);
     }
     let snippet: string[] = [];
     if (json !== undefined) {
@@ -77,7 +84,7 @@ function paths(given: Arguments) {
   if (outputs.length === 0 || outputs.some((path) => path !== json && path !== svg)) {
     throw new Failure(tr("figure_needs_output"), example);
   }
-  if (svg === undefined && (given.has("step") || given.has("theme"))) {
+  if (svg === undefined && ["step", "theme", "width"].some((option) => given.has(option))) {
     throw new Failure(tr("figure_needs_still"), example);
   }
   return { input, json, svg };

@@ -1,12 +1,23 @@
 import { loadPlayer } from "../node-player.js";
+import type { ScenarioResult } from "../types.js";
 import { Failure } from "./failure.js";
-import { lang } from "./language.js";
+import { lang, tr } from "./language.js";
 import type { Source } from "./sources.js";
 
-/** `kubeloupe_engine::lesson::Report` */
+/** A larger scenario is not written by hand. */
+const MAX_WARNED_BYTES = 256 * 1024;
+
+interface Warning {
+  readonly field: string;
+  readonly line: number;
+  readonly message: string;
+}
+
+/** `kubeloupe_engine::lesson::Review` */
 export interface LessonReport {
   readonly title: string;
-  readonly checks: readonly { ok: boolean; field: string; line: number; message: string }[];
+  readonly checks: readonly (Warning & { ok: boolean })[];
+  readonly warnings: readonly Warning[];
 }
 
 /** Checks a scenario's `lesson` section, if it has one. */
@@ -17,6 +28,18 @@ export function checkLesson({ name, bytes }: Source): LessonReport | undefined {
   }
   const json = withFailure(() => loadPlayer().checkLesson(name, bytes, lang));
   return json === undefined ? undefined : JSON.parse(json);
+}
+
+/** The lines that report likely mistakes in a scenario or its lesson. */
+export function warningLines({ name, bytes }: Source, result: ScenarioResult, lesson?: LessonReport): string[] {
+  // Finding them needs the player's module and a second run.
+  const isSuspect =
+    result.refused.some(({ code }) => code === 404) || result.objects.some(({ fate }) => fate === "stuck");
+  const find = (): Warning[] => JSON.parse(loadPlayer().scenarioWarnings(name, bytes, lang));
+  const warnings = lesson?.warnings ?? (isSuspect && bytes.length <= MAX_WARNED_BYTES ? find() : []);
+  return warnings.map(({ line, field, message }) => {
+    return `kubeloupe: ${tr("figure_warning", { text: `${name}:${line}: ${field}: ${message}` })}`;
+  });
 }
 
 /** The events that a lesson can refer to, one per line. */

@@ -79,7 +79,7 @@ function commandIndex(program: Program, args: readonly string[]): number {
 function command(program: Program, name: string): Command {
   const found = program.commands.find((known) => known.name === name);
   if (found !== undefined) {
-    return { ...found, options: { ...found.options, ...GLOBAL_OPTIONS } };
+    return { ...found, options: { ...found.options, lang: found.options.lang ?? GLOBAL_OPTIONS.lang } };
   }
   const names = program.commands.map((known) => known.name);
   const remedy = tr("cli_list_commands", { program: program.name, commands: names.join(", ") });

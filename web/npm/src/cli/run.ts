@@ -8,7 +8,7 @@ import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
 import { complaint, describe, type ExitCode, Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
-import { checkLesson, listEvents } from "./lesson.js";
+import { checkLesson, listEvents, warningLines } from "./lesson.js";
 import { runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
 import { findFiles, readFile, readSource, type Source, STANDARD_INPUT, unreadable } from "./sources.js";
@@ -93,6 +93,9 @@ export const run: Command = {
       const lesson = checkLesson(scenario);
       const json = await runScenario(terminal, scenario, settings);
       const result: ScenarioResult = JSON.parse(json);
+      for (const line of warningLines(scenario, result, lesson)) {
+        terminal.remark([line]);
+      }
       if (asMarkdown) {
         terminal.print(runMarkdown(scenario.name, result, lesson));
       } else if (asText) {

@@ -1,0 +1,44 @@
+//! Links the words of a compiled lesson to the glossary.
+
+use super::compiled::{RichText, Script, Span, Term};
+use crate::glossary;
+use kubeloupe_formats::text::Lang;
+
+/// Marks the terms in captions, explanations and the hint, and lists their definitions.
+pub(super) fn link(script: &mut Script) {
+    for scene in &mut script.scenes {
+        mark(&mut scene.text, &mut script.terms);
+        if let Some(question) = &mut scene.question {
+            mark(&mut question.why, &mut script.terms);
+        }
+    }
+    if let Some(challenge) = &mut script.challenge {
+        mark(&mut challenge.hint, &mut script.terms);
+    }
+}
+
+fn mark(text: &mut RichText, terms: &mut Vec<Term>) {
+    let lang = Lang::of_tag(&text.lang);
+    if text.lang.split('-').next() != lang.tag().split('-').next() {
+        return;
+    }
+    let mut seen = Vec::new();
+    for span in std::mem::take(&mut text.spans) {
+        for (part, found) in glossary::annotate(&span.text, lang) {
+            let index = found.map(|glossary::Term { name, definition, .. }| {
+                let term = Term { name, definition };
+                terms.iter().position(|known| *known == term).unwrap_or_else(|| {
+                    terms.push(term);
+                    terms.len() - 1
+                })
+            });
+            let term = index.filter(|index| !seen.contains(index));
+            seen.extend(term);
+            text.spans.push(Span {
+                text: part.to_owned(),
+                term,
+                ..span
+            });
+        }
+    }
+}

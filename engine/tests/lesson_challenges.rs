@@ -1,0 +1,217 @@
+//! Challenges as the player sees them: moves, the clock, messages and undo.
+
+use crate::common::guide;
+use crate::lesson_scenes::{compile, items, job_lesson, plain, script};
+use kubeloupe_engine::lesson::Exercise;
+use serde_json::{Value, json};
+
+const BACKUP: &str = r#"kubeloupe: v1
+finalizers: { example.com/backup: { after: 20s } }
+objects:
+  - { apiVersion: v1, kind: ConfigMap, metadata: { name: db, namespace: shop, finalizers: [example.com/backup, example.com/dns] } }
+lesson:
+  challenge:
+    task: a
+    hint: b
+    why: Done.
+    wait: 10s
+    goals:
+      - { say: Gone, happens: removed ConfigMap * }
+      - { say: Backup, never: removed ConfigMap *, at: "< 20s", why: Too early. }
+    right:
+      - - kubectl delete cm db
+        - kubectl patch configmap db -n shop --type=merge -p '{"metadata":{"finalizers":["example.com/backup"]}}'
+        - wait
+        - wait
+    wrong: [{ do: [kubectl delete cm db, wait 30s], why: Nobody removes the other finalizer. }]
+"#;
+const CLEAR: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
+
+fn start(text: &str) -> Exercise {
+    let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
+    script(text).exercise("en", layout).unwrap().unwrap()
+}
+
+fn parse(json: String) -> Value {
+    serde_json::from_str(&json).unwrap()
+}
+
+fn play(exercise: &mut Exercise, inputs: &[&str]) -> Value {
+    parse(
+        inputs
+            .iter()
+            .map(|input| exercise.play(input))
+            .reduce(|_, last| last)
+            .unwrap(),
+    )
+}
+
+fn message(turn: &Value) -> String {
+    format!(
+        "{}: {}",
+        turn["message"]["tone"].as_str().unwrap(),
+        plain(&turn["message"]["text"])
+    )
+}
+
+fn find_move(turn: &Value, on: &str, label: &str) -> String {
+    let found = items(&turn["moves"]).find(|one| one["on"] == on && plain(&one["label"]) == label);
+    found.unwrap_or_else(|| panic!("{label}: {}", turn["moves"]))["id"]
+        .as_str()
+        .unwrap()
+        .to_owned()
+}
+
+#[test]
+fn time_passes_only_when_the_reader_waits() {
+    let mut exercise = start(BACKUP);
+    let turn = play(&mut exercise, &["kubectl delete cm db"]);
+    assert!(turn["seconds"] == 1.0 && message(&turn).starts_with("neutral"));
+    let turn = play(&mut exercise, &[CLEAR]);
+    assert_eq!(
+        (&*message(&turn), &turn["goals"][1]["failed"]),
+        ("wrong: Too early.", &json!(true))
+    );
+    assert_eq!(parse(exercise.undo())["seconds"], 1.0);
+    let turn = play(&mut exercise, &["wait"]);
+    let times = Vec::from_iter(items(&turn["clip"]["beats"]).map(|beat| beat["seconds"].as_f64().unwrap()));
+    assert!(
+        times.is_sorted() && times[0] >= 1.0 && times.last() == Some(&11.0),
+        "{times:?}"
+    );
+    let turn = play(&mut exercise, &["wait", CLEAR]);
+    assert_eq!(
+        (&*message(&turn), &turn["solved"]),
+        ("right: Done.", &json!(true))
+    );
+    let turn = parse(exercise.reset());
+    assert!(turn["seconds"] == 0.0 && turn["canUndo"] == false && turn["message"].is_null());
+}
+
+#[test]
+fn a_wrong_solution_gives_its_reason_only_after_the_same_wait() {
+    let mut exercise = start(BACKUP);
+    assert!(
+        message(&play(
+            &mut exercise,
+            &["wait", "kubectl delete cm db", "wait", "wait"]
+        ))
+        .starts_with("neutral")
+    );
+    assert_eq!(
+        message(&play(&mut exercise, &["wait"])),
+        "wrong: Nobody removes the other finalizer."
+    );
+}
+
+#[test]
+fn goals_that_would_not_last_do_not_solve_it() {
+    let text = BACKUP
+        .replace("happens: removed", "happens: terminating")
+        .replace(r#" at: "< 20s","#, "");
+    let turn = play(
+        &mut start(&text.replace(", example.com/dns]", "]")),
+        &["kubectl delete cm db"],
+    );
+    assert!(items(&turn["goals"]).all(|goal| goal["met"] == true) && turn["solved"] == false);
+}
+
+#[test]
+fn reading_and_failing_change_nothing() {
+    let mut exercise = start(BACKUP);
+    for (input, failed) in [
+        ("kubectl get cm", false),
+        ("kubectl delete cm other", true),
+        ("wait long", true),
+    ] {
+        let turn = play(&mut exercise, &[input]);
+        assert_eq!(
+            (&turn["output"]["failed"], &turn["canUndo"]),
+            (&json!(failed), &json!(false))
+        );
+        assert_eq!(turn["clip"]["beats"], json!([]));
+    }
+}
+
+#[test]
+fn generic_moves_need_no_typed_json() {
+    let section = "  challenge:
+    task: a
+    hint: b
+    goals: [{ say: c, happens: removed Secret * }, { say: d, keeps: [Pod shop/report-a] }]
+    right: [[kubectl get pods]]";
+    let mut exercise = start(&job_lesson(section));
+    let mut turn = parse(exercise.view(None));
+    for (on, label) in [
+        ("Secret shop/token", "Job report"),
+        ("Pod shop/report-a", "Job report"),
+        ("Job shop/report", "Delete"),
+    ] {
+        assert_eq!(turn["solved"], false);
+        turn = play(&mut exercise, &[&find_move(&turn, on, label)]);
+    }
+    assert_eq!(turn["solved"], true);
+    let solution = &compile(BACKUP, "en")["lesson"]["challenge"]["solution"];
+    assert_eq!(
+        Vec::from_iter(items(solution).map(plain)),
+        [
+            "kubectl delete cm db",
+            "ConfigMap shop/db: Remove a finalizer: example.com/dns",
+            "Wait 20 s"
+        ]
+    );
+}
+
+#[test]
+fn a_move_with_a_wildcard_is_offered_on_each_match() {
+    let text = format!(
+        "kubeloupe: v1\ncontrollers: [kubelet, nodelifecycle, tainteviction]
+generate: {{ nodesPerZone: 2, podsPerNode: 1 }}
+lesson:
+  view: nodes
+  challenge:
+    task: a
+    hint: b
+    kubectl: false
+    goals: [{{ say: c, happens: evicted Pod */zone-a-01-*, before: tainted Node zone-a-02 }}]\n{}",
+        guide("name: stop").replace("node-", "zone-a-0")
+    );
+    let mut exercise = start(&text);
+    let turn = play(&mut exercise, &["kubectl delete pods --all"]);
+    assert_eq!(
+        (items(&turn["moves"]).count(), &turn["output"]["failed"]),
+        (2, &json!(true))
+    );
+    let stop = find_move(&turn, "Node zone-a-01", "Stop the kubelet");
+    assert_eq!(play(&mut exercise, &[&stop, "wait 5m"])["solved"], false);
+    assert_eq!(play(&mut exercise, &["wait", "wait"])["solved"], true);
+    exercise.reset();
+    let turn = play(&mut exercise, &["stop Node zone-a-02", "wait 6m"]);
+    assert_eq!(
+        (&*message(&turn), &turn["goals"][0]["failed"]),
+        ("wrong: The Pod runs on the other node.", &json!(true))
+    );
+}
+
+#[test]
+fn settings_are_offered_as_moves() {
+    let section = "  challenge:
+    task: a
+    hint: b
+    goals: [{ say: c, happens: removed Job * }]
+    settings:
+      - label: d
+        options: [{ name: keep }, { name: drop, set: { actions: [{ delete: { kind: Job, namespace: shop, name: report } }] } }]
+    right: [[drop]]";
+    let mut exercise = start(&job_lesson(section));
+    for (option, solved) in [("drop", true), ("keep", false)] {
+        let turn = play(&mut exercise, &[option]);
+        let selected = items(&turn["moves"])
+            .filter(|one| one["selected"] == true)
+            .map(|one| &one["id"]);
+        assert_eq!(
+            (Vec::from_iter(selected), &turn["solved"]),
+            (vec![&json!(option)], &json!(solved))
+        );
+    }
+}

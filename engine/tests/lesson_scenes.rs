@@ -1,0 +1,333 @@
+//! Compiled lessons: choices, goals, languages, figures and warnings.
+
+use crate::common::{guide, source};
+use expect_test::expect;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::figure::{Story, StoryOptions, Theme, Width};
+use kubeloupe_engine::lesson::{Layouts, Script, review, scenario_warnings};
+use kubeloupe_formats::text::Lang::En;
+use serde_json::{Value, json};
+
+const CLAIM: &str = "kubeloupe: v1
+objects:
+  - { apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: data, namespace: shop, finalizers: [kubernetes.io/pvc-protection] } }
+  - { apiVersion: v1, kind: Pod, metadata: { name: web, namespace: shop }, spec: { nodeName: n1, volumes: [{ name: d, persistentVolumeClaim: { claimName: data } }] } }
+actions:
+  - delete: { kind: PersistentVolumeClaim, namespace: shop, name: data }
+  - { at: 60s, delete: { kind: Pod, namespace: shop, name: web } }
+";
+
+pub(crate) fn script(text: &str) -> Script {
+    Script::read(source(text), None).unwrap_or_else(|error| panic!("{error}"))
+}
+
+pub(crate) fn compile(text: &str, tag: &str) -> Value {
+    serde_json::from_str(&script(text).compile(tag, Layouts::default()).unwrap()).unwrap()
+}
+
+pub(crate) fn plain(text: &Value) -> String {
+    items(&text["spans"])
+        .map(|span| span["text"].as_str().unwrap())
+        .collect()
+}
+
+pub(crate) fn items(list: &Value) -> impl DoubleEndedIterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+/// The guide's Job, Secret and Pod with another `lesson` section.
+pub(crate) fn job_lesson(section: &str) -> String {
+    format!(
+        "{}lesson:\n{section}",
+        guide("$schema").split_once("actions:").unwrap().0
+    )
+}
+
+/// The descriptions of the objects in a scene's picture.
+fn objects(file: &Value, scene: usize) -> Vec<&str> {
+    let beat = items(&file["wide"]["scenes"][scene][0]).next_back().unwrap();
+    let groups =
+        items(&beat["groups"]).map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
+    let objects = groups.filter(|group| group["subject"].is_string());
+    objects.map(|group| group["label"].as_str().unwrap()).collect()
+}
+
+fn links(file: &Value) -> Vec<String> {
+    let describe = |scene: &Value| {
+        let options: Value = items(&scene["options"])
+            .map(|option| option["scene"].clone())
+            .collect();
+        let text = plain(&scene["text"]);
+        format!(
+            "{text} step={} next={} back={} {options}",
+            scene["step"], scene["next"], scene["back"]
+        )
+    };
+    items(&file["lesson"]["scenes"]).map(describe).collect()
+}
+
+fn warnings(text: &str) -> String {
+    let review = review(source(text), En).unwrap_or_else(|error| panic!("{error}"));
+    let lines = review
+        .warnings
+        .iter()
+        .map(|one| format!("{}: {}: {}\n", one.line, one.field, one.message));
+    lines.collect()
+}
+
+#[test]
+fn each_option_has_its_own_run_and_goals() {
+    let file = compile(&job_lesson(guide("How do you delete it?")), "en");
+    let scenes = &file["lesson"]["scenes"];
+    assert_eq!(scenes[0]["options"][0]["command"], "kubectl delete job report");
+    assert_eq!(
+        (&scenes[1]["back"], &scenes[1]["next"]),
+        (&json!(0), &Value::Null)
+    );
+    assert_eq!(
+        (
+            &scenes[0]["options"][1]["scene"],
+            &scenes[0]["options"][1]["main"]
+        ),
+        (&json!(2), &json!(true))
+    );
+    let is_deleted = |scene| {
+        objects(&file, scene)
+            .iter()
+            .any(|label| label.starts_with("Pod") && label.contains("eleted"))
+    };
+    assert_eq!([0, 1, 2].map(is_deleted), [false, true, false]);
+    let goal = |scene: usize| &scenes[scene]["goals"][0];
+    assert_eq!(
+        [0, 1, 2].map(|scene| goal(scene)["met"] == true),
+        [true, false, true]
+    );
+    assert!(
+        goal(1)["failed"] == true && goal(1)["position"].as_u64() > Some(0) && goal(2)["position"].is_null()
+    );
+    // A viewer that knows only frames gets the main line.
+    assert_eq!(file["frames"][1]["caption"], "The Pod remains without an owner.");
+    assert_eq!(items(&file["narrow"]["frames"]).count(), 2);
+}
+
+#[test]
+fn side_branches_return_to_their_choice_or_continue() {
+    let section = "  steps:
+    - say: a
+      options:
+        - { label: x, steps: [{ say: b, options: [{ label: y, steps: [{ say: c }] }, { label: z }] }, { say: d }] }
+        - { label: w, steps: [{ say: e }] }
+    - say: f";
+    expect![[]].assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
+}
+
+#[test]
+fn a_question_before_a_choice_is_about_its_main_option() {
+    let section = "  steps:
+    - { at: 5s, say: a }
+    - ask: b
+      time: removed Pod *
+      choices: [{ value: 0s, why: Too early. }, 5s, { value: never, label: It stays, why: It has an owner. }]
+      why: c
+    - { say: d, options: [{ label: e, kubectl: kubectl delete job report }] }
+    - { at: removed Pod *, say: f }";
+    let file = compile(&job_lesson(section), "en");
+    let answers = items(&file["lesson"]["scenes"][1]["question"]["answers"]);
+    let answers = answers.map(|answer| {
+        (
+            plain(&answer["label"]),
+            answer["correct"] == true,
+            plain(&answer["why"]),
+        )
+    });
+    let expected = [
+        ("0 s", false, "Too early."),
+        ("5 s", true, ""),
+        ("It stays", false, "It has an owner."),
+    ];
+    assert_eq!(
+        Vec::from_iter(answers),
+        expected.map(|(label, correct, why)| (label.into(), correct, why.into()))
+    );
+    assert_eq!(file["lesson"]["scenes"][0]["seconds"], 5.0);
+}
+
+#[test]
+fn the_operator_figure_starts_after_set_up() {
+    let text = guide("kind: Database");
+    assert!(text.lines().count() <= 35);
+    assert_eq!(warnings(text), "");
+    let file = compile(text, "en");
+    expect![[]].assert_eq(&objects(&file, 0).join("\n"));
+    assert!(objects(&file, 4).iter().all(|label| label.contains("eleted")));
+    assert_eq!(
+        (&file["frames"][0]["seconds"], &file["frames"][2]["seconds"]),
+        (&json!(0.0), &json!(20.0))
+    );
+    assert!(!file["wide"].to_string().contains("attemptToDelete"));
+    let still = script(text)
+        .frame_file("en")
+        .still(1, Width::Narrow, Theme::Light)
+        .unwrap();
+    assert!(still.contains("<title>Our finalizer keeps it while the operator takes a final backup.</title>"));
+    let shown = compile(&text.replace("[ControllerRevision]", "[Secret prod/*]"), "en");
+    let has = |kind| objects(&shown, 0).iter().any(|label| label.starts_with(kind));
+    assert!(has("ControllerRevision") && !has("Secret"));
+}
+
+#[test]
+fn a_settled_replica_set_gives_its_next_pod_a_new_name() {
+    let text = "kubeloupe: v1\ncontrollers: ['*']\nsettle: true
+objects:
+  - apiVersion: apps/v1
+    kind: ReplicaSet
+    metadata: { name: web, namespace: shop }
+    spec: { replicas: 2, selector: { matchLabels: { a: b } }, template: { metadata: { labels: { a: b } }, spec: { containers: [{ name: c, image: d }] } } }
+actions: [{ delete: { kind: Pod, namespace: shop, name: replicaset/web/0 } }]";
+    let story = Story::open(ScenarioFile::new("a.yaml", text), StoryOptions::default()).unwrap();
+    let subjects = |name| {
+        story
+            .events()
+            .iter()
+            .filter(move |event| event.name == name)
+            .map(|event| &event.subject)
+    };
+    assert_eq!(
+        (story.scenario().objects.len(), subjects("created").count()),
+        (3, 1)
+    );
+    assert_ne!(subjects("created").next(), subjects("removed").next());
+}
+
+#[test]
+fn a_lesson_without_steps_has_generated_frames() {
+    let file = compile(
+        &format!(
+            "{}lesson: {{}}",
+            guide("$schema").split_once("lesson:").unwrap().0
+        ),
+        "zh",
+    );
+    let captions = Vec::from_iter(items(&file["frames"]).map(|frame| frame["caption"].as_str().unwrap()));
+    assert!(
+        captions.len() > 2 && captions.iter().all(|caption| !caption.is_ascii()),
+        "{captions:?}"
+    );
+    assert!(!file["wide"].to_string().contains("attemptToDelete"));
+}
+
+#[test]
+fn text_is_chosen_and_marked_by_its_language_tag() {
+    let section = "  lang: de
+  strings: { next: Weiter }
+  title: Ein &amp; Titel
+  steps: [{ say: { de: Hallo, en: Hello, pt-BR: Olá, zh: 你好 } }]";
+    for (tag, text, marked) in [
+        ("de-AT", "Hallo", "de"),
+        ("pt", "Olá", "pt-BR"),
+        ("zh-Hans", "你好", "zh-Hans"),
+        ("fr", "Hallo", "de"),
+        ("en", "Hello", "en"),
+    ] {
+        let lesson = &compile(&job_lesson(section), tag)["lesson"];
+        assert_eq!(
+            (&*plain(&lesson["scenes"][0]["text"]), &lesson["lang"]),
+            (text, &json!(marked))
+        );
+        assert_eq!(
+            (&*plain(&lesson["title"]), &lesson["title"]["lang"]),
+            ("Ein &amp; Titel", &json!("de"))
+        );
+        assert_eq!(lesson["strings"]["next"] == "Weiter", marked == "de");
+    }
+}
+
+#[test]
+fn a_stuck_object_names_the_controller_that_is_switched_off() {
+    for (controllers, name) in [
+        ("", Some("pvc-protection")),
+        ("controllers: [pvc-protection]", Some("kubelet")),
+        ("controllers: ['*']", None),
+    ] {
+        let text = format!("{CLAIM}{controllers}");
+        let story = Story::open(ScenarioFile::new("a.yaml", &text), StoryOptions::default()).unwrap();
+        let warnings = scenario_warnings(source(&text), story.scenario(), En);
+        assert_eq!(warnings.len(), usize::from(name.is_some()));
+        if let Some(name) = name {
+            assert!(
+                warnings[0]
+                    .message
+                    .contains(&format!("controller {name}, which is switched off"))
+            );
+        }
+        let caption = story.events().last().unwrap().caption(En);
+        assert_eq!(caption.contains("\"controllers\""), name.is_some(), "{caption}");
+    }
+}
+
+#[test]
+fn likely_mistakes_get_a_warning_with_a_suggestion() {
+    let text = format!(
+        "{CLAIM}  - delete: {{ kind: Pod, namespace: shop, name: wep }}
+controllers: ['*']
+lesson:
+  hide: [Pods]
+  steps:
+    - {{ ask: a, time: removed Pod *, choices: [0s, 5s], why: b }}
+    - say: c
+      options: [{{ label: d, on: Pod shop/wbe, steps: [{{ say: e }}] }}]
+      goals:
+        - {{ say: f, never: request (pach) }}
+        - {{ say: g, never: request (patch) }}
+        - {{ say: h, happens: removed Pod shop/webb }}"
+    );
+    expect![[]].assert_eq(&warnings(&text));
+    assert_eq!(warnings(guide("$schema")), "");
+}
+
+#[test]
+fn invalid_choices_are_reported_with_line_and_field() {
+    let choice = |options: &str| {
+        job_lesson(&format!(
+            "  steps:\n    - {{ say: a, options: [{options}] }}\n    - say: b"
+        ))
+    };
+    let nested = (0..4).fold("{ label: x }".to_owned(), |inner, _| {
+        format!("{{ label: x, steps: [{{ say: a, options: [{inner}] }}, {{ say: b }}] }}")
+    });
+    let texts = [
+        choice("{ label: x }, { label: y }"),
+        choice("{ label: x, kubectl: kubectl delete job reprot }"),
+        choice("{ label: x, actions: [{ delete: { kind: Jab, name: a } }] }"),
+        choice("{ label: x, name: y }"),
+        choice("{ label: x, after: soon }"),
+        choice(&nested),
+        choice(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
+        job_lesson("  steps: [{ at: 9s, say: a }, { at: 3s, say: b }]"),
+        job_lesson("  steps: [{ at: deleted Job shop/report, say: a }]"),
+        guide("$schema").replace("at: removed Pod shop/report-a", "at: removed Pod shop/reprot-a"),
+        job_lesson("  lang: German"),
+    ];
+    let errors = texts.map(|text| Script::read(source(&text), None).err().unwrap().to_string());
+    expect![[]].assert_eq(
+        &errors
+            .map(|error| error.lines().next().unwrap().to_owned())
+            .join("\n"),
+    );
+}
+
+#[test]
+fn an_option_s_expectations_are_checked() {
+    let text = job_lesson(&guide("How do you delete it?").replace("fate: orphaned", "fate: deleted"));
+    let failed = script(&text).failed_expectations(En).unwrap();
+    assert_eq!(
+        (failed.len(), &*failed[0].field),
+        (1, "lesson.steps[0].options[1].expect[0]")
+    );
+    let review = review(source(&text), En).unwrap();
+    assert_eq!(review.checks.iter().filter(|check| !check.ok).count(), 1);
+    assert_eq!(
+        review.runs[1].set["actions"][0]["delete"]["propagationPolicy"],
+        "Orphan"
+    );
+}

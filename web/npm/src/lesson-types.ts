@@ -1,0 +1,202 @@
+// Generated from the Rust types by `cargo xtask bless typescript`. Do not edit.
+import type { Beat, Clip, Frame, Group, ScenarioFile } from "./figure-types.js";
+
+
+export interface Answer {
+  readonly label: RichText,
+  readonly correct: boolean,
+  /** The subject that selects this answer in the picture. */
+  readonly on?: string,
+  /** Shown if the answer is selected but wrong, or correct but not selected. */
+  readonly why?: RichText,
+}
+
+/** What can be shown of a challenge without the engine. */
+export interface ChallengeIntro {
+  /** The scene with the task, the goals and the first picture. */
+  readonly scene: number,
+  readonly hint: RichText,
+  readonly solution: ReadonlyArray<RichText>,
+  /** Whether the reader can type commands. */
+  readonly kubectl: boolean,
+  /** The namespace of commands without `-n`. */
+  readonly namespace: string,
+  /** The seconds that Wait takes. Absent if the cluster runs until nothing changes after each move. */
+  readonly wait?: number,
+}
+
+
+export interface GoalState {
+  readonly text: RichText,
+  readonly met: boolean,
+  /** Whether it can no longer be met. */
+  readonly failed?: boolean,
+  /** If it has just changed, it does so at the first beat that reaches this position. */
+  readonly position?: number,
+}
+
+/** The size of the stage in CSS pixels. */
+export interface Layout {
+  readonly width: number,
+  /** The picture grows to this height, and exceeds it only if its content needs more. */
+  readonly height?: number,
+}
+
+/** The stages to draw a lesson for. */
+export interface Layouts {
+  readonly narrow?: Layout,
+  readonly wide?: Layout,
+}
+
+/** A frame file that was compiled from a lesson. */
+export interface LessonFile {
+  readonly kubeloupeFigure: 1,
+  readonly title: string,
+  /** The language of the labels in pictures. */
+  readonly lang: "en" | "zh-Hans",
+  readonly lens: "deletion" | "nodes" | "expectations" | "hash",
+  readonly source: ScenarioFile,
+  /** The main line with plain captions, for viewers that do not know scenes. */
+  readonly frames: ReadonlyArray<Frame>,
+  readonly narrow?: SceneSheet,
+  readonly wide?: SceneSheet,
+  readonly lesson: Script,
+}
+
+
+export interface Message {
+  readonly tone: "neutral" | "right" | "wrong",
+  readonly text: RichText,
+}
+
+
+export interface Move {
+  /** The input that makes this move. */
+  readonly id: string,
+  readonly label: RichText,
+  /** The subject that it belongs to. */
+  readonly on?: string,
+  readonly command?: string,
+  /** The heading of similar moves. */
+  readonly group?: RichText,
+  /** For an option of a setting, whether it is the current one. */
+  readonly selected?: boolean,
+}
+
+/** The result of a kubectl command. */
+export interface Output {
+  readonly command: string,
+  readonly text: string,
+  /** Remarks of the simulator. */
+  readonly notes: ReadonlyArray<string>,
+  readonly failed: boolean,
+}
+
+
+export interface Question {
+  /** Whether the reader selects any number of answers instead of one. */
+  readonly multiple: boolean,
+  readonly answers: ReadonlyArray<Answer>,
+  readonly why: RichText,
+}
+
+/** Text with its language tag. */
+export interface RichText {
+  readonly lang: string,
+  readonly spans: ReadonlyArray<Span>,
+}
+
+/** One page. Links are indexes of scenes. */
+export interface Scene {
+  /** The caption, the question or the challenge's task. */
+  readonly text: RichText,
+  /** The index in the main line. Absent in a side branch. */
+  readonly step?: number,
+  /** The virtual time. */
+  readonly seconds: number,
+  /** The number of simulation steps so far. */
+  readonly position: number,
+  /** The variant that the scene is about. */
+  readonly variant?: number,
+  readonly goals?: ReadonlyArray<GoalState>,
+  readonly question?: Question,
+  /** A scene with options has no `next`. */
+  readonly options?: ReadonlyArray<SceneOption>,
+  readonly next?: number,
+  /** The choice to which the last scene of a side branch returns. */
+  readonly back?: number,
+}
+
+
+export interface SceneOption {
+  readonly label: RichText,
+  /** The subject that it belongs to, which may not be drawn. */
+  readonly on?: string,
+  /** The commands that it stands for, one on each line. */
+  readonly command?: string,
+  readonly scene: number,
+  /** Whether it continues the line of its choice, instead of returning to it. */
+  readonly main?: boolean,
+}
+
+/** The pictures of all scenes in one layout. */
+export interface SceneSheet {
+  readonly width: number,
+  /** The height of the tallest picture. */
+  readonly height: number,
+  /** Each distinct group, once. */
+  readonly groups: ReadonlyArray<Group>,
+  /** For each frame, indexes into `groups`, from back to front. */
+  readonly frames: ReadonlyArray<ReadonlyArray<number>>,
+  /** The number of variants that fit side by side, 16 px apart: all of them, or 1. */
+  readonly columns: number,
+  /** For each scene and variant, the motion from the previous scene. The last beat is the picture. */
+  readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Beat>>>,
+}
+
+/** The text and structure of a lesson. */
+export interface Script {
+  /** The lesson's language that best matches the requested one. */
+  readonly lang: string,
+  readonly title?: RichText,
+  readonly question?: RichText,
+  /** Replacements for the player's own strings. */
+  readonly strings?: Record<string, string>,
+  /** The labels of the variants. */
+  readonly variants?: ReadonlyArray<RichText>,
+  /** The glossary entries that the text mentions. */
+  readonly terms?: ReadonlyArray<Term>,
+  /** The lesson starts with the first. A side branch follows its choice. */
+  readonly scenes: ReadonlyArray<Scene>,
+  readonly challenge?: ChallengeIntro,
+}
+
+/** Characters with one style. Render `text` as text, never as markup. */
+export interface Span {
+  readonly text: string,
+  readonly code?: boolean,
+  readonly emphasis?: boolean,
+  readonly strong?: boolean,
+  /** An index into the lesson's `terms`. */
+  readonly term?: number,
+}
+
+/** A glossary entry. */
+export interface Term {
+  readonly name: string,
+  readonly definition: string,
+}
+
+/** The state of a challenge after the reader's input. */
+export interface Turn {
+  /** The motion from the previous picture. It has no beats if nothing has changed. */
+  readonly clip: Clip,
+  readonly seconds: number,
+  readonly goals: ReadonlyArray<GoalState>,
+  readonly solved: boolean,
+  readonly canUndo: boolean,
+  /** The moves on offer, other than Wait. */
+  readonly moves: ReadonlyArray<Move>,
+  readonly message?: Message,
+  readonly output?: Output,
+}
