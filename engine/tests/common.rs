@@ -24,3 +24,10 @@ pub(crate) fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
     while !run.advance(3).unwrap() {}
     run
 }
+
+/// The first YAML block of the lesson guide that contains `text`.
+pub(crate) fn guide(text: &str) -> &'static str {
+    let blocks = include_str!("../../docs/lessons.md").split("```yaml\n").skip(1);
+    let mut blocks = blocks.map(|rest| rest.split_once("```").unwrap().0);
+    blocks.find(|block| block.contains(text)).unwrap()
+}

@@ -1,6 +1,6 @@
 //! The built-in lessons, and the lesson format as variations on the guide's example.
 
-use crate::common::source;
+use crate::common::{guide, source};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
@@ -12,18 +12,13 @@ fn read(text: &str) -> Lesson {
     Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// A YAML block of the guide.
-fn guide(block: usize) -> &'static str {
-    let rest = include_str!("../../docs/lessons.md")
-        .split("```yaml\n")
-        .nth(block + 1)
-        .unwrap();
-    rest.split_once("```").unwrap().0
+fn example() -> &'static str {
+    guide("$schema")
 }
 
 fn edited(from: &str, to: &str) -> String {
-    assert!(guide(0).contains(from), "{from}");
-    guide(0).replacen(from, to, 1)
+    assert!(example().contains(from), "{from}");
+    example().replacen(from, to, 1)
 }
 
 fn failures(text: &str) -> Vec<String> {
@@ -95,7 +90,7 @@ fn assert_complete(name: &str, text: &str) {
 
 #[test]
 fn variants_follow_the_same_steps() {
-    let text = format!("{}{}", guide(0), guide(1));
+    let text = format!("{}{}", example(), guide("variants:"));
     assert_eq!(failures(&text), [""; 0]);
     let lesson = read(&text);
     for (variant, &event) in lesson.variants.iter().zip(&lesson.steps[1].events) {
@@ -137,7 +132,7 @@ fn answers_come_from_the_run() {
 
 #[test]
 fn the_player_checks_each_prediction_once() {
-    let mut player = Player::new(read(guide(0)).into());
+    let mut player = Player::new(read(example()).into());
     player.back();
     player.forward();
     assert!(player.is_asking() && player.feedback(En).is_none());
@@ -195,7 +190,7 @@ fn only_code_and_emphasis_are_markup() {
 
 #[test]
 fn an_attempt_exports_the_run_that_was_evaluated() {
-    let mut attempt = read(guide(0)).challenge.unwrap().start().unwrap();
+    let mut attempt = read(example()).challenge.unwrap().start().unwrap();
     let before = attempt.scenario();
     assert!(attempt.run("kubectl delete job missing", En).failed);
     assert_eq!(attempt.scenario(), before);
@@ -218,9 +213,9 @@ fn an_attempt_exports_the_run_that_was_evaluated() {
 #[test]
 fn commands_can_run_before_scripted_actions() {
     let later = "    set: { actions: [{ at: 9s, delete: { kind: Job, namespace: shop, name: report, propagationPolicy: Background } }] }";
-    assert!(failures(&format!("{}{later}", guide(0)))[0].contains("NotFound"));
+    assert!(failures(&format!("{}{later}", example()))[0].contains("NotFound"));
     assert_eq!(
-        failures(&format!("{}{later}\n    commandsAt: 1s", guide(0))),
+        failures(&format!("{}{later}\n    commandsAt: 1s", example())),
         [""; 0]
     );
 }
@@ -234,7 +229,7 @@ fn missing_event_error_lists_the_actual_events() {
         "{error}"
     );
     assert!(error.contains("\n  removed Pod shop/report-a\n"), "{error}");
-    let plain = guide(0).split_once("lesson:").unwrap().0;
+    let plain = example().split_once("lesson:").unwrap().0;
     for text in [&text, plain] {
         assert!(
             list_events(source(text), En)
@@ -246,7 +241,7 @@ fn missing_event_error_lists_the_actual_events() {
 
 #[test]
 fn a_json_lesson_above_the_size_limit_is_refused() {
-    let json = kubeloupe_formats::scenario::read_tree(source(guide(0)), Default::default())
+    let json = kubeloupe_formats::scenario::read_tree(source(example()), Default::default())
         .unwrap()
         .to_string();
     let largest = json.clone() + &" ".repeat(256 * 1024 - json.len());
@@ -273,7 +268,7 @@ fn mistakes_are_reported_with_line_and_field() {
         ),
         ("steps:", "variants: [{ name: a }, { name: a }]\n  steps:"),
         ("steps:", "view: zones\n  steps:"),
-        ("zh:", "fr:"),
+        ("zh:", "french:"),
         ("Where did my logs go?", "12"),
         ("Where did my logs go?", &long),
         ("Where did my logs go?", &huge),

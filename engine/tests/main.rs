@@ -6,6 +6,8 @@ mod events;
 mod expectations_picture;
 mod figures;
 mod kubectl;
+mod lesson_challenges;
+mod lesson_scenes;
 mod lessons;
 mod nodes_picture;
 mod session;
