@@ -2,7 +2,17 @@
 //
 // The entry points are what package.json exports and runs: dist/NAME.js is bundled from src/NAME.ts.
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, transformSync } from "esbuild";
@@ -37,13 +47,22 @@ const options = {
   plugins: [
     {
       name: "external-frames",
-      setup: (bundler) => bundler.onResolve({ filter: /^\.\/frames\// }, () => ({ external: true })),
+      setup: (bundler) => bundler.onResolve({ filter: /^\.\/(frames|lessons)\// }, () => ({ external: true })),
     },
     {
       name: "asynchronous-restart",
       setup: (bundler) =>
         bundler.onLoad({ filter: /wasm[/\\]player\.js$/ }, ({ path }) => ({
           contents: withAsynchronousRestart(readFileSync(path, "utf8")),
+        })),
+    },
+    {
+      // Style sheets are imported as text, which the bundler leaves as it is.
+      name: "minify-styles",
+      setup: (bundler) =>
+        bundler.onLoad({ filter: /(element|lesson|style)[/\\]\w+\.css$/ }, ({ path }) => ({
+          contents: minifyCss(readFileSync(path, "utf8")),
+          loader: "text",
         })),
     },
     optionalFluent,
@@ -60,8 +79,12 @@ writeMessages();
 await checkAppScript();
 // The element lists the built-in figures, which this entry point draws.
 await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
-writeElementData(writeFrames((await import("./dist/figure.js")).figure));
-await build({ ...lazy, entryPoints: [...exported, "src/player.ts", "src/yaml.ts"], platform: "neutral" });
+const { figure } = await import("./dist/figure.js");
+writeElementData(writeFrames(figure), writeLessons(figure));
+const others = [...exported.filter((source) => source !== "src/define.ts"), "src/player.ts", "src/yaml.ts"];
+await build({ ...lazy, entryPoints: others, platform: "neutral" });
+// Every reader of a figure downloads this one.
+await build({ ...lazy, entryPoints: ["src/define.ts"], platform: "neutral", minifyIdentifiers: true });
 await build({ ...lazy, entryPoints: programs, platform: "node" });
 // But for the worker's, since some bundlers cannot split a worker.
 await build({ ...options, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });
@@ -126,8 +149,7 @@ function writeFrames(figure) {
       const text = readFileSync(join(samples, directory, file), "utf8");
       const styles = ["en", "zh"].map((lang) => {
         const { frames, attributes } = figure(text, { name, lens, lang });
-        const { code } = transformSync(frames, { loader: "text", format: "esm", charset: "utf8", minify: true });
-        writeFileSync(join(out, `${name}.${lang}.js`), code);
+        writeFileSync(join(out, `${name}.${lang}.js`), textModule(frames));
         return attributes.style;
       });
       return { name, lens, styles };
@@ -135,26 +157,57 @@ function writeFrames(figure) {
   );
 }
 
+/** Writes each built-in lesson as a module, unless it exists for this engine and text. Returns their names. */
+function writeLessons(figure) {
+  const [lessons, out] = [join(folder, "../../www/lessons"), join(folder, "dist/lessons")];
+  const engine = createHash("sha256");
+  for (const input of ["figure.js", "wasm/player_bg.wasm"]) engine.update(readFileSync(join(folder, "dist", input)));
+  mkdirSync(out, { recursive: true });
+  const names = readdirSync(lessons).map((file) => {
+    const [name, text] = [file.replace(/^\d+-|\.yaml$/g, ""), readFileSync(join(lessons, file), "utf8")];
+    const stamp = `// ${engine.copy().update(text).digest("hex")}\n`;
+    for (const lang of ["en", "zh"]) {
+      const path = join(out, `${name}.${lang}.js`);
+      if (existsSync(path) && readFileSync(path, "utf8").startsWith(stamp)) continue;
+      writeFileSync(path, stamp + textModule(figure(text, { name, lang }).frames));
+    }
+    return name;
+  });
+  for (const file of readdirSync(out)) {
+    if (!names.includes(file.split(".")[0])) rmSync(join(out, file));
+  }
+  return names;
+}
+
+function minifyCss(css) {
+  return transformSync(css, { loader: "css", minifyWhitespace: true }).code;
+}
+
+function textModule(text) {
+  return transformSync(text, { loader: "text", format: "esm", charset: "utf8", minify: true }).code;
+}
+
 /** Writes style.css, and the module with the values that the element gets from the build. */
-function writeElementData(figures) {
+function writeElementData(figures, lessons) {
   const heights = figures.map(({ name, styles: [en, zh] }) => {
     const selector = `[scenario="${name}"]`;
     return `:host(${selector}) {${en}}\n${zh === en ? "" : `:host(${selector}:lang(zh)) {${zh}}\n`}`;
   });
-  const minify = (css) => transformSync(css, { loader: "css", minifyWhitespace: true }).code;
   const css = readFileSync(join(folder, "src/element/reserve.css"), "utf8") + heights.join("");
   // `:where` has no specificity, so a site's own rules win, as they do over `:host`.
-  writeFileSync(join(folder, "dist/style.css"), minify(css.replace(/:host\(\*?/g, ":where(kube-loupe")));
-  const entries = figures.map(({ name, lens }) => {
-    const loaders = ["en", "zh"].map((lang) => `${lang}: () => import("./frames/${name}.${lang}.js")`);
-    return `["${name}", { lens: "${lens}", ${loaders} }]`;
-  });
+  writeFileSync(join(folder, "dist/style.css"), minifyCss(css.replace(/:host\(\*?/g, ":where(kube-loupe")));
+  const loaders = (path) => ["en", "zh"].map((lang) => `${lang}: () => import("./${path}.${lang}.js")`);
+  const loadersType = 'Record<"en" | "zh", () => Promise<{ default: string }>>';
   const values = {
     FIGURES: [
-      'Map<string, { lens: string } & Record<"en" | "zh", () => Promise<{ default: string }>>>',
-      `new Map([${entries}])`,
+      `Map<string, { lens: string } & ${loadersType}>`,
+      `new Map([${figures.map(({ name, lens }) => `["${name}", { lens: "${lens}", ${loaders(`frames/${name}`)} }]`)}])`,
     ],
-    RESERVE_CSS: ["string", JSON.stringify(minify(css))],
+    LESSONS: [
+      `Map<string, ${loadersType}>`,
+      `new Map([${lessons.map((name) => `["${name}", { ${loaders(`lessons/${name}`)} }]`)}])`,
+    ],
+    RESERVE_CSS: ["string", JSON.stringify(minifyCss(css))],
     PLAYER_BYTES: ["number", statSync(join(folder, "dist/wasm/player_bg.wasm")).size],
   };
   const write = (file, line) =>

@@ -1,77 +1,41 @@
 // Registers `<kube-loupe>`. Importing this module on a server does nothing.
 import { FIGURES } from "../dist/generated/element.js";
-import * as messages from "../dist/locales/messages.js";
 import type { Rescued } from "./crash.js";
+import { Attributes } from "./element/attributes.js";
+import { Course } from "./element/course.js";
 import { button } from "./element/dom.js";
+import { Downloads } from "./element/downloads.js";
 import { type Engine, PlayerView } from "./element/player-view.js";
 import { Shell } from "./element/shell.js";
-import { builtInFrames, INLINE_NAME, readSource, type Source, textSource } from "./element/source.js";
-import { type FrameFile, parseFrameFile } from "./lesson/frame-file.js";
-import { LessonPlayer } from "./lesson/player.js";
+import { INLINE_NAME, isLessonText, readSource, readStrings, type Source, textSource } from "./element/source.js";
+import type { KubeLoupeEventMap } from "./element-events.js";
+import { scenarioOf, type TryRequest } from "./lesson/engine.js";
+import type { FrameFile } from "./lesson/frame-file.js";
+import { LessonPlayer, type LessonPlayerOptions } from "./lesson/player.js";
+import { type Strings, Wording } from "./lesson/strings.js";
 import type { ModuleSource } from "./loader.js";
-import type { ForecastSummary } from "./types.js";
 
+export type * from "./element-events.js";
 export type { ModuleSource };
 
-/** The `detail` of the `step` event. */
-export interface StepDetail {
-  /** The current position, in steps from the start. In a figure, a step is a frame. */
-  step: number;
-  /** The number of steps simulated so far. */
-  steps: number;
-  /** Whether the simulation has been computed to its end. */
-  complete: boolean;
-  /** The virtual time since the delete request, in seconds. */
-  seconds: number;
-}
-
-/** The `detail` of the `error` event. */
-export interface ErrorDetail {
-  /** A description for users. */
-  message: string;
-}
-
-/** The outcome for one object. */
-export interface ObjectVerdict {
-  /** `Kind namespace/name`. */
-  ref: string;
-  uid: string;
-  fate: "deleted" | "orphaned" | "kept" | "stuck" | "uncollectable" | "deleting" | "created" | "changed" | "untouched";
-  /** The time from the delete request to the outcome, or `null` if the object does not change. */
-  at: string | null;
-  why: { of?: string; rule: string; because: string; refs: string[] }[];
-  waitsFor: string[];
-  assumes: string[];
-  /** The same happens without the deletion. */
-  anyway: boolean;
-}
-
-/** The forecast for the selected deletion: the `detail` of the `verdict` event. */
-export interface VerdictDetail {
-  cascade: "background" | "foreground" | "orphan" | "default";
-  quiescent: boolean;
-  /** The number of objects per outcome. */
-  counts: Record<string, number>;
-  objects: ObjectVerdict[];
-  /** The headline. This field and the following ones are always sent; release 0.1.0 did not have them. */
-  summary?: ForecastSummary;
-  /** The objects whose fate is different once operators remove their finalizers. */
-  ifFinalized?: ObjectVerdict[];
-  warnings?: string[];
-  assumptions?: string[];
-}
-
-/** The events of the element, by their names. */
-export interface KubeLoupeEventMap {
-  step: CustomEvent<StepDetail>;
-  verdict: CustomEvent<VerdictDetail>;
-  error: CustomEvent<ErrorDetail>;
-}
-
-const ATTRIBUTES = ["src", "scenario", "step", "lens", "controls", "lang", "theme", "frames", "lesson"] as const;
+const ATTRIBUTES = [
+  "src",
+  "scenario",
+  "step",
+  "lens",
+  "controls",
+  "lang",
+  "theme",
+  "frames",
+  "lesson",
+  "course",
+  "strings",
+] as const;
 
 /** How far outside the viewport an element starts to load. Figures are small, so they start earlier. */
 const LOAD_MARGIN = { figure: "1200px", player: "240px" };
+
+const DEFAULT_SOURCE: Source = { type: "scenario", name: "shop" };
 
 let modules: { module?: ModuleSource; yaml?: ModuleSource } = {};
 
@@ -83,23 +47,33 @@ export function configure(options: { module?: ModuleSource; yaml?: ModuleSource 
   modules = options;
 }
 
+/** Loads the engine, and the YAML parser if `text` needs it. */
+async function loadEngine(text: string, onProgress: (fraction: number) => void): Promise<Engine> {
+  const engine = await import("./player.js");
+  await engine.start(modules.module, modules.yaml, onProgress);
+  await engine.prepareToRead(text);
+  return engine;
+}
+
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 /**
  * The `<kube-loupe>` element, which embeds a figure, a lesson or the player. It opens the first of these that is present:
  *
  * 1. A shared link in `step`.
- * 2. The built-in lesson or lesson file named by `lesson`.
- * 3. The text of a frame file in `frames`.
- * 4. The file at `src`.
- * 5. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
- * 6. A child `<script>` of type `application/yaml` or `application/json`.
+ * 2. The lessons, or the list of them, named by `course`.
+ * 3. The built-in lesson or lesson file named by `lesson`.
+ * 4. The text of a frame file in `frames`.
+ * 5. The file at `src`.
+ * 6. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
+ * 7. A child `<script>` of type `application/yaml` or `application/json`.
  *
  * Other children are fallback content, shown without JavaScript, while loading and after an error.
  */
 export class KubeLoupe extends Base {
   static readonly observedAttributes: readonly string[] = ATTRIBUTES;
 
+  readonly #attributes = new Attributes(this);
   readonly #shell = new Shell(this);
   #view: LessonPlayer | PlayerView | undefined;
   #visibility: IntersectionObserver | undefined;
@@ -109,12 +83,13 @@ export class KubeLoupe extends Base {
   /** The content that `open` was given. It replaces the attributes until one of them changes. */
   #opened: { name: string; text: string } | undefined;
   #applied = { lang: "", theme: "" };
+  #strings: Strings = {};
 
   connectedCallback(): void {
     if (this.#loading !== undefined || this.#visibility !== undefined) return;
     this.#visibility = new IntersectionObserver(
       (entries) => entries.some((entry) => entry.isIntersecting) && this.begin(),
-      { rootMargin: this.#isFigure ? LOAD_MARGIN.figure : LOAD_MARGIN.player },
+      { rootMargin: this.#attributes.isFigure ? LOAD_MARGIN.figure : LOAD_MARGIN.player },
     );
     this.#visibility.observe(this);
   }
@@ -129,8 +104,8 @@ export class KubeLoupe extends Base {
     if (before === now || this.#applied.lang === "" || !this.isConnected || this.#visibility !== undefined) return;
     if (name === "lang" || name === "theme") {
       this.#updateAppearance();
-    } else if (name === "step" && this.#step !== undefined) {
-      this.seek(this.#step);
+    } else if (name === "step" && this.#attributes.step !== undefined) {
+      this.seek(this.#attributes.step);
     } else if (name === "lens" && this.#view instanceof PlayerView) {
       this.#view.call((player) => player.setLens(now ?? "deletion"));
     } else {
@@ -192,149 +167,176 @@ export class KubeLoupe extends Base {
     super.addEventListener(type, listener, options);
   }
 
-  #attribute(name: string): string {
-    return this.getAttribute(name) ?? "";
-  }
-
-  get #isFigure(): boolean {
-    return this.#attribute("controls") === "figure" && !this.hasAttribute("lesson");
-  }
-
-  /** Figures and lessons take their defaults from the page. The player takes them from the browser. */
-  get #followsSite(): boolean {
-    return this.#isFigure || this.hasAttribute("lesson");
-  }
-
-  /** A figure's player opens with the same picture and a prompt. A lesson's opens the whole view. */
-  get #controls(): string {
-    if (this.#isFigure) return "prompt";
-    return this.hasAttribute("lesson") ? "full" : this.#attribute("controls");
-  }
-
-  get #lang(): string {
-    const tag = (this.#followsSite ? this.closest("[lang]") : this)?.getAttribute("lang") || navigator.language;
-    return /^zh/i.test(tag) ? "zh-Hans" : "en";
-  }
-
-  get #theme(): string {
-    const theme = this.#attribute("theme") || (this.#followsSite ? "site" : "");
-    return theme === "site" ? this.#shell.site.theme : theme;
-  }
-
-  get #step(): number | undefined {
-    return /^\d+$/.test(this.#attribute("step")) ? Number(this.#attribute("step")) : undefined;
+  get #wording(): Wording {
+    return new Wording(this.#attributes.lang, this.#strings);
   }
 
   #updateAppearance(): void {
-    const [before, view, lang, theme] = [this.#applied, this.#view, this.#lang, this.#theme];
+    const [before, view, { lang, theme: named }] = [this.#applied, this.#view, this.#attributes];
+    const theme = named === "site" ? this.#shell.site.theme : named;
     this.#applied = { lang, theme };
     this.#shell.setTheme(theme);
     if (view instanceof PlayerView) {
       if (lang !== before.lang) view.call((player) => player.setLanguage(lang));
       if (theme !== before.theme) view.call((player) => player.setTheme(theme));
-    } else if (this.#isFigure && this.#loading !== undefined && lang !== before.lang) {
+    } else if (this.#attributes.followsSite && this.#loading !== undefined && lang !== before.lang) {
       void this.#load(view?.position.page);
     }
   }
 
   /** Replaces the content with whatever `mount` shows, or with its error. */
-  #replace(mount: (signal: AbortSignal) => Promise<void>): Promise<void> {
+  #replace(mount: (downloads: Downloads) => Promise<void>): Promise<void> {
     this.#stop();
     this.#task = new AbortController();
     const { signal } = this.#task;
     this.#updateAppearance();
     this.#shell.site.observe(() => this.#updateAppearance(), signal);
-    this.#loading = mount(signal).catch((error: unknown) => (signal.aborted ? this.#loading : this.#fail(error)));
+    const downloads = new Downloads(this.#attributes.lang, signal, (text) =>
+      loadEngine(text, this.#shell.showProgress(this.#wording)),
+    );
+    this.#loading = mount(downloads).catch((error: unknown) =>
+      signal.aborted ? this.#loading : this.#fail(error, downloads.canRetry ? () => this.#replace(mount) : undefined),
+    );
     return this.#loading;
   }
 
-  async #load(frame?: number): Promise<void> {
+  async #load(page?: number): Promise<void> {
     if (!this.isConnected) return;
-    await this.#replace(async (signal) => {
-      const source = this.#opened
-        ? textSource(this.#opened.name, this.#opened.text, this.#lang)
-        : await readSource(this, this.#lang, signal);
-      if (!this.#isFigure) return this.#showPlayer(source ?? { type: "scenario", name: "shop" }, signal);
-      const file = await this.#frames(source, signal);
+    this.removeAttribute("data-lesson");
+    await this.#replace(async (downloads) => {
+      const { lang, signal } = downloads;
+      const [source = this.#attributes.isFigure ? undefined : DEFAULT_SOURCE, strings] = await Promise.all([
+        this.#opened ? textSource(this.#opened.name, this.#opened.text, lang) : readSource(this, lang, signal),
+        readStrings(this.#attributes.get("strings"), lang, signal),
+      ]);
       signal.throwIfAborted();
-      this.#showFigure(file, frame ?? this.#step ?? 0);
+      this.#strings = strings;
+      if (source?.type === "course") return this.#showCourse(source);
+      const isLesson =
+        source?.type === "lesson" ||
+        (source?.type === "frames" && source.file.lesson) ||
+        (source?.type === "text" && this.#attributes.namesLesson && isLessonText(source.text));
+      if (source && !isLesson && !this.#attributes.isFigure) return this.#showPlayer(source, downloads);
+      this.#markAsLesson();
+      const file = await downloads.frames(source, this.#attributes.get("lens"));
+      this.#showFrames(file, { start: { page: page ?? this.#attributes.step ?? 0 } });
     });
   }
 
-  /** The frames of a source. Only those that were not precomputed need the engine. */
-  async #frames(source: Source | undefined, signal: AbortSignal): Promise<FrameFile> {
-    const [lang, lens] = [this.#lang, this.#attribute("lens")];
-    if (source?.type === "frames") return source.file;
-    if (source?.type === "scenario") {
-      const file = await builtInFrames(source.name, lang);
-      return lens === "" || lens === file.lens ? file : this.#frames({ ...file.source, type: "text" }, signal);
-    }
-    if (source?.type !== "text") throw new Error(messages.element_figure_without_source(lang));
-    const engine = await this.#engine(signal);
-    return parseFrameFile(source.name, await engine.computeFrames(source.name, source.text, lens, lang), lang);
-  }
-
-  async #engine(signal: AbortSignal): Promise<Engine> {
-    signal.throwIfAborted();
-    const onProgress = this.#shell.showProgress(this.#lang);
-    const engine = await import("./player.js");
-    await engine.start(modules.module, modules.yaml, onProgress);
-    return engine;
-  }
-
-  #showFigure(file: FrameFile, frame: number): LessonPlayer {
+  #showFrames(file: FrameFile, options: Partial<LessonPlayerOptions> = {}, course?: Course): void {
+    const lesson = course?.lesson ?? (this.#attributes.get("lesson") || this.#attributes.get("src"));
     const view: LessonPlayer = new LessonPlayer({
       file,
       layout: "embedded",
-      lang: this.#lang,
-      emit: (type, detail) => this.#emit(type, detail),
-      onTry: () => this.#tryFigure(file, view.position.page),
+      heading: !this.#attributes.isFigure,
+      lang: this.#attributes.lang,
+      strings: this.#strings,
+      engine: (onProgress) => loadEngine(file.source.text, onProgress),
+      emit: (type, detail) => {
+        course?.save({ page: view.position.page, completed: type === "complete" });
+        const source = { lesson, ...(course && type === "complete" && { course: course.count }) };
+        this.#emit(type, type === "step" ? detail : { ...source, ...detail });
+      },
+      onTry: (request) => this.#try(view, request, course),
+      ...options,
     });
-    this.#view = view;
-    this.#shell.content.append(view.element);
-    this.#shell.reveal();
-    view.seek(frame);
-    return view;
+    this.#mount(view, course);
   }
 
-  #tryFigure(file: FrameFile, frame: number): void {
-    const back = button("return", messages.player_return(this.#lang), () =>
-      this.#replace(async () => this.#showFigure(file, frame).element.querySelector<HTMLElement>(".try")?.focus()),
+  /** Gives a lesson from `src` or a child script its natural height, and the site's language and theme. */
+  #markAsLesson(): void {
+    this.toggleAttribute("data-lesson", !this.#attributes.isFigure);
+    this.#applied.lang = this.#attributes.lang;
+    this.#updateAppearance();
+  }
+
+  #mount(view: LessonPlayer, course: Course | undefined): void {
+    this.#view = view;
+    if (course && !course.element.isConnected) this.#shell.content.append(course.element);
+    view.mount(this.#shell.content);
+    this.#shell.reveal();
+  }
+
+  #showCourse(source: Extract<Source, { type: "course" }>): Promise<void> {
+    this.#markAsLesson();
+    this.#strings = { ...this.#strings, ...source.strings };
+    const open = (index: number, takesFocus = true) =>
+      this.#replace(async (downloads) => {
+        course.select(index);
+        this.#shell.content.append(course.element);
+        this.#shell.reveal();
+        if (takesFocus) this.scrollIntoView({ block: "nearest" });
+        const file = await downloads.lesson(course.lesson, source.texts?.[index]);
+        this.#showFrames(file, course.optionsFor(file), course);
+        if (takesFocus) this.#shell.focus(".loupe-player");
+      });
+    const course = new Course(source, this.#attributes.lang, this.#strings, open);
+    return open(course.firstUnfinished, false);
+  }
+
+  /** Opens the workbench in place. The figure or lesson keeps its state until the reader returns. */
+  #try(view: LessonPlayer, request: TryRequest, course: Course | undefined): void {
+    const { file, scene, frame, scenario } = request;
+    const back = button("return", this.#wording.span(this.#attributes.isFigure ? "return" : "returnLesson"), () =>
+      this.#replace(async () => {
+        this.#mount(view, course);
+        this.#shell.focus(".try");
+      }),
     );
-    void this.#replace((signal) => {
+    view.pause();
+    this.#view = undefined;
+    void this.#replace(async (downloads) => {
       this.#shell.content.append(back);
       this.#shell.content.classList.add("trying", "ready");
       back.focus({ preventScroll: true });
       this.scrollIntoView({ block: "nearest" });
-      return this.#showPlayer({ type: "frames", file, frame }, signal);
+      if (!file.lesson) return this.#showPlayer({ type: "frames", file, moment: file.frames[frame] }, downloads);
+      const source = { ...file.source, text: scenarioOf(await downloads.engine(file.source.text), request) };
+      const moment = scenario === undefined ? file.lesson.scenes[scene] : { position: 0, seconds: 0 };
+      return this.#showPlayer({ type: "frames", file: { ...file, source }, moment }, downloads);
     });
   }
 
-  async #showPlayer(source: Source, signal: AbortSignal): Promise<void> {
-    const engine = await this.#engine(signal);
-    signal.throwIfAborted();
+  async #showPlayer(source: Source, downloads: Downloads): Promise<void> {
+    const engine = await downloads.engine();
     const builtIn = source.type === "scenario" ? FIGURES.get(source.name) : undefined;
     this.#shell.adopt(engine.sheet());
     this.#view = new PlayerView(engine, this.#shell.content, {
       ...this.#applied,
-      lens: source.type === "frames" ? source.file.lens : this.#attribute("lens") || (builtIn?.lens ?? ""),
-      controls: this.#controls,
+      lens: source.type === "frames" ? source.file.lens : this.#attributes.get("lens") || (builtIn?.lens ?? ""),
+      controls: this.#attributes.controls,
       emit: (type, detail) => this.#emit(type, detail),
-      onReady: () => {
-        // Gives a lesson from `src` or a child script its natural height.
-        this.toggleAttribute("data-lesson", this.#shell.content.querySelector('[data-screen="lesson"]') !== null);
-        this.#shell.reveal();
-      },
+      onReady: () => this.#shell.reveal(),
+      onLessons: (files) => this.#showLessonFiles(files),
       onError: (message) => this.#fail(message),
       onCrash: (error, rescued) => this.#showCrash(engine, error, rescued),
     });
-    this.#view.open(source, this.#followsSite || source.type === "rescued" ? undefined : this.#step);
+    this.#view.open(
+      source,
+      this.#attributes.followsSite || source.type === "rescued" ? undefined : this.#attributes.step,
+    );
+  }
+
+  /** Plays the lesson files that were opened in the player. */
+  #showLessonFiles([first, ...others]: { name: string; text: string }[]): void {
+    if (!first) return;
+    this.#markAsLesson();
+    if (others.length > 0) {
+      const files = [first, ...others];
+      void this.#showCourse({
+        type: "course",
+        lessons: files.map(({ name }) => name),
+        texts: files.map(({ text }) => text),
+      });
+    } else {
+      void this.#replace(async (downloads) => this.#showFrames(await downloads.lesson(first.name, first.text)));
+    }
   }
 
   #showCrash(engine: Engine, error: unknown, rescued: Rescued): void {
     const source: Source = { type: "rescued", text: JSON.stringify(rescued.content) };
     const restart = () =>
-      rescued.content === null ? this.#load() : this.#replace((signal) => this.#showPlayer(source, signal));
+      rescued.content === null ? this.#load() : this.#replace((downloads) => this.#showPlayer(source, downloads));
     this.#view = undefined;
     this.#loading = undefined;
     this.#shell.content.append(engine.crashBox({ ...this.#applied, rescued, error }, restart));
@@ -342,10 +344,10 @@ export class KubeLoupe extends Base {
     this.#emit("error", { message: messageOf(error) });
   }
 
-  #fail(error: unknown): undefined {
+  #fail(error: unknown, retry?: () => void): undefined {
     const message = messageOf(error);
     this.#closeView();
-    this.#shell.showError(`kube-loupe: ${message}`);
+    this.#shell.showError(`kube-loupe: ${message}`, retry && button("retry", this.#wording.span("retry"), retry));
     console.error(`kube-loupe: ${message}`);
     this.#emit("error", { message });
   }

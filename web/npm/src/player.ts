@@ -1,6 +1,6 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, FigureHandle, hasPanicked, lessonNames, Player, rescue, sampleNames, setYamlParser, setStageClass, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, Player, rescue, sampleNames, setYamlParser, setStageClass, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
 import { PLAYER_BYTES } from "../dist/generated/element.js";
@@ -10,7 +10,7 @@ import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
 import { Stage } from "./stage/stage.js";
 
-export { crashBox, lessonNames, Player, sampleNames };
+export { crashBox, FigureHandle, Player, sampleNames };
 
 let loading: Promise<void> | undefined;
 let restarting: Promise<void> | undefined;
@@ -192,13 +192,17 @@ async function reportProgress(response: Response): Promise<void> {
   await response.body?.pipeTo(new WritableStream({ write }));
 }
 
-/** Simulates a scenario and returns the text of its frame file. Call `start` first. */
-export async function computeFrames(name: string, text: string, lens: string, lang: string): Promise<string> {
+/** Loads the YAML parser, unless the text is JSON. Call `start` first. */
+export async function prepareToRead(text: string): Promise<void> {
   try {
     JSON.parse(text);
   } catch {
     setYamlParser(await parser?.start());
   }
+}
+
+/** Simulates a scenario and returns the text of its frame file. Call `prepareToRead` first. */
+export function computeFrames(name: string, text: string, lens: string, lang: string): string {
   const frames = guarded(() => {
     const figure = new FigureHandle(name, text, lens, lang, () => {
       throw new Error(messages.element_files_unsupported(lang));

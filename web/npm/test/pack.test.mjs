@@ -15,8 +15,9 @@ test("what is published is what is needed", () => {
   const types = shipped.files.filter((file) => file.endsWith(".d.ts"));
   assert.ok(types.includes("dist/types.d.ts") && types.every((file) => !file.includes("cli")), types.join());
   assert.ok(shipped.files.includes("dist/frames/foreground.zh.js"));
+  assert.ok(shipped.files.includes("dist/lessons/owners.zh.js"));
   assert.deepEqual(
-    shipped.files.filter((file) => !types.includes(file) && !/^dist\/frames\/[\w-]+\.(en|zh)\.js$/.test(file)),
+    shipped.files.filter((file) => !types.includes(file) && !/^dist\/(frames|lessons)\/[\w-]+\.(en|zh)\.js$/.test(file)),
     [
       "LICENSE-APACHE",
       "LICENSE-MIT",

@@ -1,4 +1,4 @@
-// Figures, lessons and the player in an article, under a strict Content Security Policy.
+// Figures and the player in an article, under a strict Content Security Policy.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { after, test } from "node:test";
@@ -314,34 +314,4 @@ test("the wheel and one finger scroll the page; Ctrl+wheel and two fingers zoom 
     await eventuallyEqual(async () => (await image()) === before, false);
   }
   assert.equal(await page.evaluate(() => scrollY), 0);
-});
-
-test("a lesson is embedded in the site's language and theme", async (t) => {
-  const first = '<div lang="zh"><kube-loupe lesson="finalizers"></kube-loupe></div>';
-  const { page, element, layoutShift } = await open(t, { first });
-  await element.locator('[data-theme="light"] > [data-screen="lesson"] .lesson .picture').waitFor();
-  assert.ok((await layoutShift()) < 0.01);
-  await click(element, "下一步");
-  assert.equal(new URL(page.url()).hash, "");
-  await assertAccessible(page);
-});
-
-test("a lesson file has its natural height, takes keys only when focused, and opens the workbench in place", async (t) => {
-  const files = { "/mine.yaml": sample("../lessons/07-namespaces.yaml") };
-  const { page, element } = await open(t, { first: '<kube-loupe src="/mine.yaml"></kube-loupe>', files });
-  const lesson = element.locator(".lesson");
-  await lesson.waitFor();
-  await page.keyboard.press("ArrowRight");
-  await click(element, "Next");
-  await page.keyboard.press("ArrowRight");
-  assert.equal(await lesson.getAttribute("data-page"), "2");
-  await page.keyboard.press("End");
-  await lesson.locator(".prompt").waitFor();
-  assert.ok((await element.boundingBox()).height >= (await lesson.boundingBox()).height);
-  await click(element, "Open in the workbench");
-  await element.locator(".deletion-lens [data-control]").first().waitFor();
-  assert.ok((await element.locator(".deletion-lens .stage-picture").boundingBox()).height > 200);
-  await click(element, "Back to the lesson");
-  await lesson.locator(".prompt").waitFor();
-  assert.deepEqual(await page.evaluate(() => [location.hash, localStorage.length]), ["", 0]);
 });

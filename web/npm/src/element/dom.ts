@@ -23,14 +23,19 @@ export function button(className: string, label: Node | string, onClick: () => v
 }
 
 /** The position at which a box of `size` is closest to `wanted`, within `space`. */
-export const fit = (wanted: number, size: number, space: number, margin = 6): number =>
+const fit = (wanted: number, size: number, space: number, margin = 6): number =>
   Math.max(margin, Math.min(wanted, space - size - margin));
 
-/** Shows a popover below its anchor, or above it if there is no room. It is in the top layer, so nothing clips it. */
-export function showBeside(popover: HTMLElement, anchor: Element): void {
+/**
+ * Shows a popover below its anchor, or above it if there is no room. With `prefersSide`, it first tries the right and
+ * the left. It is in the top layer, so nothing clips it.
+ */
+export function showBeside(popover: HTMLElement, anchor: Element, prefersSide = false): void {
   popover.showPopover();
   const [box, { width, height }] = [anchor.getBoundingClientRect(), popover.getBoundingClientRect()];
-  const top = box.bottom + height + 16 < innerHeight ? box.bottom + 8 : box.top - height - 8;
-  const left = fit(box.left, width, document.documentElement.clientWidth);
+  const space = document.documentElement.clientWidth;
+  const side = [box.right + 12, box.left - width - 12].find((x) => prefersSide && x === fit(x, width, space));
+  const stacked = box.bottom + height + 16 < innerHeight ? box.bottom + 8 : box.top - height - 8;
+  const [left, top] = side ? [side, box.top] : [fit(box.left, width, space), stacked];
   popover.style.inset = `${fit(top, height, innerHeight) + scrollY}px auto auto ${left + scrollX}px`;
 }

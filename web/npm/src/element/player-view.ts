@@ -15,6 +15,8 @@ export interface PlayerOptions {
   emit(type: string, detail: unknown): void;
   /** The first source is visible. */
   onReady(): void;
+  /** The files that were opened are lessons, which this view does not play. */
+  onLessons(files: { name: string; text: string }[]): void;
   /** The first source could not be opened. */
   onError(message: string): void;
   onCrash: OnFailure;
@@ -60,17 +62,14 @@ export class PlayerView {
       } else if (source.type === "text") {
         player.openText(source.name, source.text);
       } else if (source.type === "frames") {
-        const frame = source.file.frames[source.frame ?? 0];
-        if (source.file.lens === "deletion") this.#pendingSeek ??= () => player.openFramePosition(frame?.position ?? 0);
-        if (!player.openFigure(JSON.stringify(source.file.source), JSON.stringify(frame))) {
+        const { position = 0, seconds = 0 } = source.moment ?? source.file.frames[0] ?? {};
+        if (source.file.lens === "deletion") this.#pendingSeek ??= () => player.openFramePosition(position);
+        if (!player.openFigure(JSON.stringify(source.file.source), JSON.stringify({ position, seconds }))) {
           throw new Error(messages.element_frames_invalid(lang, { name: source.file.source.name, field: "source" }));
         }
       } else if (source.type === "scenario" && !player.openSample(source.name)) {
         const names = this.#engine.sampleNames().join(", ");
         throw new Error(messages.element_unknown_scenario(lang, { name: source.name, names }));
-      } else if (source.type === "lesson" && !player.openLesson(source.name)) {
-        const names = this.#engine.lessonNames().join(", ");
-        throw new Error(messages.element_unknown_lesson(lang, { name: source.name, names }));
       }
     });
   }
@@ -113,6 +112,8 @@ export class PlayerView {
     if (this.#settling !== undefined && !this.#isPlaying) this.#revealWhenIdle();
     if (type === "opened") {
       this.#onOpened();
+    } else if (type === "lessons") {
+      this.#options.onLessons(detail as { name: string; text: string }[]);
     } else if (type === "error" && !this.#isReady) {
       this.#options.onError((detail as { message: string }).message);
     } else if (type !== "step" || this.#isReady) {

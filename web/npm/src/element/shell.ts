@@ -1,6 +1,6 @@
 import tokens from "../../../../www/style/tokens.css";
 import { RESERVE_CSS } from "../../dist/generated/element.js";
-import * as messages from "../../dist/locales/messages.js";
+import type { Wording } from "../lesson/strings.js";
 import lessonCss from "../lesson/styles.js";
 import { create } from "./dom.js";
 import css from "./element.css";
@@ -56,17 +56,20 @@ export class Shell {
   }
 
   /** Shows a progress indicator, and returns a function that sets it to a fraction. */
-  showProgress(lang: string): (fraction: number) => void {
-    const label = messages.player_loading(lang);
-    const progress = create("progress", { "aria-label": label });
-    this.#showStatus("loading", create("p", { role: "status" }, label), progress);
+  showProgress(wording: Wording): (fraction: number) => void {
+    const progress = create("progress", wording.label("loading"));
+    this.#showStatus("loading", create("p", { role: "status" }, wording.span("loading")), progress);
     return (fraction) => {
       progress.value = fraction;
     };
   }
 
-  showError(message: string): void {
-    this.#showStatus("failed", create("p", { role: "alert" }, message));
+  showError(message: string, retry?: Node): void {
+    this.#showStatus("failed", create("p", { role: "alert" }, message), ...(retry ? [retry] : []));
+  }
+
+  focus(selector: string): void {
+    this.content.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
   }
 
   #showStatus(state: string, ...children: Node[]): void {

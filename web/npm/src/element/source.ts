@@ -1,7 +1,9 @@
 // Finds and loads the content that an element's attributes and children name.
-import { FIGURES } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
+import { stringMap } from "../lesson/check.js";
+import { type CourseFile, isCourseFile, parseCourseFile } from "../lesson/course-file.js";
 import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
+import type { Strings } from "../lesson/strings.js";
 
 export const INLINE_NAME = "kube-loupe.yaml";
 
@@ -9,17 +11,28 @@ export type Source =
   | { type: "link" | "rescued"; text: string }
   | { type: "scenario" | "lesson"; name: string }
   | { type: "text"; name: string; text: string }
-  | { type: "frames"; file: FrameFile; frame?: number };
+  | { type: "frames"; file: FrameFile; moment?: { position: number; seconds: number } | undefined }
+  // `texts` has the content of lessons that the reader opened from files.
+  | ({ type: "course"; texts?: string[] } & CourseFile);
+
+/** The name of a built-in lesson has neither a dot nor a slash. */
+export const isUrl = (lesson: string): boolean => /[./]/.test(lesson);
+
+/** Whether a scenario seems to have a `lesson` section. */
+export const isLessonText = (text: string): boolean => /lesson["']?\s*:/.test(text);
 
 export async function readSource(host: HTMLElement, lang: string, signal: AbortSignal): Promise<Source | undefined> {
-  const [step, lesson, frames, src, scenario] = ["step", "lesson", "frames", "src", "scenario"].map(
+  const [step, course, lesson, frames, src, scenario] = ["step", "course", "lesson", "frames", "src", "scenario"].map(
     (name) => host.getAttribute(name) ?? undefined,
   );
   const link = step?.match(/#v\d+\/.*/s)?.[0];
   if (link !== undefined) return { type: "link", text: link };
-  if (lesson !== undefined) {
-    return /[./]/.test(lesson) ? download(lesson, lang, signal) : { type: "lesson", name: lesson };
+  if (course !== undefined) {
+    const lessons = course.trim().split(/\s+/);
+    const only = lessons.length === 1 ? await readLesson(course.trim(), lang, signal) : undefined;
+    return only?.type === "course" ? only : { type: "course", lessons };
   }
+  if (lesson !== undefined) return readLesson(lesson, lang, signal);
   if (frames !== undefined) return { type: "frames", file: parseFrameFile("frames", frames, lang) };
   if (src !== undefined) return download(src, lang, signal);
   if (scenario !== undefined) return { type: "scenario", name: scenario };
@@ -32,23 +45,38 @@ export async function readSource(host: HTMLElement, lang: string, signal: AbortS
   return script ? textSource(script.title || INLINE_NAME, dedent(script.text), lang) : undefined;
 }
 
-export function textSource(name: string, text: string, lang: string): Source {
-  return isFrameFile(text) ? { type: "frames", file: parseFrameFile(name, text, lang) } : { type: "text", name, text };
+/** Reads a built-in lesson's name or a URL. */
+export async function readLesson(lesson: string, lang: string, signal: AbortSignal): Promise<Source> {
+  return isUrl(lesson) ? download(lesson, lang, signal) : { type: "lesson", name: lesson };
 }
 
-/** Loads the precomputed frames of a built-in scenario. */
-export async function builtInFrames(name: string, lang: string): Promise<FrameFile> {
-  const load = FIGURES.get(name)?.[lang.startsWith("zh") ? "zh" : "en"];
-  if (load === undefined) {
-    throw new Error(messages.element_unknown_scenario(lang, { name, names: [...FIGURES.keys()].join(", ") }));
+/** `base` is the URL to which the lessons of a course list are relative. */
+export function textSource(name: string, text: string, lang: string, base = document.baseURI): Source {
+  if (isFrameFile(text)) return { type: "frames", file: parseFrameFile(name, text, lang) };
+  if (!isCourseFile(text)) return { type: "text", name, text };
+  const course = parseCourseFile(name, text, lang);
+  const lessons = course.lessons.map((lesson) => (isUrl(lesson) ? new URL(lesson, base).href : lesson));
+  return { ...course, type: "course", lessons };
+}
+
+/** Reads the `strings` attribute: JSON, or its URL. */
+export async function readStrings(value: string, lang: string, signal: AbortSignal): Promise<Strings> {
+  const text = /^\s*(\{|$)/.test(value) ? value || "{}" : (await fetchText(value, lang, signal)).text;
+  try {
+    const strings = JSON.parse(text);
+    if (stringMap(strings) === undefined) return strings;
+  } catch {
+    // The next line reports this too.
   }
-  const module = await load().catch(() => {
-    throw new Error(messages.element_frames_missing(lang, { name }));
-  });
-  return parseFrameFile(name, module.default, lang);
+  throw new Error(messages.element_strings_invalid(lang));
 }
 
 async function download(url: string, lang: string, signal: AbortSignal): Promise<Source> {
+  const { text, base } = await fetchText(url, lang, signal);
+  return textSource(url.split("/").at(-1) ?? url, text, lang, base);
+}
+
+async function fetchText(url: string, lang: string, signal: AbortSignal): Promise<{ text: string; base: string }> {
   const failed = () => {
     throw new Error(messages.element_fetch_failed(lang, { url }));
   };
@@ -57,7 +85,7 @@ async function download(url: string, lang: string, signal: AbortSignal): Promise
   const text = await response.text().catch(failed);
   // Single-page sites respond to unknown paths with their start page.
   if (/^\s*<(!doctype|html)/i.test(text)) throw new Error(messages.element_web_page(lang, response));
-  return textSource(url.split("/").at(-1) ?? url, text, lang);
+  return { text, base: response.url };
 }
 
 /** Removes the indentation that all lines share. */

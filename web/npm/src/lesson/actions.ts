@@ -20,6 +20,8 @@ export interface Action {
   selected?: boolean;
   /** The name of the mark on an option that the reader has already taken. */
   tried?: string;
+  /** Whether the reader has no other option. */
+  isOnly?: boolean;
   run(): void;
 }
 
@@ -29,6 +31,8 @@ export class Actions {
   readonly #pictures: Pictures;
   #actions: readonly Action[] = [];
   #asCards = false;
+  /** The subjects whose card found no place at this width. Listing them can shrink the picture, so they stay listed. */
+  #crowded = { width: 0, subjects: new Set<string>() };
   #menu: HTMLElement | undefined;
 
   constructor(pictures: Pictures) {
@@ -39,6 +43,7 @@ export class Actions {
   show(actions: readonly Action[], asCards: boolean): void {
     this.#actions = actions;
     this.#asCards = asCards;
+    this.#crowded.subjects.clear();
     this.#menu?.remove();
     this.#pictures.overlay.replaceChildren();
     this.#list(actions.filter(({ on }) => on === undefined));
@@ -48,17 +53,20 @@ export class Actions {
   place(): void {
     const { overlay } = this.#pictures;
     overlay.replaceChildren();
+    if (this.#crowded.width !== overlay.clientWidth)
+      this.#crowded = { width: overlay.clientWidth, subjects: new Set() };
     const subjects = [...new Set(this.#actions.map(({ on }) => on))];
     const placed = subjects.filter((subject) => {
       const control = this.#pictures.control(subject);
-      if (control && this.#asCards) return this.#placeCard(control, subject);
-      if (control && subjects.length <= MAX_BADGES) {
-        const { x, y, width } = this.#boxOf(control);
+      if (!control) return false;
+      if (this.#asCards && this.#placeCard(control, subject)) return true;
+      if (subjects.length <= MAX_BADGES) {
+        const { x, y } = this.#boxOf(control);
         const badge = create("span", { class: "badge", "aria-hidden": "true" });
-        badge.style.inset = `${y}px auto auto ${x + width}px`;
+        badge.style.inset = `${y}px auto auto ${x}px`;
         overlay.append(badge);
       }
-      return control;
+      return !this.#asCards;
     });
     this.#list(this.#actions.filter(({ on }) => !placed.includes(on)));
   }
@@ -90,6 +98,7 @@ export class Actions {
 
   #placeCard(control: Element, subject = ""): boolean {
     const { overlay, element } = this.#pictures;
+    if (this.#crowded.subjects.has(subject)) return false;
     const anchor = this.#boxOf(control);
     // Frames around other things may be covered, and so may lines.
     const isFrame = (box: Box) => box.width * box.height > 40_000;
@@ -112,6 +121,7 @@ export class Actions {
       return true;
     }
     card.remove();
+    this.#crowded.subjects.add(subject);
     return false;
   }
 
@@ -144,14 +154,14 @@ export class Actions {
     });
     this.#menu = menu;
     this.#pictures.element.after(menu);
-    showBeside(menu, control);
+    showBeside(menu, control, true);
     buttons[0]?.focus({ preventScroll: true });
   }
 }
 
 function rows(actions: readonly Action[]): HTMLElement[] {
-  return actions.flatMap(({ label, command, group, selected, tried, run }, index) => {
-    const element = button("", richText(label), run);
+  return actions.flatMap(({ label, command, group, selected, tried, isOnly, run }, index) => {
+    const element = button(isOnly ? "only" : "", richText(label), run);
     if (command) element.title = command;
     if (selected !== undefined) element.ariaPressed = String(selected);
     if (tried) element.append(create("i", { role: "img", "aria-label": tried }));

@@ -22,7 +22,7 @@ export interface ChallengeOptions {
 }
 
 export class Challenge {
-  /** The buttons, the verdict and the hint. */
+  /** The verdict and the hint. */
   readonly element: HTMLElement;
   readonly prompt: Prompt | undefined;
   solved = false;
@@ -47,10 +47,13 @@ export class Challenge {
       hint: button("hint", wording.span("hint"), () => this.#showHelp((this.#helpLevel + 1) % 3)),
     };
     this.#enable(false);
-    const tools = create("div", { class: "tools" }, ...Object.values(this.#buttons));
-    this.element = create("div", { class: "challenge" }, this.#status, tools, this.#help);
+    this.element = create("div", { class: "challenge" }, this.#status, this.#help);
     const complete = (line: string) => JSON.parse(this.#handle?.complete(line) ?? "[]");
     if (intro.kubectl) this.prompt = new Prompt(wording, intro.namespace, (play) => this.send({ play }), complete);
+  }
+
+  get tools(): HTMLElement[] {
+    return Object.values(this.#buttons);
   }
 
   get isRunning(): boolean {

@@ -30,6 +30,10 @@ export class Navigation {
     this.element = create("div", { class: "controls" }, ...children);
   }
 
+  focus(): void {
+    (this.#main?.href ? this.#link : this.#button).focus({ preventScroll: true });
+  }
+
   update(main: MainAction, page: number, pages: number, canGoBack: boolean): void {
     const [shown, unused] = main.href ? [this.#link, this.#button] : [this.#button, this.#link];
     const hadFocus = unused.matches(":focus");

@@ -12,7 +12,7 @@ import type { RichText } from "./types.js";
 const COLUMN_GAP = 16;
 const LABEL_HEIGHT = 36;
 /** A picture that would have to be smaller than this scrolls instead. */
-const MIN_SCALE = 0.8;
+const MIN_SCALE = 0.7;
 
 export interface Showing {
   /** One clip for each variant. */

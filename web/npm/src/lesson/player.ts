@@ -1,22 +1,20 @@
 // Plays a figure or a lesson from its frame file.
 import { button, create, setAttributes } from "../element/dom.js";
-import type { Clip } from "../figure-types.js";
-import type { Action } from "./actions.js";
 import { Challenge, type ChallengeOptions } from "./challenge.js";
 import type { LoadEngine, TryRequest } from "./engine.js";
 import type { MainAction } from "./navigation.js";
 import { QuestionView } from "./question.js";
 import { Route } from "./route.js";
-import { blendTo, plain, scriptOf, sheetOf } from "./script.js";
+import { SceneView } from "./scene-view.js";
+import { plain, scriptOf } from "./script.js";
 import { type Strings, Wording } from "./strings.js";
-import type { FrameFile, SceneSheet, Width } from "./types.js";
+import { richText } from "./text.js";
+import type { ChallengeIntro, FrameFile } from "./types.js";
 import { View } from "./view.js";
 
 /** Playback shows a scene for this long, plus the time to read its caption or to watch its motion. */
 const SCENE_MS = 1200;
 const CHARACTER_MS = { en: 35, "zh-Hans": 70 };
-/** On a page of its own, the wide pictures shrink to this share of their width before the narrow ones replace them. */
-const MIN_WIDE_SCALE = 0.7;
 
 export interface LessonPlayerOptions {
   file: FrameFile;
@@ -35,7 +33,7 @@ export interface LessonPlayerOptions {
   onward?: { label: Node | string; href?: string; onSelect?(): void } | undefined;
   onTry?(request: TryRequest): void;
   /** Receives `step`, `answer` and `complete`. */
-  emit(type: string, detail: unknown): void;
+  emit(type: string, detail: object): void;
 }
 
 export class LessonPlayer {
@@ -46,13 +44,11 @@ export class LessonPlayer {
   #route: Route;
   #wording!: Wording;
   #view!: View;
-  #sheets: Partial<Record<Width, SceneSheet>> = {};
-  #sheet: SceneSheet | undefined;
+  #scenes!: SceneView;
   #question: QuestionView | undefined;
   #challenge: Challenge | undefined;
   #inputs: ChallengeOptions["inputs"] = [];
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#onResize()));
-  #isMoving = false;
   #isComplete = false;
   #isClosed = false;
   #timer: number | undefined;
@@ -74,6 +70,12 @@ export class LessonPlayer {
 
   get position(): { page: number } {
     return { page: this.#route.page };
+  }
+
+  /** Appends the player and draws it at once. Otherwise it draws itself after the browser has given it a size. */
+  mount(parent: HTMLElement): void {
+    parent.append(this.element);
+    this.#onResize();
   }
 
   /** Replaces the file with the same lesson in another language or layout. */
@@ -148,7 +150,6 @@ export class LessonPlayer {
     this.#release();
     for (const element of this.#view?.titles ?? []) element.remove();
     this.#wording = new Wording(lang, { ...strings, ...script.strings }, file.lesson?.lang);
-    this.#sheets = { narrow: sheetOf(file, "narrow"), wide: sheetOf(file, "wide") };
     this.#view = new View({
       script,
       heading,
@@ -170,15 +171,26 @@ export class LessonPlayer {
             scenario: this.#activeChallenge?.scenario,
           })),
     });
+    this.#scenes = new SceneView({
+      file,
+      route: this.#route,
+      view: this.#view,
+      wording: this.#wording,
+      isPage: layout === "page",
+      heading,
+      onChoose: (scene) => this.#go(scene),
+    });
     this.header.prepend(...this.#view.titles);
-    this.#keepingFocus(() => this.element.replaceChildren(heading ? this.header : "", ...this.#view.body));
     setAttributes(this.element, {
       lang: file.lang,
       ...(!heading && { "aria-label": plain(script.title) || file.title }),
     });
     this.element.toggleAttribute("data-scripted", !!file.lesson);
     this.#resized.observe(this.#view.pictures.element);
-    this.#showScene(false);
+    this.#keepingFocus(() => {
+      this.element.replaceChildren(heading ? this.header : "", ...this.#view.body);
+      this.#showScene(false);
+    });
   }
 
   get #activeChallenge(): Challenge | undefined {
@@ -189,7 +201,7 @@ export class LessonPlayer {
   #keepingFocus(change: () => void): void {
     const hadFocus = this.element.matches(":focus-within");
     change();
-    if (hadFocus && !this.element.querySelector(":focus:not([hidden])")) this.element.focus({ preventScroll: true });
+    if (hadFocus && !this.element.matches(":focus-within")) this.#view.navigation.focus();
   }
 
   #move(change: () => void): void {
@@ -241,13 +253,12 @@ export class LessonPlayer {
 
   /** Playback stops where the reader has to act. */
   #playOn(): void {
-    const { scene, index, isAtEnd, isAsking } = this.#route;
+    const { scene, isAtEnd, isAsking } = this.#route;
     const reading = plain(scene.text).length * CHARACTER_MS[this.#options.file.lang];
-    const motion = this.#sheet?.scenes[index]?.[0]?.reduce((sum, { millis }) => sum + millis, 0) ?? 0;
     this.#timer = window.setTimeout(() => {
       this.#advance();
       this.#playOn();
-    }, SCENE_MS + Math.max(reading, motion));
+    }, SCENE_MS + Math.max(reading, this.#scenes.motionMs));
     if (isAtEnd || isAsking || (scene.options?.length ?? 0) > 1) this.pause();
   }
 
@@ -267,7 +278,7 @@ export class LessonPlayer {
     const [route, view, wording] = [this.#route, this.#view, this.#wording];
     const { scene, script, index, page, pages } = route;
     const { question, options, back } = scene;
-    if (route.isChallenge) this.#challenge ??= this.#createChallenge();
+    if (route.isChallenge && script.challenge) this.#challenge ??= this.#createChallenge(script.challenge);
     const challenge = this.#activeChallenge;
     const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
     view.showCaption(challenge ? "challenge" : question ? "predict" : options && "choose", scene.text, cause?.command);
@@ -275,6 +286,7 @@ export class LessonPlayer {
     const offersReturn = back !== undefined && scene.next !== undefined;
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
     view.details.replaceChildren(...[this.#question?.element, challenge?.element, again].flatMap((one) => one ?? []));
+    view.tools.replaceChildren(...(challenge?.tools ?? []));
     view.below.replaceChildren(challenge?.prompt?.element ?? "");
     const kind = challenge ? "challenge" : question ? "question" : options ? "choice" : "caption";
     setAttributes(this.element, {
@@ -286,7 +298,7 @@ export class LessonPlayer {
       "data-kind": kind,
     });
     this.#showResponse();
-    this.#draw(animates);
+    this.#scenes.draw(animates, challenge);
     this.#emitStep();
   }
 
@@ -332,89 +344,32 @@ export class LessonPlayer {
     if (isAtEnd && onward) return { ...onward, run: onward.onSelect, quiet: challenge && !challenge.solved };
     if (back !== undefined && next === undefined)
       return { label: wording.span("chooseAgain"), run: () => this.#go(back) };
+    const option = this.#options.heading ? this.#route.buttonOption : undefined;
+    if (option) {
+      const hasUntried = options?.some((other) => other !== option && !this.#route.hasVisited(other.scene));
+      return { label: richText(option.label), run, quiet: hasUntried };
+    }
     return { label: wording.span("next"), run: isAtEnd ? undefined : run, quiet: !!options };
   }
 
-  #createChallenge(): Challenge | undefined {
-    const [{ file, engine }, intro] = [this.#options, this.#route.script.challenge];
-    return (
-      intro &&
-      new Challenge({
-        file,
-        intro,
-        engine,
-        wording: this.#wording,
-        inputs: this.#inputs,
-        onVerdict: () => {
-          this.#showNavigation();
-          if (this.#options.layout === "page")
-            this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
-        },
-        onTurn: ({ clip, goals, seconds }, moves, onRest) => {
-          if (!this.#route.isChallenge) return;
-          this.#view.goals.show(goals, this.#wording);
-          this.#keepingFocus(() => this.#playClips([clip], moves, seconds, onRest));
-        },
-      })
-    );
-  }
-
-  #chooseSheet(): SceneSheet | undefined {
-    const { narrow, wide } = this.#sheets;
-    const width = Number.parseFloat(getComputedStyle(this.#view.pictures.element).width);
-    const needed = (wide?.width ?? Infinity) * (this.#options.layout === "page" ? MIN_WIDE_SCALE : 1);
-    return this.element.isConnected ? (width < needed ? (narrow ?? wide) : (wide ?? narrow)) : undefined;
+  #createChallenge(intro: ChallengeIntro): Challenge {
+    const { file, engine, layout } = this.#options;
+    return new Challenge({
+      file,
+      intro,
+      engine,
+      wording: this.#wording,
+      inputs: this.#inputs,
+      onTurn: (...turn) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn)),
+      onVerdict: () => {
+        this.#showNavigation();
+        if (layout === "page") this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
+      },
+    });
   }
 
   #onResize(): void {
-    if (this.#isClosed || !this.element.isConnected) return;
-    if (this.#chooseSheet() !== this.#sheet) this.#draw(false);
-    this.#view.pictures.fit();
-    if (!this.#isMoving) this.#keepingFocus(() => this.#view.actions.place());
-  }
-
-  #draw(animates: boolean): void {
-    const [{ scene, index }, challenge, sheet] = [this.#route, this.#activeChallenge, this.#chooseSheet()];
-    const motions = sheet?.scenes[index];
-    this.#sheet = sheet;
-    if (!sheet || !motions) return;
-    this.element.style.setProperty("--sheet-height", `${sheet.height + (this.#route.script.variants?.[1] ? 44 : 0)}px`);
-    if (!challenge?.isRunning) {
-      const clips = motions.map((beats) => ({ groups: sheet.groups, beats: animates ? beats : blendTo(beats) }));
-      const choices = (scene.options ?? []).map((option) => ({
-        ...option,
-        tried: !option.main && this.#route.hasVisited(option.scene) ? this.#wording.text("tried") : undefined,
-        run: () => this.#go(option.scene),
-      }));
-      this.#view.goals.show(scene.goals ?? [], this.#wording);
-      this.#playClips(clips, choices, scene.seconds);
-    }
-    const { width = 0, height } = motions[0]?.at(-1) ?? {};
-    challenge?.show(this.#options.layout === "page" ? { width, height } : { width });
-  }
-
-  #playClips(clips: Clip[], actions: Action[], seconds: number, onRest?: () => void): void {
-    const [view, { scene, script, isChallenge }] = [this.#view, this.#route];
-    this.#isMoving = true;
-    view.actions.show(actions, !isChallenge);
-    view.pictures.show(
-      {
-        clips,
-        labels: script.variants,
-        sideBySide: (this.#sheet?.columns ?? 1) > 1,
-        current: scene.variant,
-        controls: [...actions, ...(scene.question?.answers ?? [])].map(({ on }) => on),
-        onProgress: (progress) => {
-          view.goals.reach(progress?.position ?? Infinity);
-          view.showTime(progress?.seconds ?? seconds);
-          if (progress) return;
-          this.#isMoving = false;
-          view.actions.place();
-          onRest?.();
-        },
-      },
-      this.#wording,
-    );
+    if (!this.#isClosed) this.#keepingFocus(() => this.#scenes.refit(this.#activeChallenge));
   }
 
   #emitStep(): void {
@@ -423,7 +378,7 @@ export class LessonPlayer {
   }
 
   /** Listeners run later, so that they can call the player. */
-  #emit(type: string, detail: unknown): void {
+  #emit(type: string, detail: object): void {
     queueMicrotask(() => this.#isClosed || this.#options.emit(type, detail));
   }
 }

@@ -39,9 +39,11 @@ export class QuestionView {
     const explanation = richText(why, script.terms);
     if (isCorrect) return feedback("right", this.#wording.span("correct"), explanation);
     if (selected.size === 0) return feedback("neutral", this.#wording.span("explanation"), explanation);
-    const reasons = answers.flatMap(({ correct, why }, index) => {
+    const reasons = answers.flatMap(({ label, correct, why }, index) => {
       const isMistake = correct ? multiple && !selected.has(index) : selected.has(index);
-      return isMistake && why ? richText(why, script.terms) : [];
+      if (!isMistake || !why) return [];
+      const reason = richText(why, script.terms);
+      return multiple ? create("span", { class: "reason" }, richText(label), " ", reason) : reason;
     });
     return feedback("wrong", this.#wording.span("incorrect"), ...reasons, explanation);
   }

@@ -1,5 +1,8 @@
 // The reader's way through a script. Nothing here touches the DOM.
-import type { Scene, Script } from "./types.js";
+import { plain } from "./script.js";
+import type { Scene, SceneOption, Script } from "./types.js";
+
+const MAX_BUTTON_LABEL = 24;
 
 /** The reader's answer to one question. */
 export interface Response {
@@ -71,6 +74,11 @@ export class Route {
     const { next, options, back } = this.scene;
     const option = options?.find(({ main }) => main) ?? options?.find(({ scene }) => !this.hasVisited(scene));
     return (option ?? options?.[0])?.scene ?? next ?? (this.isAtEnd ? undefined : back);
+  }
+
+  /** The main option, if it can be the main button: it is short, and belongs to nothing in the picture. */
+  get buttonOption(): SceneOption | undefined {
+    return this.scene.options?.find(({ main, on, label }) => main && !on && plain(label).length <= MAX_BUTTON_LABEL);
   }
 
   hasVisited(scene: number): boolean {

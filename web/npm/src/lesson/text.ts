@@ -14,13 +14,19 @@ const STYLES = [
 export function richText({ lang, spans }: RichText, terms: Terms = []): HTMLElement {
   const nodes = spans.map((span) => {
     const term = terms[span.term ?? -1];
-    const content = term ? mention(span.text, term) : span.text;
+    const content = term ? mention(span.text, term) : span.code ? unbrokenWords(span.text) : span.text;
     return STYLES.reduce<Node | string>(
       (inner, [style, tag]) => (span[style] ? create(tag, {}, inner) : inner),
       content,
     );
   });
   return create("span", { lang }, ...nodes);
+}
+
+/** Text that wraps only at spaces, so that a flag keeps its dashes. */
+export function unbrokenWords(text: string): HTMLElement {
+  const parts = text.split(/(\s+)/).map((part, index) => (index % 2 ? part : create("span", { class: "word" }, part)));
+  return create("span", {}, ...parts);
 }
 
 /** A box with a heading and paragraphs. */

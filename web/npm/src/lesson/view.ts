@@ -6,7 +6,7 @@ import { Navigation } from "./navigation.js";
 import { Pictures } from "./pictures.js";
 import { plain } from "./script.js";
 import type { StringKey, Wording } from "./strings.js";
-import { richText } from "./text.js";
+import { richText, unbrokenWords } from "./text.js";
 import type { RichText, Scene, Script } from "./types.js";
 
 export interface ViewOptions {
@@ -33,8 +33,10 @@ export class View {
   readonly goals = new Goals();
   /** Holds the prompt of a challenge. */
   readonly below = create("div", { class: "below" });
-  /** Holds the answers of a question, or the controls of a challenge. */
+  /** Holds the answers of a question, or the verdict and hint of a challenge. */
   readonly details = create("div", { class: "details" });
+  /** Holds the buttons of a challenge, which stay in place while the text scrolls. */
+  readonly tools = create("div", { class: "tools" });
   readonly status = create("div", { role: "status" });
   readonly #kind = create("p", { class: "kind" });
   readonly #caption = create("p", { class: "caption", part: "caption" });
@@ -88,7 +90,7 @@ export class View {
       current,
       ...this.#spacers(),
     );
-    const panel = create("div", { class: "panel" }, this.#text, this.navigation.element);
+    const panel = create("div", { class: "panel" }, this.#text, this.tools, this.navigation.element);
     this.body = [this.pictures.element, this.below, panel];
   }
 
@@ -97,7 +99,7 @@ export class View {
     const { wording, script, heading } = this.#options;
     this.#kind.replaceChildren(kind && heading ? wording.span(kind) : "");
     this.#caption.replaceChildren(richText(text, script.terms));
-    this.#command.textContent = command;
+    this.#command.replaceChildren(command && unbrokenWords(command));
     this.#text.scrollTop = 0;
   }
 
@@ -131,7 +133,9 @@ export class View {
             "div",
             { class: "spacer" },
             create("div", {}, copy("kind", options && heading ? "." : ""), copy("caption", plain(text))),
-            copy("command", commands.get(index)),
+            commands.get(index)
+              ? create("pre", { "data-copy": "command" }, unbrokenWords(commands.get(index) ?? ""))
+              : "",
             goals.length > 0 ? create("div", {}, ...goals.map((goal) => copy("goal", plain(goal.text)))) : "",
           );
     return script.scenes.flatMap(spacer);

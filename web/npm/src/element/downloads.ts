@@ -1,0 +1,70 @@
+// Gets the frames and the engine for one content of an element. Only frames that were not precomputed need the engine.
+import { FIGURES, LESSONS } from "../../dist/generated/element.js";
+import * as messages from "../../dist/locales/messages.js";
+import { type FrameFile, parseFrameFile } from "../lesson/frame-file.js";
+import type { Engine } from "./player-view.js";
+import { readLesson, type Source, textSource } from "./source.js";
+
+export class Downloads {
+  readonly lang: string;
+  /** Aborted when the element shows something else. The methods then throw instead of returning. */
+  readonly signal: AbortSignal;
+  /** Whether the engine's download has failed. */
+  canRetry = false;
+  readonly #loadEngine: (text: string) => Promise<Engine>;
+
+  constructor(lang: string, signal: AbortSignal, loadEngine: (text: string) => Promise<Engine>) {
+    this.lang = lang;
+    this.signal = signal;
+    this.#loadEngine = loadEngine;
+  }
+
+  /** The engine, ready to read `text`. */
+  async engine(text = "{}"): Promise<Engine> {
+    this.signal.throwIfAborted();
+    const engine = await this.#loadEngine(text).catch((error: unknown) => {
+      this.canRetry = true;
+      throw error;
+    });
+    this.signal.throwIfAborted();
+    return engine;
+  }
+
+  /** An empty `lens` is the source's own view. */
+  async frames(source: Source | undefined, lens = ""): Promise<FrameFile> {
+    const { lang } = this;
+    this.signal.throwIfAborted();
+    if (source?.type === "frames") return source.file;
+    if (source?.type === "lesson") return this.#builtIn(source.type, source.name);
+    if (source?.type === "scenario") {
+      const file = await this.#builtIn(source.type, source.name);
+      return lens === "" || lens === file.lens ? file : this.frames({ ...file.source, type: "text" }, lens);
+    }
+    if (source?.type !== "text") throw new Error(messages.element_figure_without_source(lang));
+    const engine = await this.engine(source.text);
+    return parseFrameFile(source.name, engine.computeFrames(source.name, source.text, lens, lang), lang);
+  }
+
+  /** A built-in lesson, the one at a URL, or the one in `text`. */
+  async lesson(name: string, text?: string): Promise<FrameFile> {
+    const { lang, signal } = this;
+    const source = text === undefined ? await readLesson(name, lang, signal) : textSource(name, text, lang);
+    if (source.type === "course") throw new Error(messages.element_not_a_lesson(lang, { name }));
+    return this.frames(source);
+  }
+
+  async #builtIn(type: "lesson" | "scenario", name: string): Promise<FrameFile> {
+    const { lang } = this;
+    const [all, unknown, missing] =
+      type === "lesson"
+        ? [LESSONS, messages.element_unknown_lesson, messages.element_lesson_missing]
+        : [FIGURES, messages.element_unknown_scenario, messages.element_frames_missing];
+    const load = all.get(name)?.[lang.startsWith("zh") ? "zh" : "en"];
+    if (load === undefined) throw new Error(unknown(lang, { name, names: [...all.keys()].join(", ") }));
+    const module = await load().catch(() => {
+      throw new Error(missing(lang, { name }));
+    });
+    this.signal.throwIfAborted();
+    return parseFrameFile(name, module.default, lang);
+  }
+}
