@@ -3,7 +3,7 @@
 #[path = "../locales/build.rs"]
 mod messages;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
@@ -26,26 +26,27 @@ fn list_lessons() -> Result<()> {
         .collect::<Result<Vec<_>>>()?;
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
     paths.sort();
-    let mut entries = String::new();
+    let (mut files, mut list) = (Vec::new(), Vec::new());
     for path in paths {
-        entries += &entry(&path).map_err(|error| format!("www/{}: {error}", path.display()))?;
+        let (file, entry) = read(&path).map_err(|error| format!("www/{}: {error}", path.display()))?;
+        files.push(file);
+        list.push(entry);
     }
-    Ok(fs::write(
-        PathBuf::from(env::var("OUT_DIR")?).join("lessons.rs"),
-        format!("&[{entries}]"),
-    )?)
+    let out = PathBuf::from(env::var("OUT_DIR")?);
+    fs::write(out.join("lessons.json"), Value::from(list).to_string())?;
+    Ok(fs::write(out.join("lessons.rs"), format!("&{files:?}"))?)
 }
 
-fn entry(path: &Path) -> Result<String> {
+/// A lesson's id with its content as JSON, and its entry in the list.
+fn read(path: &Path) -> Result<((String, String), Value)> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let (_, id) = stem.split_once('-').ok_or("name the file NN-id.yaml")?;
     let file: Value = serde_saphyr::from_str(&fs::read_to_string(path)?)?;
+    let plain = |text: &str| text.trim().replace(['`', '*'], "");
     let text = |field: &str| match ["en", "zh"].map(|lang| file["lesson"][field][lang].as_str()) {
-        [Some(en), Some(zh)] => Ok([en, zh].map(|text| text.trim().replace(['`', '*'], ""))),
+        [Some(en), Some(zh)] => Ok(json!({ "en": plain(en), "zh-Hans": plain(zh) })),
         _ => Err(format!("lesson.{field} needs `en` and `zh`")),
     };
-    let (title, question, json) = (text("title")?, text("question")?, file.to_string());
-    Ok(format!(
-        "BuiltIn {{ id: {id:?}, title: {title:?}, question: {question:?}, json: {json:?} }},"
-    ))
+    let entry = json!({ "id": id, "title": text("title")?, "question": text("question")? });
+    Ok(((id.to_owned(), file.to_string()), entry))
 }

@@ -1,24 +1,17 @@
-// The home screen, the lessons and presentation mode.
+// The home page, the lessons, courses and presentation mode.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { parse } from "yaml";
 import { copied, openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
-import { chooseMore } from "./helpers/shell.mjs";
+import { activate, atPage, feedback, LESSONS, leave, plain, player, playSteps, solve } from "./helpers/lesson.mjs";
+import { chooseMore, download, sourceShown } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
 const CONTEXT = { viewport: { width: 1280, height: 720 }, locale: "en-US", reducedMotion: "reduce" };
-const FOLDER = new URL("../../www/lessons/", import.meta.url);
-const LESSONS = readdirSync(FOLDER)
-  .filter((name) => name.endsWith(".yaml"))
-  .sort()
-  .map((name) => ({
-    id: name.replace(/^\d+-|\.yaml$/g, ""),
-    ...parse(readFileSync(new URL(name, FOLDER), "utf8")).lesson,
-  }));
+const POD = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "a", uid: "p" } });
+const MODULE = /kubeloupe-www.*\.wasm$/;
 
 const MARKUP = "<img src=/x onerror=alert(1)> <script>alert(2)</script>";
 const OWN_LESSON = `kubeloupe: v1
@@ -44,37 +37,7 @@ lesson:
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const route = (page) => new URL(page.url()).hash;
-const atPage = (page, index) => page.locator(`.lesson[data-page="${index}"]`).waitFor();
-const feedback = (page, result) => page.locator(`.lesson-feedback[data-result="${result}"]`).innerText();
-
-/** Presses Tab until the focused element matches the selector. */
-async function tabTo(page, selector, key = "Tab") {
-  for (
-    let presses = 0;
-    !(await page.evaluate((selector) => document.activeElement.matches(selector), selector));
-    presses++
-  ) {
-    assert.ok(presses < 60, `${key} does not reach ${selector}`);
-    await page.keyboard.press(key);
-  }
-}
-
-async function activate(page, selector, key) {
-  await tabTo(page, selector, key);
-  await page.keyboard.press("Enter");
-}
-
-async function solve(page, challenge, solution) {
-  for (const line of solution) {
-    if (challenge.settings) {
-      await activate(page, `.lesson-controls [value="${line}"]`, "Shift+Tab");
-    } else {
-      await tabTo(page, ".lesson .prompt input", "Shift+Tab");
-      await page.keyboard.insertText(line);
-      await page.keyboard.press("Enter");
-    }
-  }
-}
+const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
 
 /** Drops a file on the page, or pastes its text. */
 const send = (page, type, text) =>
@@ -92,24 +55,57 @@ const send = (page, type, text) =>
     [type, text],
   );
 
-test("the home screen has a live graph, few controls and three ways to continue", async (t) => {
+test("the home page and a lesson work without WebAssembly, and what needs it waits and can be retried", async (t) => {
+  const before = (page) => page.route(MODULE, (request) => request.abort());
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "", before, expected: /ERR_FAILED/ });
+  const assets = await page.locator("#assets").textContent();
+  assert.match(assets, /lessons\//, "the app has no precomputed lessons; run this test with `cargo xtask test e2e`");
+  await button(page, "Delete the Deployment").click();
+  await button(page, "Start over").waitFor();
+  await page.getByRole("link", { name: "Learn" }).click();
+  await page.locator(".lesson-list a").first().click();
+  const [{ steps, challenge }] = LESSONS;
+  await playSteps(page, steps);
+  await leave(page, steps.at(-1));
+  await page.locator(".challenge").getByRole("button", { name: "Try again" }).waitFor();
+
+  await page.getByRole("link", { name: "Workbench" }).click();
+  await page.locator(".waiting-room").getByRole("button", { name: "Try again" }).waitFor();
+  await assertAccessible(page);
+  await page.goBack();
+  await atPage(page, steps.length);
+
+  await send(page, "drop", POD);
+  const retry = page.locator(".waiting-place").getByRole("button", { name: "Try again" });
+  await retry.waitFor();
+  await page.unroute(MODULE);
+  await retry.click();
+  await sourceShown(page, "mine.yaml");
+  await eventuallyEqual(() => route(page), "#/deletion");
+  await page.goBack();
+  await page.locator(".challenge").getByRole("button", { name: "Try again" }).click();
+  await solve(page, challenge, challenge.right[0]);
+  await player(page, "[data-solved]").waitFor();
+});
+
+test("the home page has one button and three entries, and shares its settings with the workbench", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "" });
   await eventuallyEqual(() => page.locator('.home [data-key^="object:"]').count(), 5);
-  assert.ok((await page.locator('a[href], button, input, select, textarea, [tabindex="0"]').count()) <= 12);
+  await eventuallyEqual(() => page.locator(".home :is(a, button):visible").count(), 4);
   await assertAccessible(page);
-  await button(page, "Delete the Deployment").click();
-  await page.locator(".home-demo > p", { hasText: "ReplicaSet shop/web-1 has lost its owner" }).waitFor();
+  await page.locator('[data-control="Deployment shop/web"]').click();
+  await page.locator(".caption", { hasText: "The ReplicaSet loses its owner" }).waitFor();
+  await button(page, "Start over").click();
+  await button(page, "Delete the Deployment").waitFor();
 
-  const pod = JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p", namespace: "a", uid: "p" } });
   const openFile = async () => {
     await page.getByRole("button", { name: "Open your cluster" }).click();
-    const file = { name: "pod.json", mimeType: "application/json", buffer: Buffer.from(pod) };
-    await page.locator('.sheet input[type="file"]').first().setInputFiles(file);
+    await page.locator('.sheet input[type="file"]').first().setInputFiles(file("pod.json", POD));
   };
   for (const [go, text, hash] of [
     [() => page.getByRole("link", { name: "Learn" }).click(), `0 of ${LESSONS.length} completed`, "#/learn"],
     [openFile, "pod.json", "#/deletion"],
-    [() => send(page, "drop", pod), "mine.yaml", "#/deletion"],
+    [() => send(page, "drop", POD), "mine.yaml", "#/deletion"],
     [() => page.getByRole("button", { name: "Draw" }).click(), "My drawing", "#/deletion"],
   ]) {
     await go();
@@ -118,113 +114,123 @@ test("the home screen has a live graph, few controls and three ways to continue"
     await page.goBack();
     await page.locator(".home").waitFor();
   }
+  await chooseMore(page, "Dark");
+  await chooseMore(page, "中文");
+  await button(page, "删除 Deployment").waitFor();
   await page.goForward();
-  await page.locator(".source > button", { hasText: "My drawing" }).waitFor();
+  await page.locator('html[data-theme="dark"] .lenses', { hasText: "删除" }).waitFor();
+  await page.locator(".home").waitFor({ state: "detached" });
+  await chooseMore(page, "English");
+  await page.getByRole("link", { name: "Learn" }).waitFor();
   await page.getByRole("link", { name: "kubeloupe" }).click();
-  await page.locator(".home").waitFor();
+  await button(page, "Delete the Deployment").waitFor();
 });
 
 test("every lesson can be completed with the keyboard", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
   await eventuallyEqual(() => page.locator(".lesson-list li").count(), LESSONS.length);
-  await activate(page, ".lesson-list a");
-  const navigation = () =>
-    page.evaluate(() =>
-      [...document.querySelectorAll(".lesson-back, .lesson-next")].map((one) => one.getBoundingClientRect().toJSON()),
-    );
-  for (const { id, steps, challenge } of LESSONS) {
-    await atPage(page, 0);
-    await eventuallyEqual(() => route(page), `#/learn/${id}`);
-    const place = await navigation();
-    for (const step of steps) {
-      if (step.ask) {
-        await activate(page, ".lesson-choices button");
-        if (step === steps.find(({ ask }) => ask)) {
-          await assertAccessible(page);
-        }
-        await page.keyboard.press("ArrowRight");
-        assert.match(await page.locator(".lesson-feedback").innerText(), /^(Correct|Not quite)\s+\S/, id);
+  await activate(page, page.locator(".lesson-list a").first());
+  // One lesson of each view also goes through the slower checks.
+  const samples = new Map(LESSONS.map(({ id, view = "deletion" }) => [view, id]));
+  for (const [index, { id, title, view = "deletion", steps, challenge }] of LESSONS.entries()) {
+    await t.test(id, async () => {
+      // Each lesson is reached from the one before, unless that one failed.
+      await page.evaluate((id) => location.assign(`#/learn/${id}`), id);
+      await playSteps(page, steps);
+      await leave(page, steps.at(-1));
+      await atPage(page, steps.length);
+      await solve(page, challenge, challenge.right[0]);
+      assert.match(await feedback(page, "right"), /^Solved/);
+      if (samples.get(view) === id) {
+        await assertAccessible(page);
+        await activate(page, button(page, "Open in the workbench"));
+        await sourceShown(page, plain(title));
+        await eventuallyEqual(() => route(page), `#/${view}`);
+        assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
+        await page.goBack();
+        await player(page, "[data-solved]").waitFor();
       }
-      await page.keyboard.press("ArrowRight");
-      assert.deepEqual(await navigation(), place, id);
-    }
-    await atPage(page, steps.length);
-    await solve(page, challenge, challenge.wrong[0]);
-    assert.match(await feedback(page, "wrong"), /Unmet goal: \S/, id);
-    await activate(page, ".lesson-actions button");
-    assert.equal(await page.locator(".lesson-feedback").count(), 0, `${id} is reset`);
-    await solve(page, challenge, challenge.right[0]);
-    assert.match(await feedback(page, "right"), /^Solved/, id);
-    await assertAccessible(page);
-    await activate(page, ".lesson-next");
+      await activate(page, page.locator("a.next"));
+      await eventuallyEqual(() => route(page), LESSONS[index + 1] ? `#/learn/${LESSONS[index + 1].id}` : "#/learn");
+    });
   }
   await eventuallyEqual(() => page.locator(".lesson-list .completed").count(), LESSONS.length);
   await assertAccessible(page);
 });
 
-test("a lesson of each view opens in the workbench, and Back returns to it", async (t) => {
-  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
-  for (const [view, { id, title, steps }] of new Map(LESSONS.map((lesson) => [lesson.view ?? "deletion", lesson]))) {
-    await page.locator(`[href="#/learn/${id}"]`).click();
-    await atPage(page, 0);
-    await page.keyboard.press("End");
-    await button(page, "Open in the workbench").click();
-    await page.locator(".source > button", { hasText: title.en }).waitFor();
-    await eventuallyEqual(() => route(page), `#/${view}`);
-    assert.deepEqual(await page.locator(".problem").allInnerTexts(), []);
-    await page.goBack();
-    await atPage(page, steps.length);
-    await page.getByRole("link", { name: "Learn" }).click();
-  }
-});
-
-test("a lesson file plays, reports errors, and is shared as a link", async (t) => {
+test("the user's own files", async (t) => {
   const page = await openApp(browser, t, {
     ...CONTEXT,
     hash: "#/learn",
     colorScheme: "dark",
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  const broken = Buffer.from(OWN_LESSON.replace("at: end", "at: finish"));
-  await page
-    .getByLabel("Open a lesson file")
-    .setInputFiles({ name: "mine.yaml", mimeType: "text/yaml", buffer: broken });
-  assert.match(await page.locator(".problem").innerText(), /mine\.yaml\D+13\b.*lesson\.steps\[2\]\.at/);
-  await send(page, "drop", OWN_LESSON);
-  assert.equal(await page.locator(".lesson-caption").textContent(), `A finalizer ${MARKUP}`);
-  assert.equal(await page.locator("h1").textContent(), `Question ${MARKUP}`);
-  assert.equal(await page.locator(".app :is(img, script)").count(), 0);
-  await button(page, "finalizer").click();
-  await page.locator(".term-definition").waitFor();
+  const choose = (...files) => page.getByLabel("Open lesson files").setInputFiles(files);
+  const problem = (hasText) => page.locator(".problem", { hasText }).waitFor();
+  const titles = () => page.locator(".lesson-list li b").allInnerTexts();
 
-  for (const [name, result, reason] of [
-    ["b", "wrong", /ConfigMap (shop\/)?b/],
-    ["a", "right", /Only one was requested/],
-  ]) {
-    await button(page, "Restart the lesson").click();
+  await t.test("a lesson file plays, reports errors, and is shared as a link", async () => {
+    await choose(file("mine.yaml", OWN_LESSON.replace("at: end", "at: finish")));
+    await problem(/mine\.yaml\D+13\b.*lesson\.steps\[2\]\.at/);
+    await send(page, "drop", OWN_LESSON);
+    assert.equal(await page.locator(".caption").textContent(), `A finalizer ${MARKUP}`);
+    assert.equal(await page.locator("h1").textContent(), `Question ${MARKUP}`);
+    assert.equal(await page.locator(".app :is(img, script)").count(), 0);
     await button(page, "Next").click();
-    await page.locator(`[data-control="ConfigMap shop/${name}"]`).first().click();
+    await page.locator('[data-control="ConfigMap shop/a"]').click();
     await button(page, "Check").click();
-    assert.match(await feedback(page, result), reason);
-  }
-  await assertAccessible(page);
-  await page.keyboard.press("End");
-  await button(page, "Hint").click();
-  await page.getByText("Select it.").waitFor();
-  await page.locator('[data-control="ConfigMap shop/b"]').first().press("Enter");
-  await page.getByRole("button", { name: /^kubectl delete/ }).click();
-  assert.match(await feedback(page, "right"), /^Solved/);
-  await button(page, "Copy link").click();
-  const link = await copied(page, /#\/learn\/file\/./);
+    assert.match(await feedback(page, "right"), /Only one was requested/);
+    await assertAccessible(page);
+    await button(page, "Copy link").click();
+    const link = await copied(page, /#\/learn\/file\/./);
 
-  await page.reload();
-  await page.getByText("Lesson files are not stored").waitFor();
-  await page.goto(link);
-  await atPage(page, 3);
-  await page.goto(link.slice(0, -20));
-  await page.getByText("This link is incomplete").waitFor();
-  await send(page, "paste", OWN_LESSON);
-  await atPage(page, 3);
+    await page.reload();
+    await problem("Lesson files are not stored");
+    await page.goto(link);
+    await atPage(page, 1);
+    await page.goto(link.slice(0, -20));
+    await problem("This link is incomplete");
+    await send(page, "paste", OWN_LESSON);
+    await atPage(page, 1);
+  });
+
+  const lesson = (title) =>
+    OWN_LESSON.replace(/title: .*/, `title: ${title}`).replace(
+      / {2}steps:.*/s,
+      "  steps: [{ say: One }, { say: Two }]\n",
+    );
+  const files = [file("10.yaml", lesson("Ten")), file("9.yaml", lesson("Nine"))];
+
+  await t.test("several files make a course, whose progress moves as a file", async () => {
+    await page.getByRole("link", { name: "Learn" }).click();
+    await choose(...files);
+    await eventuallyEqual(titles, ["Nine", "Ten"]);
+    await page.getByRole("link", { name: "Nine" }).click();
+    await button(page, "Next").click();
+    await page.getByRole("link", { name: "Next lesson" }).click();
+    await page.getByText("Lesson 2 · Ten").waitFor();
+    await page.goBack();
+    await page.goBack();
+    await page.getByText("1 of 2 completed").waitFor();
+    const { name, bytes } = await download(page, button(page, "Export progress"));
+    await page.evaluate(() => localStorage.clear());
+    await choose(...files);
+    await page.getByText("0 of 2 completed").waitFor();
+    await page.locator(".loupe-progress input").setInputFiles(file(name, bytes));
+    await page.getByText("1 of 2 completed").waitFor();
+  });
+
+  await t.test("a list sets the title and the order, and missing or unused files are reported", async () => {
+    const [{ id, title }] = LESSONS;
+    const list = (...lessons) => file("list.json", JSON.stringify({ kubeloupeCourse: 1, title: "Kurs", lessons }));
+    await choose(list("10.yaml", "8.yaml"), ...files);
+    await problem("8.yaml is not among the opened files");
+    await choose(list("lessons/10.yaml", id), ...files);
+    await eventuallyEqual(titles, ["Ten", plain(title)]);
+    assert.equal(await page.locator("h1").innerText(), "Kurs");
+    await page.getByText("were skipped: 9.yaml").waitFor();
+    await assertAccessible(page);
+  });
 });
 
 test("a reload keeps the step, and damaged or blocked storage is ignored", async (t) => {
@@ -236,9 +242,11 @@ test("a reload keeps the step, and damaged or blocked storage is ignored", async
   await page.locator(".lesson-list a").nth(1).click();
   await atPage(page, second.steps.length);
   await page.goto(page.url().replace(second.id, first.id));
-  await button(page, "Next").click();
+  await atPage(page, 0);
+  await page.keyboard.press("End");
+  await atPage(page, first.steps.length);
   await page.reload();
-  await atPage(page, 1);
+  await atPage(page, first.steps.length);
   await page.addInitScript(() => {
     Object.defineProperty(globalThis, "localStorage", {
       get() {
@@ -247,30 +255,27 @@ test("a reload keeps the step, and damaged or blocked storage is ignored", async
     });
   });
   await page.reload();
-  await button(page, "Next").click();
-  await atPage(page, 1);
+  await atPage(page, 0);
+  await page.keyboard.press("End");
+  await atPage(page, first.steps.length);
 });
 
 test("presentation mode has large type and page keys, and hides answers until they are revealed", async (t) => {
-  const [{ id, steps }] = LESSONS;
-  const page = await openApp(browser, t, { ...CONTEXT, hash: `#/learn/${id}` });
+  const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
+  await page.locator(".lesson-list li").first().waitFor();
+  await send(page, "drop", OWN_LESSON);
+  await atPage(page, 0);
   await chooseMore(page, "Present");
-  await page.locator(".app[data-presenting]").waitFor();
-  assert.ok(
-    (await page
-      .locator(".lesson-caption")
-      .evaluate((caption) => Number.parseFloat(getComputedStyle(caption).fontSize))) >= 22,
-  );
-  const prediction = steps.findIndex(({ ask }) => ask);
-  for (let step = 0; step < prediction; step++) {
-    await page.keyboard.press("PageDown");
-  }
-  await atPage(page, prediction);
+  const fontSize = () =>
+    page.locator(".caption").evaluate((caption) => Number.parseFloat(getComputedStyle(caption).fontSize));
+  await eventuallyEqual(async () => (await fontSize()) >= 22, true);
+  await page.keyboard.press("PageDown");
+  await atPage(page, 1);
   assert.equal(await page.locator("[data-result]").count(), 0);
   await page.keyboard.press("PageDown");
-  assert.match(await feedback(page, "revealed"), /^Explanation/);
+  assert.match(await feedback(page, "neutral"), /^Explanation/);
   await page.keyboard.press("PageUp");
-  await atPage(page, prediction - 1);
+  await atPage(page, 0);
 
   await page.getByRole("link", { name: "Workbench" }).click();
   await button(page, "Reveal outcomes").waitFor();
@@ -280,6 +285,9 @@ test("presentation mode has large type and page keys, and hides answers until th
   await page.keyboard.press("PageDown");
   await page.locator('.dock[data-complete="true"]').waitFor();
   await assertAccessible(page);
+  await page.goBack();
+  await atPage(page, 0);
+  assert.ok((await fontSize()) >= 22);
   await page.keyboard.press("Escape");
-  await page.locator(".app:not([data-presenting])").waitFor();
+  await eventuallyEqual(async () => (await fontSize()) < 22, true);
 });

@@ -9,6 +9,7 @@ import { single } from "../../xtask/single.mjs";
 import { APP_URL, WORKBENCH } from "./helpers/app.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { atPage } from "./helpers/lesson.mjs";
 import { idle, next, openFiles, sourceShown } from "./helpers/shell.mjs";
 import { startSite } from "./helpers/site.mjs";
 
@@ -77,6 +78,9 @@ test("after the first visit the app works without a network, below any path, and
     ),
   );
   assert.equal(response, "failed");
+  // Lessons are not cached, because the cached engine computes them.
+  await linked.goto(`${url}#/learn/owners`);
+  await atPage(linked, 0);
   await linked.goto(`${url}?from=mail#/hash`);
   await linked.locator(`.lenses [aria-current="page"][href="#/hash"]`).waitFor();
   assert.deepEqual(await cachedFiles(page), cached);
@@ -177,5 +181,8 @@ test("the single-file app runs from disk", async (t) => {
   await sourceShown(opened, "mine.json");
   await openFiles(opened, file("mine.yaml", YAML));
   await sourceShown(opened, "mine.yaml");
+  await opened.getByRole("link", { name: "Learn" }).click();
+  await opened.locator(".lesson-list a").first().click();
+  await atPage(opened, 0);
   assert.deepEqual(faults, []);
 });

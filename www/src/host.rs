@@ -4,7 +4,7 @@ use crate::state::{Lens, Theme};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventTarget, ShadowRoot};
+use web_sys::{Element, EventTarget};
 
 #[derive(Clone, Debug, Default)]
 pub struct Host(Option<Rc<ElementHost>>);
@@ -90,19 +90,6 @@ impl Host {
         match &self.0 {
             Some(element) => Some(element.root.clone().unchecked_into()),
             None => web_sys::window().map(JsCast::unchecked_into),
-        }
-    }
-
-    /// The focused element, if it is in the app.
-    pub fn focused(&self) -> Option<Element> {
-        match &self.0 {
-            Some(element) => element
-                .root
-                .get_root_node()
-                .dyn_into::<ShadowRoot>()
-                .ok()?
-                .active_element(),
-            None => web_sys::window()?.document()?.active_element(),
         }
     }
 

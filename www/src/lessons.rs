@@ -1,34 +1,10 @@
-//! The lessons in `www/lessons`, which the build script lists.
+//! The lessons in `www/lessons`, which the build script converts to JSON, so that they open without the YAML module.
 
-use kubeloupe_formats::Source;
+/// The id and the content of each file, in the order of their numbers.
+pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// A lesson that ships with the app.
-#[derive(PartialEq, Eq, Debug)]
-pub struct BuiltIn {
-    /// The file's name without its number and extension.
-    pub id: &'static str,
-    /// Plain text, in the order of `Lang::ALL`.
-    pub title: [&'static str; 2],
-    /// Plain text, in the order of `Lang::ALL`.
-    pub question: [&'static str; 2],
-    /// The file as JSON, so that it opens without the YAML module.
-    pub json: &'static str,
-}
+/// `BuiltInList` of `web/npm/src/site/compile.ts`.
+pub const LIST: &str = include_str!(concat!(env!("OUT_DIR"), "/lessons.json"));
 
-/// In the order of the files' numbers.
-pub static BUILT_IN: &[BuiltIn] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
-
-/// The lesson with this id.
-pub fn find(id: &str) -> Option<&'static BuiltIn> {
-    BUILT_IN.iter().find(|lesson| lesson.id == id)
-}
-
-impl BuiltIn {
-    /// The input of `Lesson::read`.
-    pub fn source(&self) -> Source<'static> {
-        Source {
-            name: self.id,
-            bytes: self.json.as_bytes(),
-        }
-    }
-}
+/// The figure on the home page.
+pub const HOME: (&str, &str) = ("home", include_str!("../samples/home.json"));

@@ -15,7 +15,6 @@ mod embed;
 mod graph;
 mod hooks;
 mod host;
-mod learn;
 mod lenses;
 mod lessons;
 mod state;

@@ -10,8 +10,8 @@ const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
 const NATIVE: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
 
-/// Measures how figures embedded in an article load over a slow connection. It needs a browser, and runs only when it
-/// is named.
+/// Measures how an article's figures, the app's home page and a lesson load over a slow connection. It needs a browser,
+/// and runs only when it is named.
 const FIGURES: &str = "figures";
 
 /// Opens the largest cluster in a browser tab, and runs only when it is named.
@@ -46,7 +46,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         process::run(cargo.args(["--bin", "bench", "--"]).args(native))?;
     }
     if names.contains(&FIGURES) {
-        dist::package(workspace, Profile::Optimised)?;
+        dist::app_and_tarball(workspace)?;
         in_browser(workspace, FIGURES)?;
     }
     if names.contains(&MOTION) {

@@ -1,9 +1,12 @@
 //! Builds what is shipped, and checks its size.
 
-use std::{path::PathBuf, process::Command};
+use std::{
+    path::{Path, PathBuf},
+    process::Command,
+};
 
 use crate::{
-    Outcome, files,
+    Outcome, files, lessons,
     modules::{self, Profile},
     npm,
     process::{self, status},
@@ -20,6 +23,7 @@ const PLAYER_KB: u64 = 2_800;
 const YAML_KB: u64 = 140;
 const WORKER_KB: u64 = 21;
 const FIGURE_KB: u64 = 100;
+const LESSON_KB: u64 = 150;
 
 /// Builds everything that is shipped and prints its size.
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
@@ -43,6 +47,7 @@ pub(crate) fn app_and_tarball(workspace: &Workspace) -> Outcome<PathBuf> {
     site::assemble(
         workspace,
         &bindings,
+        Some(&lessons::precompute(workspace, &bindings, None)?),
         &workspace.path("dist/app"),
         FileNames::Hashed,
     )?;
@@ -94,8 +99,17 @@ fn single_file_app(workspace: &Workspace) -> Outcome {
 
 fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
     let package = workspace.npm_package().join("dist");
-    let mut app = files::list(&workspace.path("dist/app"))?;
+    let site = workspace.path("dist/app");
+    let mut app = files::list(&site)?;
     app.retain(|path| path.is_file());
+    let lessons = site.join("lessons");
+    let page = [
+        named(&site, &["index.html", "app-", "boot-", "icon-"])?,
+        named(&lessons, &["list-"])?,
+    ]
+    .concat();
+    let with_largest = |base: &[PathBuf], files| Outcome::Ok([base, &[sizes::largest(files)?]].concat());
+    let element = ["define.js", "style.css"].map(|file| package.join(file));
     let wasm = package.join("wasm");
     let artifacts = [
         Artifact {
@@ -133,7 +147,22 @@ fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
             ceiling_kb: Some(FIGURE_KB),
         },
         Artifact {
-            name: "hosted app",
+            name: "largest lesson (npm, the element)",
+            files: with_largest(&element, files::list(&package.join("lessons"))?)?,
+            ceiling_kb: Some(LESSON_KB),
+        },
+        Artifact {
+            name: "home page (app)",
+            files: with_largest(&page, named(&lessons, &["home."])?)?,
+            ceiling_kb: Some(LESSON_KB),
+        },
+        Artifact {
+            name: "largest lesson (app)",
+            files: with_largest(&page, files::list(&lessons)?)?,
+            ceiling_kb: Some(LESSON_KB),
+        },
+        Artifact {
+            name: "hosted app without lessons",
             files: app,
             ceiling_kb: None,
         },
@@ -144,4 +173,21 @@ fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
         },
     ];
     sizes::report(&artifacts, encodings)
+}
+
+/// The files in `folder` whose names start with one of `prefixes`. Each prefix must match.
+fn named(folder: &Path, prefixes: &[&str]) -> Outcome<Vec<PathBuf>> {
+    let (all, mut found) = (files::list(folder)?, Vec::new());
+    for prefix in prefixes {
+        let before = found.len();
+        found.extend(
+            all.iter()
+                .filter(|path| files::name(path).starts_with(prefix))
+                .cloned(),
+        );
+        if found.len() == before {
+            return Err(format!("{} has no file {prefix}*", folder.display()));
+        }
+    }
+    Ok(found)
 }

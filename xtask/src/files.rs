@@ -25,6 +25,11 @@ pub(crate) fn list(folder: &Path) -> Outcome<Vec<std::path::PathBuf>> {
     Ok(paths)
 }
 
+/// The last component of a path.
+pub(crate) fn name(path: &Path) -> std::borrow::Cow<'_, str> {
+    path.file_name().unwrap_or_default().to_string_lossy()
+}
+
 /// Empties a folder, or creates it.
 pub(crate) fn recreate_folder(folder: &Path) -> Outcome {
     if folder.exists() {

@@ -15,6 +15,7 @@ mod dist;
 mod files;
 mod fingerprint;
 mod fuzz;
+mod lessons;
 mod limits;
 mod modules;
 mod native;

@@ -11,7 +11,7 @@ use crate::{
     chromium::Chromium,
     conformance,
     context::Context,
-    dist, files, limits,
+    dist, files, lessons, limits,
     modules::{self, Profile},
     npm, process,
     server::Server,
@@ -55,7 +55,9 @@ pub(crate) fn app(context: &Context, tally: &mut Tally) -> Outcome {
         Profile::Optimised => modules::build_all(workspace, Profile::Optimised)?,
     };
     let site = workspace.target().join("site/tested");
-    site::assemble(workspace, &bindings, &site, FileNames::Hashed)?;
+    // One precomputed lesson is enough to test both sources of lessons.
+    let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
+    site::assemble(workspace, &bindings, Some(&lessons), &site, FileNames::Hashed)?;
     let mut tests = test_files(&workspace.browser_tests())?;
     tests.push(workspace.path(APP_COMPAT));
     run(context, &workspace.browser_tests(), &tests, Some(&site), tally)

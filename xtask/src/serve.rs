@@ -69,6 +69,7 @@ fn build(workspace: &Workspace, folder: &Path) -> Outcome {
     site::assemble(
         workspace,
         &modules::build_app(workspace)?,
+        None,
         folder,
         FileNames::Plain,
     )

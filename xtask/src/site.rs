@@ -2,7 +2,7 @@
 
 use std::{
     hash::{DefaultHasher, Hash, Hasher},
-    path::{Path, PathBuf},
+    path::Path,
 };
 
 use crate::{
@@ -50,8 +50,15 @@ impl Site<'_> {
     }
 }
 
-/// Writes `index.html` and its assets to `out`. `bindings` is a folder from [`crate::modules`].
-pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names: FileNames) -> Outcome {
+/// Writes `index.html` and its assets to `out`. `bindings` is a folder from [`crate::modules`], and `lessons` one from
+/// [`crate::lessons`].
+pub(crate) fn assemble(
+    workspace: &Workspace,
+    bindings: &Path,
+    lessons: Option<&Path>,
+    out: &Path,
+    names: FileNames,
+) -> Outcome {
     let page = Page::read(workspace)?;
     recreate_folder(out)?;
     let mut site = Site {
@@ -62,6 +69,12 @@ pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names
     for name in [APP, YAML] {
         for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
             site.add(&file, &read(&bindings.join(&file))?)?;
+        }
+    }
+    if let Some(lessons) = lessons {
+        recreate_folder(&out.join("lessons"))?;
+        for path in files::list(lessons)? {
+            site.add(&format!("lessons/{}", files::name(&path)), &read(&path)?)?;
         }
     }
     // One style sheet takes fewer round trips than several, and compresses better.
@@ -102,17 +115,17 @@ pub(crate) fn assemble(workspace: &Workspace, bindings: &Path, out: &Path, names
     write(&out.join("offline.js"), worker.as_bytes())
 }
 
-/// The source of a service worker that caches the files in `out`. Its version is a hash of them.
+/// The source of a service worker that caches the files in `out`. Its version is a hash of them. It leaves out the folder
+/// of precomputed lessons, which is larger than the module that can compute them.
 fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
     let text = read_text(&workspace.path(SERVICE_WORKER))?;
-    let mut files = files_in(out, "./")?;
-    files.sort();
     let mut hasher = DefaultHasher::new();
     text.hash(&mut hasher);
     let mut names = vec!["./".to_owned()];
-    for (name, path) in files {
+    for path in files::list(out)?.iter().filter(|path| path.is_file()) {
+        let name = format!("./{}", files::name(path));
         name.hash(&mut hasher);
-        read(&path)?.hash(&mut hasher);
+        read(path)?.hash(&mut hasher);
         // Skip index.html, which is already cached as `./`.
         if name != "./index.html" {
             names.push(name);
@@ -124,20 +137,6 @@ fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
         hasher.finish(),
         list.concat()
     ))
-}
-
-/// The relative URL and the path of each file below `folder`, whose own URL is `base`.
-fn files_in(folder: &Path, base: &str) -> Outcome<Vec<(String, PathBuf)>> {
-    let mut found = Vec::new();
-    for path in files::list(folder)? {
-        let url = format!("{base}{}", path.file_name().unwrap_or_default().display());
-        if path.is_dir() {
-            found.extend(files_in(&path, &format!("{url}/"))?);
-        } else {
-            found.push((url, path));
-        }
-    }
-    Ok(found)
 }
 
 /// Copies the modules to `out` under their names in the npm package, and joins the app's style sheets into `player.css`.
@@ -194,7 +193,10 @@ mod tests {
         write(&bindings.join("kubeloupe-www.js"), b"export default 1;").unwrap();
         write(&bindings.join("kubeloupe-yaml_bg.wasm"), b"0").unwrap();
         write(&bindings.join("kubeloupe-yaml.js"), b"export default 1;").unwrap();
-        assemble(&workspace, &bindings, &out, names).unwrap();
+        let lessons = folder.join("lessons");
+        recreate_folder(&lessons).unwrap();
+        write(&lessons.join("a.en.wide.json"), b"{}").unwrap();
+        assemble(&workspace, &bindings, Some(&lessons), &out, names).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
         for line in worker.lines().filter_map(|line| line.strip_prefix("  \"./")) {
@@ -209,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn hosted_app_registers_a_worker_that_caches_all_files() {
+    fn hosted_app_registers_a_worker_that_caches_all_files_but_lessons() {
         let (worker, html) = assembled("hashed", b"1", FileNames::Hashed);
         assert!(worker.contains("\"./\","), "{worker}");
         for part in [
@@ -225,6 +227,10 @@ mod tests {
         // The worker must not cache itself, or it could never be updated.
         assert!(!worker.contains("\"./offline.js\",") && !worker.contains("index.html\","));
         assert!(html.contains("data-offline") && html.contains("\"kubeloupe-www.js\":[\"kubeloupe-www-"));
+        assert!(
+            html.contains("\"lessons/a.en.wide.json\":[\"lessons/a.en.wide-")
+                && !worker.contains("a.en.wide")
+        );
         let version = |worker: &str| worker.lines().next().unwrap_or_default().to_owned();
         let (same, _) = assembled("same", b"1", FileNames::Hashed);
         assert_eq!(version(&worker), version(&same));

@@ -2,13 +2,13 @@ use std::{path::PathBuf, process::Command};
 
 use crate::{Outcome, npm, process};
 
-/// Prints the total size of files in an encoding. Each file is compressed separately, as a server would do.
+/// Prints the size of each file in an encoding. Each file is compressed separately, as a server would do.
 const MEASURE: &str = "\
     const { readFileSync } = require('node:fs'); \
     const { gzipSync, brotliCompressSync } = require('node:zlib'); \
     const [encoding, ...paths] = process.argv.slice(1); \
     const encode = { raw: (bytes) => bytes, gzip: (bytes) => gzipSync(bytes, { level: 9 }), brotli: brotliCompressSync }; \
-    console.log(String(paths.reduce((sum, path) => sum + encode[encoding](readFileSync(path)).length, 0)));";
+    console.log(paths.map((path) => encode[encoding](readFileSync(path)).length).join(' '));";
 
 /// Files that a page loads together.
 pub(crate) struct Artifact {
@@ -40,7 +40,7 @@ pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> Outcome {
     for part in artifacts {
         table += &format!("{:<34}", part.name);
         for &encoding in &columns {
-            let bytes = measure(&part.files, encoding)?;
+            let bytes = measure(&part.files, encoding)?.iter().sum();
             table += &format!("{:>12}", kb(bytes));
             if encoding == "gzip" {
                 violations.extend(part.violation(bytes));
@@ -61,15 +61,27 @@ pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> Outcome {
     ))
 }
 
-fn measure(files: &[PathBuf], encoding: &str) -> Outcome<u64> {
+/// The file that is largest after gzip.
+pub(crate) fn largest(files: Vec<PathBuf>) -> Outcome<PathBuf> {
+    let sizes = measure(&files, "gzip")?;
+    let (_, file) = sizes
+        .into_iter()
+        .zip(files)
+        .max()
+        .ok_or("there are no files to measure")?;
+    Ok(file)
+}
+
+fn measure(files: &[PathBuf], encoding: &str) -> Outcome<Vec<u64>> {
     let printed = process::read(
         Command::new(npm::node()?)
             .args(["-e", MEASURE, "--", encoding])
             .args(files),
     )?;
     printed
-        .trim()
-        .parse()
+        .split_whitespace()
+        .map(str::parse)
+        .collect::<Result<_, _>>()
         .map_err(|_| format!("the {encoding} size of {files:?} is not a number: {printed}"))
 }
 
@@ -79,7 +91,7 @@ fn kb(bytes: u64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Artifact, kb, report};
+    use super::{Artifact, kb, largest, report};
 
     fn part(ceiling_kb: Option<u64>) -> Artifact {
         Artifact {
@@ -93,6 +105,13 @@ mod tests {
     fn kb_is_a_thousand_bytes() {
         assert_eq!(kb(141_000), "141.0");
         assert_eq!(kb(12_345), "12.3");
+    }
+
+    #[test]
+    fn largest_file_is_found_in_any_position() {
+        let [small, large] = ["Cargo.toml", "../Cargo.lock"]
+            .map(|file| std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(file));
+        assert_eq!(largest(vec![small.clone(), large.clone(), small]), Ok(large));
     }
 
     #[test]

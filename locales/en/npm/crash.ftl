@@ -8,5 +8,4 @@ crash_save_report = Save error report
 crash_report = Error report
 crash_privacy = The report describes the error and what was open. It is not sent anywhere.
 crash_too_large = The scenario is too large to restore automatically. Save it, reload the page, and open the saved file.
-crash_start_failed = kubeloupe could not start
 element_all_stopped = All simulations on this page have stopped. The rest of the page is not affected.

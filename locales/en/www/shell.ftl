@@ -1,4 +1,5 @@
 app_tagline = A simulator for Kubernetes controllers
+app_learn = Learn
 app_views = Views
 app_more_options = More options
 app_objects = { $count ->

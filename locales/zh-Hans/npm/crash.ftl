@@ -8,5 +8,4 @@ crash_save_report = 保存错误报告
 crash_report = 错误报告
 crash_privacy = 报告记录了错误以及当时打开的内容，不会发送到任何地方。
 crash_too_large = 场景太大，无法自动恢复。请先保存场景，刷新页面后再打开保存的文件。
-crash_start_failed = kubeloupe 无法启动
 element_all_stopped = 此页面上的所有模拟都已停止，页面的其他部分不受影响。

@@ -1,4 +1,5 @@
 app_tagline = Kubernetes 控制器模拟器
+app_learn = 学习
 app_views = 视图
 app_more_options = 更多选项
 app_objects = { $count } 个对象

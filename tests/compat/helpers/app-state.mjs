@@ -74,7 +74,8 @@ const hashState = (page) =>
 
 const lessonState = (page) =>
   page.evaluate(() => {
-    const { page, pages } = document.querySelector(".lesson")?.dataset ?? {};
+    const { page, pages } =
+      document.querySelector(".lesson-screen .player-host")?.shadowRoot.querySelector(".loupe-player").dataset ?? {};
     return { page: Number(page), pages: Number(pages) };
   });
 
@@ -86,7 +87,7 @@ const lessonListState = (page) =>
 /** The screen that is shown: `home`, `lessons`, `lesson`, or the name of a view. */
 export const screenName = (page) =>
   page.evaluate(() => {
-    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson" };
+    const screens = { home: ".home", lessons: ".lesson-list", lesson: ".lesson-screen" };
     const [name] = Object.entries(screens).find(([, selector]) => document.querySelector(selector) !== null) ?? [];
     return name ?? document.querySelector('.lenses [aria-current="page"]')?.hash.slice("#/".length);
   });

@@ -9,9 +9,13 @@ export const WORKBENCH = "#/deletion";
 
 /**
  * Opens the app, by default at the workbench. The test fails if the page throws, logs an error other than an `expected`
- * one, or sends a request to another origin.
+ * one, or sends a request to another origin. `before` receives the page while it is still blank.
  */
-export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/`, expected, ...context } = {}) {
+export async function openApp(
+  browser,
+  t,
+  { hash = WORKBENCH, url = `${APP_URL}/`, expected, before, ...context } = {},
+) {
   // The service worker would slow down every page. offline.test.mjs covers it.
   const page = await (await browser.newContext({ serviceWorkers: "block", ...context })).newPage();
   const faults = [];
@@ -31,6 +35,7 @@ export async function openApp(browser, t, { hash = WORKBENCH, url = `${APP_URL}/
     await page.context().close();
     assert.deepEqual(faults, []);
   });
+  await before?.(page);
   await page.goto(`${url}${hash}`, { waitUntil: "load" });
   return page;
 }

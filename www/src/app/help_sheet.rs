@@ -1,5 +1,5 @@
 use crate::components::SheetFrame;
-use crate::state::{Lens, Screen};
+use crate::state::Lens;
 use crate::store::{ShellState, use_shell, use_stores};
 use crate::ui::{Glossary, use_lang};
 use yew::prelude::*;
@@ -23,10 +23,10 @@ pub fn HelpSheet() -> Html {
 
 fn shortcuts(shell: &ShellState, is_page: bool) -> Vec<(&'static str, &'static str)> {
     let lang = shell.language;
-    let is_workbench = shell.screen == Screen::Workbench;
+    let is_workbench = !shell.covered;
     let is_deletion = shell.shows(Lens::Deletion);
     let has_playback = is_workbench && shell.lens != Lens::Hash;
-    let has_steps = has_playback || shell.screen == Screen::Lesson;
+    let has_steps = has_playback || shell.covered;
     let all = [
         (has_playback, "Space", tr!(lang, help_play)),
         (has_steps, "← →", tr!(lang, help_step)),

@@ -1,7 +1,7 @@
 //! The items of the top bar's menus.
 
 use crate::cluster::Sample;
-use crate::state::{Lens, Screen, Sheet, Theme};
+use crate::state::{Lens, Sheet, Theme};
 use crate::store::{ClusterState, DrawingState, ShellState, Stores};
 use crate::ui::MenuItem;
 use kubeloupe_formats::text::Lang;
@@ -83,7 +83,7 @@ pub(super) fn preference_items(stores: &Stores, shell: &ShellState) -> Html {
     ];
     html! {
         <>
-            if is_page && matches!(shell.screen, Screen::Workbench | Screen::Lesson) {
+            if is_page {
                 <MenuItem label={tr!(lang, present_start)} note={html! { <kbd aria-hidden="true">{"P"}</kbd> }} on_select={on_select(stores, Rc::new(|stores| stores.shell.set_presenting(true)))} />
             }
             {sheet_item(stores, tr!(lang, help_title), String::new(), Sheet::Help)}

@@ -1,7 +1,7 @@
 //! The shell around the lenses: the top bar, sheets and start-up.
 
+mod bridge;
 mod controller_picker;
-mod element_bridge;
 mod embed_panel;
 mod export_rows;
 mod help_sheet;
@@ -19,6 +19,6 @@ mod source_lists;
 mod top_bar;
 mod version_sheet;
 
-pub use element_bridge::ElementBridge;
+pub use bridge::Bridge;
 pub use open_request::OpenRequest;
 pub use root::{App, Props as AppProps};

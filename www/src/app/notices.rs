@@ -1,6 +1,5 @@
 //! The messages that appear over the top of the stage.
 
-use crate::state::Screen;
 use crate::store::{use_busy, use_shell, use_stores};
 use crate::ui::{Icon, Progress, Shape, use_lang};
 use yew::prelude::*;
@@ -8,7 +7,7 @@ use yew::prelude::*;
 #[component]
 pub fn BusyNotice() -> Html {
     let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
-    let busy = use_busy().filter(|_| shell.screen == Screen::Workbench);
+    let busy = use_busy().filter(|_| !shell.covered);
     html! {
         <Progress label={busy.map(|busy| busy.label(lang))} fraction={busy.and_then(|busy| busy.share())} on_cancel={move |_| stores.cancel()} />
     }

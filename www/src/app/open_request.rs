@@ -1,7 +1,7 @@
-use crate::browser::address;
 use crate::cluster::Sample;
-use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, Screen, SharedCluster};
+use crate::state::{ExampleScenario, Inputs, LensState, ScenarioSource, SharedCluster};
 use crate::store::Stores;
+use serde_json::Value;
 use std::rc::Rc;
 
 /// The content that a page or an element opens.
@@ -27,9 +27,7 @@ impl OpenRequest {
         match self {
             OpenRequest::Address => {
                 stores.open_page();
-                if stores.shell.state().screen == Screen::Lesson {
-                    stores.open_route(&address());
-                }
+                stores.shell.notify_host("ready", Value::Null);
             }
             OpenRequest::Nothing => {}
             OpenRequest::Sample(sample) => {
@@ -38,9 +36,7 @@ impl OpenRequest {
             }
             OpenRequest::Example(example) => stores.open_example(*example),
             OpenRequest::Link(link) => {
-                if !stores.open_route(link) {
-                    stores.open_link(link);
-                }
+                stores.open_link(link);
             }
             OpenRequest::Rescued(content) => {
                 if let Some(shared) = SharedCluster::of_content(content) {

@@ -1,4 +1,4 @@
-use super::element_bridge::{ElementBridge, ElementEvents};
+use super::bridge::{Bridge, ElementEvents};
 use super::open_request::OpenRequest;
 use super::screens::Screens;
 use crate::crash::{self, Checkpoint};
@@ -13,8 +13,7 @@ pub struct Props {
     pub host: Host,
     /// Carried out on mount, and whenever it changes.
     pub request: OpenRequest,
-    /// `None` unless the host is an element.
-    pub bridge: Option<ElementBridge>,
+    pub bridge: Bridge,
 }
 
 /// Provides the stores and the language.
@@ -29,11 +28,12 @@ pub fn App(
     let stores = use_new_stores(host);
     let shell = stores.shell.state();
     use_theme(host, shell.theme, shell.language);
+    use_memo((), |()| bridge.connect(&stores));
     html! {
         <ContextProvider<Stores> context={stores}>
             <ContextProvider<Lang> context={shell.language}>
-                if let Some(bridge) = bridge.clone() {
-                    <ElementEvents {bridge} />
+                if !host.is_page() {
+                    <ElementEvents bridge={bridge.clone()} />
                 }
                 <CrashCheckpoints />
                 <Screens request={request.clone()} />

@@ -12,10 +12,9 @@ use super::version_sheet::VersionSheet;
 use crate::components::SourceNameListener;
 use crate::hooks::{use_address, use_drop, use_keys};
 use crate::host::Controls;
-use crate::learn::{Home, LessonList, LessonPlayer};
 use crate::lenses::deletion::DeletionLens;
 use crate::lenses::{ExpectationsLens, HashLens, NodesLens};
-use crate::state::{Lens, Screen, Sheet};
+use crate::state::{Lens, Sheet};
 use crate::store::{use_shell, use_stores};
 use crate::ui::use_lang;
 use yew::prelude::*;
@@ -25,7 +24,7 @@ pub struct Props {
     pub request: OpenRequest,
 }
 
-/// The top bar, the current screen, and the sheet and notices over it. A visited lens stays mounted.
+/// The top bar, the current lens, and the sheet and notices over it. A visited lens stays mounted.
 #[component]
 pub fn Screens(props: &Props) -> Html {
     let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
@@ -49,35 +48,24 @@ pub fn Screens(props: &Props) -> Html {
         .host()
         .options()
         .map_or(Controls::Full, |options| options.controls);
-    let is_workbench = shell.screen == Screen::Workbench;
     // Deletion is mounted with the workbench, whichever lens is shown.
     let was_workbench = use_mut_ref(|| false);
-    *was_workbench.borrow_mut() |= is_workbench;
-    let can_return = is_workbench && shell.lesson.is_some() && !stores.host().is_page();
+    *was_workbench.borrow_mut() |= !shell.covered;
     let (visited, hidden) = (
         |lens: Lens| shell.visited[lens as usize],
         |lens: Lens| !shell.shows(lens),
     );
     html! {
         <div
-            class="app"
+            class={if shell.covered { "overlays" } else { "app" }}
             data-controls={controls.name()}
             data-read-only={matches!(controls, Controls::Steps | Controls::None).then_some("")}
-            data-screen={shell.screen.name()}
+            data-screen="workbench"
             data-presenting={shell.presenting.then_some("")}
             data-revealed={shell.revealed.then_some("")}
         >
-            if can_return {
-                <button type="button" class="lesson-return" onclick={move |_| stores.shell.show_screen(Screen::Lesson)}>{tr!(lang, learn_return)}</button>
-            }
-            <TopBar {source_name} />
-            if shell.screen == Screen::Home {
-                <Home />
-            } else if shell.screen == Screen::LessonList {
-                <LessonList />
-            }
-            if let Some(open) = &shell.lesson {
-                <LessonPlayer key={open.id.as_str()} open={open.clone()} hidden={shell.screen != Screen::Lesson} />
+            if !shell.covered {
+                <TopBar {source_name} />
             }
             <ContextProvider<SourceNameListener> context={on_source_name}>
                 if *was_workbench.borrow() {

@@ -1,5 +1,5 @@
 use super::menus::{preference_items, source_items, view_items};
-use crate::state::{LEARN_ROUTE, Lens, Screen, Sheet};
+use crate::state::{LEARN_ROUTE, Lens, Sheet};
 use crate::store::{DrawingState, DrawingStorage, Stores, use_cluster, use_drawing, use_shell, use_stores};
 use crate::ui::{Icon, MenuButton, Shape, use_lang};
 use kubeloupe_formats::text::Lang;
@@ -16,7 +16,7 @@ pub struct Props {
 pub fn TopBar(props: &Props) -> Html {
     let (lang, stores, shell) = (use_lang(), use_stores(), use_shell());
     let (cluster, drawing) = (use_cluster(), use_drawing());
-    let (is_page, is_workbench) = (stores.host().is_page(), shell.screen == Screen::Workbench);
+    let is_page = stores.host().is_page();
     let source_name = match (&props.source_name, &cluster.source) {
         (Some(name), _) => name.clone(),
         (None, _) if drawing.current.is_some() => tr!(lang, source_drawing).to_owned(),
@@ -44,38 +44,28 @@ pub fn TopBar(props: &Props) -> Html {
         html! {
             <>
                 <div class="top-start">
-                    <@{if is_workbench { "h1" } else { "p" }} class="brand" title={tr!(lang, app_tagline)}>
+                    <h1 class="brand" title={tr!(lang, app_tagline)}>
                         <a href="#/">{logo()}{"kubeloupe"}</a>
-                    </@>
-                    if shell.screen != Screen::Home {
-                        <a href={LEARN_ROUTE}>{tr!(lang, learn_title)}</a>
-                    }
-                    if is_workbench {
-                        <MenuButton class="source" label={source_name.clone()}>{sources}</MenuButton>
-                        if is_edited && props.source_name.is_none() {
-                            {storage_status(&drawing, lang)}
-                        }
-                    } else {
-                        <a href={format!("#/{}", shell.lens.slug())}>{tr!(lang, learn_workbench)}</a>
+                    </h1>
+                    <a href={LEARN_ROUTE}>{tr!(lang, app_learn)}</a>
+                    <MenuButton class="source" label={source_name.clone()}>{sources}</MenuButton>
+                    if is_edited && props.source_name.is_none() {
+                        {storage_status(&drawing, lang)}
                     }
                 </div>
-                if is_workbench {
-                    <nav class="lenses" aria-label={tr!(lang, app_views)}>
-                        for lens in Lens::ALL {
-                            {lens_tab(&stores, lens, lens == shell.lens)}
-                        }
-                    </nav>
-                }
+                <nav class="lenses" aria-label={tr!(lang, app_views)}>
+                    for lens in Lens::ALL {
+                        {lens_tab(&stores, lens, lens == shell.lens)}
+                    }
+                </nav>
                 <div class="top-end">
                     if shell.presenting {
                         <button type="button" class="ghost reveal-button" aria-pressed={shell.revealed.to_string()}
                             onclick={on_click(|stores| stores.shell.set_revealed(!stores.shell.state().revealed))}>{tr!(lang, present_reveal)}</button>
                         <button type="button" class="ghost" onclick={on_click(|stores| stores.shell.set_presenting(false))}>{tr!(lang, present_stop)}</button>
                     } else {
-                        if is_workbench {
-                            <button type="button" class="ghost" aria-haspopup="dialog" aria-expanded={(shell.sheet == Some(Sheet::Share)).to_string()}
-                                onclick={on_click(|stores| stores.shell.toggle_sheet(Sheet::Share))}>{tr!(lang, share_title)}</button>
-                        }
+                        <button type="button" class="ghost" aria-haspopup="dialog" aria-expanded={(shell.sheet == Some(Sheet::Share)).to_string()}
+                            onclick={on_click(|stores| stores.shell.toggle_sheet(Sheet::Share))}>{tr!(lang, share_title)}</button>
                         {more_menu(Html::default())}
                     }
                 </div>
@@ -95,7 +85,6 @@ pub fn TopBar(props: &Props) -> Html {
     html! {
         <@{if is_page { "header" } else { "div" }}
             class="top"
-            hidden={!is_page && !is_workbench}
             data-source={source_name}
             data-objects={cluster.source.as_ref().map(|source| source.catalog.object_count().to_string())}
             data-kubernetes={format!("1.{}", cluster.minor)}

@@ -1,7 +1,7 @@
 //! Collects the files of a drop, a file picker or the clipboard, with the CLI's rules for folders.
 
 use super::blobs::read_range;
-use crate::state::{Input, Inputs};
+use crate::state::{Input, Inputs, is_course_list};
 use js_sys::{Array, Promise, Reflect};
 use kubeloupe_formats::dump::FileSkipReason;
 use kubeloupe_formats::input::is_dump_file;
@@ -72,7 +72,7 @@ impl FileSelection {
         selection
     }
 
-    /// Reads small files, and a scenario with its files. All others are left to be streamed.
+    /// Reads small files, and a scenario or a course with its files. All others are left to be streamed.
     pub async fn gather(self) -> Gathered {
         let mut inputs = Inputs {
             skipped: self.skipped.clone(),
@@ -96,7 +96,9 @@ impl FileSelection {
             }
             inputs.files.push(input);
         }
-        if inputs.files.iter().any(|file| file.blob.is_some()) && inputs.scenario().is_some() {
+        if inputs.files.iter().any(|file| file.blob.is_some())
+            && (inputs.scenario().is_some() || inputs.files.iter().any(is_course_list))
+        {
             for file in &mut inputs.files {
                 load(file).await;
             }
@@ -137,8 +139,8 @@ async fn may_be_scenario(blob: &Blob) -> bool {
 
 /// The content of a drop. It must be taken during the event, after which the browser withdraws it.
 pub struct Dropped {
-    entries: Vec<FileSystemEntry>,
-    files: Vec<File>,
+    pub entries: Vec<FileSystemEntry>,
+    pub files: Vec<File>,
 }
 
 impl Dropped {

@@ -1,10 +1,9 @@
 use super::requests;
 use super::slot::{Props as SlotProps, Slot};
-use crate::app::{App, AppProps, ElementBridge, OpenRequest};
+use crate::app::{AppProps, Bridge, OpenRequest};
 use crate::cluster::Sample;
 use crate::host::{Controls, ElementOptions, Host};
-use crate::lessons;
-use crate::state::{ExampleScenario, LEARN_ROUTE, Lens, LensSource, Theme};
+use crate::state::{ExampleScenario, Lens, LensSource, Theme};
 use crate::store::Stores;
 use crate::ui::StepCommand;
 use js_sys::Function;
@@ -15,32 +14,12 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::Element;
 use yew::AppHandle;
 
-/// Starts the app on its own page.
-#[wasm_bindgen(js_name = startPage)]
-pub fn start_page() {
-    yew::Renderer::<App>::with_props(AppProps {
-        host: Host::page(),
-        request: OpenRequest::Address,
-        bridge: None,
-    })
-    .render();
-}
-
 /// The names of the built-in clusters and scenarios.
 #[wasm_bindgen(js_name = sampleNames)]
 pub fn sample_names() -> Vec<String> {
     let clusters = Sample::ALL.iter().map(|sample| sample.slug);
     let scenarios = Example::ALL.iter().map(|example| example.name);
     clusters.chain(scenarios).map(str::to_owned).collect()
-}
-
-/// The ids of the built-in lessons.
-#[wasm_bindgen(js_name = lessonNames)]
-pub fn lesson_names() -> Vec<String> {
-    lessons::BUILT_IN
-        .iter()
-        .map(|lesson| lesson.id.to_owned())
-        .collect()
 }
 
 /// A container in a shadow tree, in which apps run one after another. It cannot be destroyed, so callers reuse it.
@@ -51,7 +30,7 @@ pub struct Player {
     id: u32,
     /// The number of apps that have been started.
     generation: u32,
-    app: Option<(Host, ElementBridge)>,
+    app: Option<(Host, Bridge)>,
 }
 
 thread_local! {
@@ -92,7 +71,7 @@ impl Player {
         };
         self.app = Some((
             Host::element(self.root.clone(), self.id, options),
-            ElementBridge::new(on_event),
+            Bridge::new(on_event),
         ));
         self.open(OpenRequest::Nothing);
     }
@@ -112,16 +91,6 @@ impl Player {
         let request = sample.or_else(|| ExampleScenario::of_slug(name).map(OpenRequest::Example));
         let request = request.or_else(|| Some(requests::example(Example::find(name)?, self.lens())));
         request.map(|request| self.open(request)).is_some()
-    }
-
-    /// Opens one of `lessonNames`. Returns whether it exists.
-    #[wasm_bindgen(js_name = openLesson)]
-    pub fn open_lesson(&mut self, id: &str) -> bool {
-        let exists = lessons::find(id).is_some();
-        if exists {
-            self.open_link(&format!("{LEARN_ROUTE}/{id}"));
-        }
-        exists
     }
 
     /// Opens a dump or a scenario.
@@ -171,7 +140,7 @@ impl Player {
             let app = AppProps {
                 host,
                 request,
-                bridge: Some(bridge),
+                bridge,
             };
             self.slot.update(SlotProps {
                 app: Some(app),
@@ -256,7 +225,7 @@ impl Player {
     }
 }
 
-fn parse_theme(name: &str) -> Theme {
+pub(super) fn parse_theme(name: &str) -> Theme {
     match name {
         "light" => Theme::Light,
         "dark" => Theme::Dark,

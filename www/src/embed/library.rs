@@ -1,13 +1,32 @@
 //! The built-in lessons, and links to lesson files.
 
 use crate::lessons;
-use crate::state::unpack_text;
+use crate::state::{LEARN_ROUTE, pack_link, unpack_text};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The file of a built-in lesson, as JSON.
+/// The ids of the built-in lessons.
+#[wasm_bindgen(js_name = lessonNames)]
+pub fn lesson_names() -> Vec<String> {
+    lessons::FILES.iter().map(|&(id, _)| id.to_owned()).collect()
+}
+
+/// The id, title and question of each built-in lesson, as JSON.
+#[wasm_bindgen(js_name = lessonList)]
+pub fn lesson_list() -> String {
+    lessons::LIST.to_owned()
+}
+
+/// The file of a built-in lesson, or of the home page's figure for `home`, as JSON.
 #[wasm_bindgen(js_name = lessonSource)]
 pub fn lesson_source(id: &str) -> Option<String> {
-    lessons::find(id).map(|lesson| lesson.json.to_owned())
+    let mut files = lessons::FILES.iter().chain([&lessons::HOME]);
+    files.find(|file| file.0 == id).map(|file| file.1.to_owned())
+}
+
+/// The URL fragment that opens a lesson file, unless the file is too large for one.
+#[wasm_bindgen(js_name = packLesson)]
+pub fn pack_lesson(text: &str) -> Option<String> {
+    pack_link(&format!("{LEARN_ROUTE}/file/"), text).ok()
 }
 
 /// The file in a link, given what follows `#/learn/file/`.

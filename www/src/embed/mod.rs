@@ -4,5 +4,6 @@ mod exports;
 mod figure;
 mod lesson;
 mod library;
+mod page;
 mod requests;
 mod slot;

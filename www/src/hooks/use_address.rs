@@ -1,12 +1,12 @@
 //! Routing by URL fragment.
 
 use crate::browser::{address, addressed_lens};
-use crate::state::Screen;
+use crate::state::is_site_route;
 use crate::store::{use_shell, use_stores};
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-/// Keeps the page's address in step with the screen and the lens. An element does not use the address.
+/// Keeps the page's address in step with the lens. An element does not use the address.
 #[hook]
 pub fn use_address() {
     let (stores, shell) = (use_stores(), use_shell());
@@ -15,8 +15,8 @@ pub fn use_address() {
         let listener = web_sys::window().filter(|_| is_page).map(|window| {
             EventListener::new(&window, "hashchange", move |_| {
                 let fragment = address();
-                if stores.open_route(&fragment) {
-                    return;
+                if is_site_route(&fragment) {
+                    return stores.shell.set_covered(true);
                 }
                 match addressed_lens() {
                     Some(lens) if !stores.shell.state().shows(lens) => stores.shell.show_lens(lens),
@@ -27,10 +27,10 @@ pub fn use_address() {
         });
         move || drop(listener)
     });
-    let shown = (shell.screen, shell.lens, shell.lesson.clone());
-    let address_at_render = use_memo(shown.clone(), |_| address());
-    use_effect_with(shown, move |(screen, lens, lesson)| {
-        let Some(window) = web_sys::window().filter(|_| is_page) else {
+    let shown = (shell.covered, shell.lens);
+    let address_at_render = use_memo(shown, |_| address());
+    use_effect_with(shown, move |&(covered, lens)| {
+        let Some(window) = web_sys::window().filter(|_| is_page && !covered) else {
             return;
         };
         let fragment = address();
@@ -38,20 +38,10 @@ pub fn use_address() {
         if fragment != *address_at_render {
             return;
         }
-        // A link to the same lens is left alone. The other screens are only reached through the address.
-        let route = match (screen, lesson) {
-            (Screen::Workbench, _)
-                if Screen::from_fragment(&fragment) != *screen
-                    || *lens != addressed_lens().unwrap_or_default() =>
-            {
-                format!("#/{}", lens.slug())
-            }
-            (Screen::Lesson, Some(lesson)) if fragment.trim_end_matches('/') != lesson.route => {
-                lesson.route.clone()
-            }
-            _ => return,
-        };
-        // Only an invalid URL is refused.
-        let _ = window.location().set_hash(&route);
+        // A link to the same lens is left alone.
+        if is_site_route(&fragment) || lens != addressed_lens().unwrap_or_default() {
+            // Only an invalid URL is refused.
+            let _ = window.location().set_hash(&format!("#/{}", lens.slug()));
+        }
     });
 }

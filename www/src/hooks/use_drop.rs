@@ -6,10 +6,11 @@ use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{ClipboardEvent, DragEvent, Element, EventTarget, FileList, Node};
+use web_sys::{ClipboardEvent, DragEvent, Element, FileList, Node};
 use yew::prelude::*;
 
-/// Opens what is dropped anywhere, or pasted outside a text field. Returns whether a drag is over the app.
+/// Opens what is dropped on an element, or pasted outside a text field. Returns whether a drag is over it. A page's
+/// script listens by itself, because files can arrive before this module.
 #[hook]
 pub fn use_drop(pasted_name: &'static str) -> bool {
     let stores = use_stores();
@@ -17,7 +18,7 @@ pub fn use_drop(pasted_name: &'static str) -> bool {
     {
         let over = over.clone();
         use_effect_with(pasted_name, move |&pasted_name| {
-            let target = stores.host().event_target();
+            let target = stores.host().root().filter(|_| !stores.host().is_page());
             let listeners = target.map(|target| listen(&target, &stores, &over, pasted_name));
             move || drop(listeners)
         });
@@ -26,14 +27,13 @@ pub fn use_drop(pasted_name: &'static str) -> bool {
 }
 
 fn listen(
-    target: &EventTarget,
+    target: &Element,
     stores: &Stores,
     over: &UseStateHandle<bool>,
     pasted_name: &'static str,
 ) -> [EventListener; 4] {
     let options = EventListenerOptions::enable_prevent_default;
-    // For a page, this is the window, which is not a node and contains everything.
-    let ground: Option<Node> = target.dyn_ref().cloned();
+    let root = target.clone();
     let (entering, leaving, dropping) = (over.setter(), over.setter(), over.setter());
     let (dropped, pasted) = (stores.clone(), stores.clone());
     [
@@ -46,11 +46,7 @@ fn listen(
                 .dyn_ref::<DragEvent>()
                 .and_then(|event| event.related_target());
             let entered: Option<Node> = entered.and_then(|target| target.dyn_into().ok());
-            if !entered.is_some_and(|entered| {
-                ground
-                    .as_ref()
-                    .is_none_or(|ground| ground.contains(Some(&entered)))
-            }) {
+            if !root.contains(entered.as_ref()) {
                 leaving.set(false);
             }
         }),
@@ -59,8 +55,7 @@ fn listen(
             dropping.set(false);
             let transfer = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
             let Some(transfer) = transfer else { return };
-            let (stores, held) = (dropped.clone(), Dropped::of(&transfer));
-            spawn_local(async move { stores.receive(held.select().await.gather().await) });
+            open_dropped(&dropped, Dropped::of(&transfer));
         }),
         EventListener::new(target, "paste", move |event| {
             let in_field = event
@@ -77,6 +72,12 @@ fn listen(
             }
         }),
     ]
+}
+
+/// Passes a drop to the lens that wants it, or opens it.
+pub fn open_dropped(stores: &Stores, dropped: Dropped) {
+    let stores = stores.clone();
+    spawn_local(async move { stores.receive(dropped.select().await.gather().await) });
 }
 
 /// Opens the files of a picker together.

@@ -1,6 +1,6 @@
 //! Keyboard shortcuts. The focused control gets each key first.
 
-use crate::state::{Screen, Sheet};
+use crate::state::Sheet;
 use crate::store::{Stores, use_stores};
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, JSON, Reflect};
@@ -94,12 +94,12 @@ fn is_typing(event: &KeyboardEvent) -> bool {
 fn press(stores: &Stores, event: &KeyboardEvent) -> bool {
     let (shell, state) = (&stores.shell, stores.shell.state());
     match event.key().as_str() {
-        "o" | "O" => shell.toggle_sheet(Sheet::Open),
         "Escape" if state.sheet.is_some() => shell.set_sheet(None),
         "Escape" if state.problem.is_some() => shell.clear_problem(),
+        _ if state.covered => return false,
         "Escape" if state.presenting => shell.set_presenting(false),
         "p" | "P" if stores.host().is_page() => shell.set_presenting(!state.presenting),
-        _ if state.screen != Screen::Workbench => return false,
+        "o" | "O" => shell.toggle_sheet(Sheet::Open),
         "s" | "S" => shell.toggle_sheet(Sheet::Share),
         "?" => shell.toggle_sheet(Sheet::Help),
         "[" => shell.show_lens(state.lens.adjacent(false)),

@@ -9,8 +9,8 @@ mod input;
 mod progress;
 mod recorder;
 mod scenario;
-mod screen;
 mod share;
+mod shell;
 #[cfg(test)]
 mod tests;
 mod user_action;
@@ -25,17 +25,19 @@ pub use draw::{
 };
 pub use findings::{IndexedFindings, mark_of};
 pub use frame::{Frame, call_detail};
-pub use input::{DetectedScenario, DumpParser, FILE_TYPES, Input, Inputs, ParsedDump, is_scenario};
+pub use input::{
+    DetectedScenario, DumpParser, FILE_TYPES, Input, Inputs, ParsedDump, is_course_list, is_scenario,
+};
 pub use kubeloupe_engine::Lens;
 pub use progress::Busy;
 pub use scenario::{ExampleScenario, OpenScenario, ScenarioPreview, ScenarioSource};
-pub use screen::{LEARN_ROUTE, LESSON_FILE_ROUTE, OpenLesson, Screen, Sheet, Theme};
 pub use share::{
     LensExports, LensRequest, LensSource, LensState, LinkError, SavedState, SavedStep, SharedCluster,
     SharedPosition, checksum, mermaid, pack_link, scenario, unpack_text,
 };
 #[cfg(test)]
 pub use share::{link, read_link};
+pub use shell::{LEARN_ROUTE, Sheet, Theme, is_site_route};
 #[cfg(test)]
 pub use tests::opened_sample;
 pub use user_action::UserAction;

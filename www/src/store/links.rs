@@ -4,7 +4,7 @@ use super::Stores;
 use super::open::ScenarioStart;
 use crate::browser::{load_yaml, needs_yaml, page_url};
 use crate::cluster::Sample;
-use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource, Screen};
+use crate::state::{Lens, LensSource, LensState, LinkError, SavedState, ScenarioSource, is_site_route};
 use kubeloupe_formats::scenario::Scenario;
 use std::sync::Arc;
 use wasm_bindgen_futures::spawn_local;
@@ -154,7 +154,5 @@ pub(super) fn can_play(lens: Lens, file: &ScenarioSource, scenario: &Scenario) -
 fn is_unknown_route(fragment: &str) -> bool {
     let id = fragment.strip_prefix('#').unwrap_or_default();
     let element = || web_sys::window()?.document()?.get_element_by_id(id);
-    Screen::from_fragment(fragment) == Screen::Workbench
-        && Lens::from_fragment(fragment).is_none()
-        && element().is_none()
+    !is_site_route(fragment) && Lens::from_fragment(fragment).is_none() && element().is_none()
 }

@@ -14,7 +14,6 @@ mod export;
 mod forecast;
 mod hooks;
 mod lenses;
-mod lessons;
 mod links;
 mod live_cluster;
 mod loader;

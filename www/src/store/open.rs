@@ -50,6 +50,12 @@ impl Stores {
         );
     }
 
+    /// Shows a lens, and plays a scenario from its start.
+    pub fn open_in_lens(&self, lens: Lens, file: ScenarioSource) {
+        self.shell.show_lens(lens);
+        self.open_scenario(file, ScenarioStart::InLens(None));
+    }
+
     /// Opens a scenario. A lens other than Deletion starts in `state`.
     pub fn open_scenario_in(&self, file: ScenarioSource, state: LensState) {
         self.open_scenario(file, ScenarioStart::InLens(Some(state)));
@@ -70,7 +76,11 @@ impl Stores {
     /// Passes dropped or pasted files to the lens that wants them, or opens them.
     pub fn receive(&self, gathered: Gathered) {
         match self.lenses.drop_receiver() {
-            Some(receiver) if !gathered.inputs.files.iter().any(is_scenario) => receiver(gathered.inputs),
+            Some(receiver)
+                if !gathered.inputs.files.iter().any(is_scenario) && gathered.inputs.lessons().is_none() =>
+            {
+                receiver(gathered.inputs)
+            }
             _ => self.open_gathered(gathered),
         }
     }
@@ -95,13 +105,15 @@ impl Stores {
         if wants_yaml(inputs.files.iter().map(|file| &*file.bytes)) {
             return self.after_yaml(Box::new(|stores| stores.open_inputs(inputs, origin)));
         }
+        if let Some(files) = inputs.lessons() {
+            self.dismiss_overlays();
+            return self.shell.notify_host("lessons", files);
+        }
         match inputs.scenario() {
             Some(DetectedScenario::Deletion(shared)) => self.open_shared(*shared),
             Some(DetectedScenario::Played(file)) => {
-                if !self.open_lesson_file(&file) {
-                    self.shell.enter_workbench();
-                    self.open_scenario(file, ScenarioStart::InLens(None));
-                }
+                self.shell.enter_workbench();
+                self.open_scenario(file, ScenarioStart::InLens(None));
             }
             None => {
                 self.shell.enter_workbench();

@@ -1,13 +1,15 @@
 //! What surrounds the lenses: language, theme, navigation, the open sheet, problems and progress.
 
-use super::drawing::open_drawing;
 use super::observable::Observable;
 use crate::browser::{address, addressed_lens, behind_proxy, store_setting, stored_setting};
 use crate::host::Host;
-use crate::state::{Busy, Lens, OpenLesson, Screen, Sheet, Theme};
+use crate::state::{Busy, Lens, Sheet, Theme, is_site_route};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
+use serde_json::Value;
+use std::cell::RefCell;
 use std::rc::Rc;
+use yew::Callback;
 
 // Each setting has its own key and is written only when it changes, so that other tabs do not reset it.
 const THEME_KEY: &str = "kubeloupe.theme";
@@ -24,12 +26,11 @@ const THEME_NAMES: [(Theme, &str); 3] = [
 pub struct ShellState {
     pub language: Lang,
     pub theme: Theme,
-    pub screen: Screen,
+    /// The page shows its home screen or a lesson, and of the workbench only sheets and errors.
+    pub covered: bool,
     pub lens: Lens,
     /// The lenses that are mounted. They keep their state while they are hidden.
     pub visited: [bool; Lens::ALL.len()],
-    /// The last lesson that was opened. It stays open behind other screens.
-    pub lesson: Option<Rc<OpenLesson>>,
     pub presenting: bool,
     /// Whether the presenter has revealed the outcomes.
     pub revealed: bool,
@@ -41,7 +42,7 @@ pub struct ShellState {
 impl ShellState {
     /// Whether a lens is visible.
     pub fn shows(&self, lens: Lens) -> bool {
-        self.screen == Screen::Workbench && self.lens == lens
+        !self.covered && self.lens == lens
     }
 }
 
@@ -57,6 +58,8 @@ pub struct ShellStore {
     pub(super) host: Host,
     pub(super) state: Observable<ShellState>,
     pub(super) progress: Observable<[Option<Busy>; 3]>,
+    /// Receives the name and detail of each event for the host.
+    pub on_event: RefCell<Callback<(&'static str, Value)>>,
 }
 
 impl ShellStore {
@@ -73,14 +76,9 @@ impl ShellStore {
         let state = ShellState {
             language: language.unwrap_or_else(browser_language),
             theme,
-            screen: if host.is_page() {
-                first_screen()
-            } else {
-                Screen::Workbench
-            },
+            covered: host.is_page() && is_site_route(&address()),
             lens,
             visited: Lens::ALL.map(|one| one == lens),
-            lesson: None,
             presenting: false,
             revealed: false,
             problem: None,
@@ -91,6 +89,7 @@ impl ShellStore {
             host: host.clone(),
             state: Observable::new(state),
             progress: Observable::default(),
+            on_event: RefCell::default(),
         }
     }
 
@@ -112,10 +111,10 @@ impl ShellStore {
         self.remember(THEME_KEY, THEME_NAMES[theme as usize].1);
     }
 
-    pub fn show_screen(&self, screen: Screen) {
+    pub fn set_covered(&self, covered: bool) {
         self.state.update(|state| {
-            state.problem.take_if(|_| screen != state.screen);
-            (state.screen, state.sheet) = (screen, None);
+            state.problem.take_if(|_| covered != state.covered);
+            (state.covered, state.sheet) = (covered, None);
         });
     }
 
@@ -123,24 +122,18 @@ impl ShellStore {
         self.mount_lens(lens);
         self.state
             .update(|state| (state.lens, state.revealed) = (lens, false));
-        self.show_screen(Screen::Workbench);
+        self.set_covered(false);
     }
 
     /// Shows the workbench if another screen covers it.
     pub fn enter_workbench(&self) {
-        if self.state().screen != Screen::Workbench {
+        if self.state().covered {
             self.show_lens(self.host.options().map_or(Lens::Deletion, |options| options.lens));
         }
     }
 
     pub(super) fn mount_lens(&self, lens: Lens) {
         self.state.update(|state| state.visited[lens as usize] = true);
-    }
-
-    pub(super) fn show_lesson(&self, lesson: OpenLesson) {
-        self.show_screen(Screen::Lesson);
-        self.state
-            .update(|state| (state.lesson, state.problem) = (Some(Rc::new(lesson)), None));
     }
 
     pub fn set_presenting(&self, presenting: bool) {
@@ -158,6 +151,10 @@ impl ShellStore {
 
     pub fn toggle_sheet(&self, sheet: Sheet) {
         self.set_sheet(Some(sheet).filter(|_| self.state().sheet != Some(sheet)));
+    }
+
+    pub fn notify_host(&self, event: &'static str, detail: Value) {
+        self.on_event.borrow().emit((event, detail));
     }
 
     /// Shows an error message.
@@ -210,12 +207,4 @@ fn stored_theme() -> Option<Theme> {
 fn browser_language() -> Lang {
     let tag = web_sys::window().and_then(|window| window.navigator().language());
     Lang::of_tag(&tag.unwrap_or_default())
-}
-
-/// The bare address opens the workbench if the tab has a drawing open, or if there is a cluster to read.
-fn first_screen() -> Screen {
-    match address().as_str() {
-        "" if open_drawing().is_some() || behind_proxy() => Screen::Workbench,
-        fragment => Screen::from_fragment(fragment),
-    }
 }

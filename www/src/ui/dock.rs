@@ -189,7 +189,7 @@ fn running_time(seconds: f64) -> Time {
 /// While the stage plays, calls `on_rested` whenever its motion has ended and the caption could be read. `step` is
 /// `None` during a pause. Returns the progress of the motion.
 #[hook]
-pub fn use_rest(playhead: &Playhead, step: Option<usize>, on_rested: Callback<()>) -> Option<Progress> {
+fn use_rest(playhead: &Playhead, step: Option<usize>, on_rested: Callback<()>) -> Option<Progress> {
     let motion = use_state_eq(|| None::<Progress>);
     let setter = motion.setter();
     use_effect_with(playhead.clone(), move |playhead| {

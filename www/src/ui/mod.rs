@@ -16,7 +16,7 @@ mod select;
 mod stage;
 mod terms;
 
-pub use dock::{Dock, StepCommand, use_rest};
+pub use dock::{Dock, StepCommand};
 pub use drawer::{Drawer, DrawerButton};
 pub use icon::{Icon, Shape};
 pub use job::{Job, JobSlot, TimeSlicer, paint, use_job};

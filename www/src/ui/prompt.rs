@@ -41,7 +41,7 @@ struct Line {
 
 /// A prompt with history and completion. Tab completes a started word if it can, and otherwise moves the focus.
 ///
-/// In a [`Dock`](super::Dock) it is one field, whose log opens while it has the focus. Elsewhere it is a terminal.
+/// It is one field in a [`Dock`](super::Dock), whose log opens while it has the focus.
 #[component]
 pub fn Prompt(props: &Props) -> Html {
     let (lang, input, log) = (props.lang, use_node_ref(), use_node_ref());

@@ -10,6 +10,7 @@ export type OnProgress = (fraction: number) => void;
 const MODULE = "kubeloupe-www_bg.wasm";
 
 let loading: Promise<Module> | undefined;
+let yamlLoading: Promise<YamlModule> | undefined;
 let received = 0;
 const listeners = new Set<OnProgress>();
 
@@ -24,14 +25,31 @@ export async function prepare(_lang: string, onProgress: OnProgress = () => {}):
   return loading.finally(() => listeners.delete(onProgress));
 }
 
+/** Like `prepare`, and the module can also parse these texts. */
+export async function prepareFor(texts: string[], lang: string, onProgress?: OnProgress): Promise<Module> {
+  const module = await prepare(lang, onProgress);
+  if (!texts.every(isJson)) module.setYamlParser(await loadYaml());
+  return module;
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** The bindings of the YAML parser, which is a module of its own. */
-export async function loadYaml(): Promise<YamlModule> {
-  const [yaml, response] = await Promise.all([
-    importAsset<YamlModule>("kubeloupe-yaml.js"),
-    fetchAsset("kubeloupe-yaml_bg.wasm"),
-  ]);
-  await yaml.default({ module_or_path: response });
-  return yaml;
+function loadYaml(): Promise<YamlModule> {
+  yamlLoading ??= Promise.all([importAsset<YamlModule>("kubeloupe-yaml.js"), fetchAsset("kubeloupe-yaml_bg.wasm")])
+    .then(([yaml, response]) => yaml.default({ module_or_path: response }).then(() => yaml))
+    .catch((error: unknown) => {
+      yamlLoading = undefined;
+      throw error;
+    });
+  return yamlLoading;
 }
 
 async function load(): Promise<Module> {

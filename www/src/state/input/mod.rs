@@ -2,10 +2,12 @@
 
 mod detect;
 mod dump;
+mod lessons;
 mod visible_names;
 
 pub use detect::{DetectedScenario, is_scenario};
 pub use dump::{DumpParser, ParsedDump};
+pub use lessons::is_course_list;
 
 use super::SharedCluster;
 use super::share::snapshot_controllers;

@@ -1,4 +1,4 @@
-//! Connects the app to the `<kube-loupe>` element around it.
+//! Connects the app to its host: the page's script, or a `<kube-loupe>` element.
 
 use crate::state::Lens;
 use crate::store::{
@@ -7,15 +7,15 @@ use crate::store::{
 };
 use js_sys::{Function, JSON};
 use kubeloupe_formats::forecast::impact_json;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// Sends events to the element, and gives its methods access to the stores.
+/// Sends events to the host, and gives its methods access to the stores.
 #[derive(Clone)]
-pub struct ElementBridge(Rc<Inner>);
+pub struct Bridge(Rc<Inner>);
 
 struct Inner {
     /// Called with an event's name and detail.
@@ -23,18 +23,27 @@ struct Inner {
     stores: RefCell<Option<Stores>>,
 }
 
-impl PartialEq for ElementBridge {
+impl PartialEq for Bridge {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl ElementBridge {
+impl Bridge {
     pub fn new(on_event: Function) -> Self {
-        ElementBridge(Rc::new(Inner {
+        Bridge(Rc::new(Inner {
             on_event,
             stores: RefCell::default(),
         }))
+    }
+
+    /// Makes the stores available, and passes their events on.
+    pub(super) fn connect(&self, stores: &Stores) {
+        // Without the stores, so that there is no reference cycle.
+        let sender = Bridge::new(self.0.on_event.clone());
+        let on_event = move |(name, detail): (&str, Value)| sender.emit(name, &detail.to_string());
+        stores.shell.on_event.replace(on_event.into());
+        self.0.stores.replace(Some(stores.clone()));
     }
 
     /// `None` until the app has rendered.
@@ -70,7 +79,7 @@ impl ElementBridge {
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub bridge: ElementBridge,
+    pub bridge: Bridge,
 }
 
 /// Reports `step`, `verdict` and `error` to the element, and `opened` when there is something new to show.
@@ -82,11 +91,8 @@ pub fn ElementEvents(Props { bridge }: &Props) -> Html {
     stores
         .lenses
         .observe_timelines(Callback::from(move |timeline| observer.emit_step(timeline)));
-    bridge.0.stores.replace(Some(stores));
     // A link to a preset opens no cluster.
-    let is_open = cluster.source.is_some()
-        || shell.lesson.is_some()
-        || busy.is_none() && requests.iter().any(Option::is_some);
+    let is_open = cluster.source.is_some() || busy.is_none() && requests.iter().any(Option::is_some);
     use_effect_with((is_open, cluster.generation), move |_| {
         if is_open {
             opened.emit("opened", "null");

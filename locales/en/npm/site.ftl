@@ -1,0 +1,57 @@
+site_learn = Learn
+site_workbench = Workbench
+site_more_options = More options
+site_present = Present
+site_present_stop = Exit presentation
+site_help = Glossary and keyboard shortcuts
+site_other_language = 中文
+site_theme = Theme
+site_theme_system = System
+site_theme_light = Light
+site_theme_dark = Dark
+
+site_home_title = See what Kubernetes controllers do, one step at a time.
+site_home_again = Start over
+site_home_ways = Get started
+site_home_learn_about = Short lessons, each with a challenge
+site_home_open = Open your cluster
+site_home_open_about = Preview a deletion. Nothing is uploaded.
+site_home_draw = Draw
+site_home_draw_about = Connect your own objects and experiment
+
+site_list_title = Learn how the controllers work
+site_list_about = Each lesson takes about five minutes: act, predict, then solve a challenge in a simulated cluster.
+site_list_progress = { $done } of { $total } completed. Progress stays on this device.
+site_list_own = To play your own lesson or course, drop its files on this page.
+site_list_open = Open lesson files
+site_completed = Completed
+site_continue = Continue
+site_start = Start
+site_course_title = Your course
+site_course_about = The browser keeps your progress, but not the files. After a reload, open them again.
+
+site_lesson_number = Lesson { $number }
+site_next_lesson = Next lesson
+site_all_lessons = All lessons
+site_copy_link = Copy link
+site_copied = Copied.
+site_copy_failed = The browser blocked access to the clipboard.
+site_link_about = The link contains the whole file, including its solutions and any Secret data.
+site_no_link = This lesson does not fit into a link. Send its files instead.
+
+site_drop_here = Drop files to open them
+site_pasted_name = pasted
+site_cancel = Cancel
+site_dismiss = Dismiss
+site_go_home = Go to the home page
+site_warnings = Warnings
+site_load_failed = The simulator could not be loaded.
+site_unknown_route = Page not found: { $route }
+site_link_broken = This link is incomplete or damaged. Ask the sender for the full link.
+site_file_not_stored = Lesson files are not stored in the browser. Open them again to continue, or use the lesson's link.
+site_file_missing = { $name } is not among the opened files. Open all the files together, or drop their folder.
+site_files_unused = These files are not part of any lesson, and were skipped: { $names }
+site_several_lists = There are several course lists: { $names }. Open one of them with its lessons.
+site_too_many_lessons = A course can have at most { $limit } lessons. Open fewer files.
+site_at_line = Line { $line }: { $message }
+site_lesson_with_files = a lesson cannot load other files; put their objects under `objects`

@@ -1,0 +1,57 @@
+site_learn = 学习
+site_workbench = 工作台
+site_more_options = 更多选项
+site_present = 演示
+site_present_stop = 退出演示
+site_help = 术语表和键盘快捷键
+site_other_language = English
+site_theme = 主题
+site_theme_system = 跟随系统
+site_theme_light = 浅色
+site_theme_dark = 深色
+
+site_home_title = 一步一步，看懂 Kubernetes 控制器的工作过程。
+site_home_again = 重新开始
+site_home_ways = 开始使用
+site_home_learn_about = 简短的课程，每节都有一个挑战
+site_home_open = 打开你的集群
+site_home_open_about = 预览删除的结果，不上传任何数据
+site_home_draw = 绘制
+site_home_draw_about = 连接自己的对象，动手试验
+
+site_list_title = 学习控制器的工作原理
+site_list_about = 每节课约五分钟：先动手，再预测，最后在模拟集群中完成挑战。
+site_list_progress = 共 { $total } 节，已完成 { $done } 节。进度只保存在本设备上。
+site_list_own = 要播放自己编写的课程，请把文件拖放到本页面。
+site_list_open = 打开课程文件
+site_completed = 已完成
+site_continue = 继续
+site_start = 开始
+site_course_title = 你的课程
+site_course_about = 浏览器会保存进度，但不会保存文件。刷新页面后，请重新打开这些文件。
+
+site_lesson_number = 第 { $number } 课
+site_next_lesson = 下一课
+site_all_lessons = 全部课程
+site_copy_link = 复制链接
+site_copied = 已复制。
+site_copy_failed = 浏览器阻止了对剪贴板的访问。
+site_link_about = 链接包含整个文件，其中包括答案和所有 Secret 数据。
+site_no_link = 链接容纳不下这节课。请直接发送文件。
+
+site_drop_here = 松开以打开文件
+site_pasted_name = 粘贴的内容
+site_cancel = 取消
+site_dismiss = 关闭提示
+site_go_home = 前往首页
+site_warnings = 警告
+site_load_failed = 无法加载模拟器。
+site_unknown_route = 找不到页面：{ $route }
+site_link_broken = 此链接不完整或已损坏。请向发送者索取完整链接。
+site_file_not_stored = 浏览器不会保存课程文件。请重新打开文件以继续，或使用课程链接。
+site_file_missing = 打开的文件中没有 { $name }。请同时打开所有文件，或拖放它们所在的文件夹。
+site_files_unused = 以下文件不属于任何课程，已跳过：{ $names }
+site_several_lists = 有多个课程列表：{ $names }。请只打开其中一个及其课程文件。
+site_too_many_lessons = 一门课程最多包含 { $limit } 节课。请减少文件数量。
+site_at_line = 第 { $line } 行：{ $message }
+site_lesson_with_files = 课程不能加载其他文件；请把其中的对象写在 `objects` 下

@@ -1,0 +1,32 @@
+// Turns lessons into the files that the app plays. `precompute.ts` runs this ahead of time, and the page on demand.
+import type { Module } from "./module.js";
+import type { Language } from "./preferences.js";
+
+export type Layout = "narrow" | "wide";
+
+/** The id of the home page's figure among the built-in files. */
+export const HOME_FIGURE = "home";
+export const LIST_FILE = "lessons/list.json";
+
+/** The content of `LIST_FILE`. */
+export type BuiltInList = ({ id: string } & Record<"title" | "question", Record<Language, string>>)[];
+
+/** The space for the picture on a phone and at 1280x720, in pixels. The player scales it to other windows. */
+const LESSON_STAGES = { narrow: { width: 366, height: 440 }, wide: { width: 900, height: 560 } };
+const HOME_STAGES = { narrow: { width: 356, height: 280 }, wide: { width: 680, height: 360 } };
+
+export const fileName = (id: string, lang: Language, layout: Layout): string => `lessons/${id}.${lang}.${layout}.json`;
+
+export function compileBuiltIn(module: Module, id: string, lang: Language, layout: Layout): string {
+  const figure = new module.FigureHandle(id, module.lessonSource(id) ?? "", "", lang, () => "");
+  try {
+    return draw(figure, layout, id === HOME_FIGURE ? HOME_STAGES : LESSON_STAGES);
+  } finally {
+    figure.free();
+  }
+}
+
+/** The text of a frame file with one layout. */
+export function draw(figure: InstanceType<Module["FigureHandle"]>, layout: Layout, stages = LESSON_STAGES): string {
+  return figure.frames(JSON.stringify({ [layout]: stages[layout] }));
+}

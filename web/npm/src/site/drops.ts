@@ -1,0 +1,41 @@
+// Receives what is dropped anywhere on the page, or pasted outside a text field.
+import * as messages from "../../dist/locales/messages.js";
+import { create } from "../element/dom.js";
+import { language } from "./preferences.js";
+
+/** Entries can be folders. A file without an entry is among `files`. */
+export type OnFiles = (entries: FileSystemEntry[], files: File[]) => void;
+
+export function listenForFiles(onFiles: OnFiles): void {
+  const hint = create("div", { class: "drop-hint" });
+  addEventListener("dragover", (event) => {
+    event.preventDefault();
+    if (hint.isConnected) return;
+    hint.textContent = messages.site_drop_here(language());
+    document.body.append(hint);
+  });
+  addEventListener("dragleave", ({ relatedTarget }) => relatedTarget === null && hint.remove());
+  addEventListener("drop", (event) => {
+    event.preventDefault();
+    hint.remove();
+    // The browser withdraws the items after the event, but entries and files stay readable.
+    const [entries, files]: Parameters<OnFiles> = [[], []];
+    for (const item of event.dataTransfer?.items ?? []) {
+      const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+      if (entry !== null) entries.push(entry);
+      else if (file !== null) files.push(file);
+    }
+    if (entries.length + files.length > 0) onFiles(entries, files);
+  });
+  addEventListener("paste", (event) => {
+    const text = event.clipboardData?.getData("text") ?? "";
+    if (text.trim() !== "" && !isInTextField(event)) {
+      onFiles([], [new File([text], messages.site_pasted_name(language()))]);
+    }
+  });
+}
+
+export function isInTextField(event: Event): boolean {
+  const [target] = event.composedPath();
+  return target instanceof Element && target.matches("input, textarea, select");
+}

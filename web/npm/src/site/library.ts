@@ -1,0 +1,74 @@
+// The built-in lessons. They are precomputed if the site has their files, and otherwise come from the engine.
+import * as messages from "../../dist/locales/messages.js";
+import { parseFrameFile } from "../lesson/frame-file.js";
+import type { FrameFile } from "../lesson/types.js";
+import { assetBytes, fetchAsset } from "./assets.js";
+import { type BuiltInList, compileBuiltIn, fileName, type Layout, LIST_FILE } from "./compile.js";
+import { type Module, type OnProgress, prepare } from "./module.js";
+import { type Language, language } from "./preferences.js";
+import { LEARN } from "./routes.js";
+
+export interface Lesson {
+  /** Identifies the stored progress: the id of a built-in lesson, or a file's checksum. */
+  id: string;
+  route: string;
+  title(lang: Language): string;
+  question(lang: Language): string;
+  load(lang: Language, layout: Layout, onProgress: OnProgress): Promise<FrameFile>;
+  /** Only for a lesson that the user opened. A `link` of `null` means that it does not fit into one. */
+  own?: { link: string | null; warnings: string[] };
+}
+
+export interface Course {
+  /** The route of its list. */
+  route: string;
+  title(lang: Language): string;
+  lessons: Lesson[];
+  warnings: string[];
+}
+
+const files = new Map<string, Promise<string | undefined>>();
+
+export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
+  const list: BuiltInList = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
+  const lessons = list.map(
+    ({ id, title, question }): Lesson => ({
+      id,
+      route: `${LEARN}/${id}`,
+      title: (lang) => title[lang],
+      question: (lang) => question[lang],
+      load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
+    }),
+  );
+  return { route: LEARN, title: messages.site_list_title, lessons, warnings: [] };
+}
+
+export async function loadBuiltIn(id: string, lang: Language, layout: Layout, onProgress: OnProgress) {
+  const compile = (module: Module) => compileBuiltIn(module, id, lang, layout);
+  return parseFrameFile(id, await read(fileName(id, lang, layout), compile, onProgress), lang);
+}
+
+/** Starts the download of a lesson, if it is precomputed. */
+export function prefetch(id: string, lang: Language, layout: Layout): void {
+  void download(fileName(id, lang, layout));
+}
+
+async function read(name: string, compute: (module: Module) => string, onProgress?: OnProgress): Promise<string> {
+  const precomputed = await download(name);
+  if (precomputed !== undefined) return precomputed;
+  const computed = compute(await prepare(language(), onProgress));
+  files.set(name, Promise.resolve(computed));
+  return computed;
+}
+
+/** The offline cache has the engine instead of these files, so a failure is no error. */
+function download(name: string): Promise<string | undefined> | undefined {
+  if (!files.has(name) && assetBytes(name) !== undefined) {
+    const text = fetchAsset(name, "high").then((response) => response.text());
+    files.set(
+      name,
+      text.catch(() => void files.delete(name)),
+    );
+  }
+  return files.get(name);
+}

@@ -1,0 +1,64 @@
+// Errors, and the progress of downloads.
+import * as messages from "../../dist/locales/messages.js";
+import { create } from "../element/dom.js";
+import { button, icon } from "./controls.js";
+import { isCrash } from "./crash.js";
+import type { OnProgress } from "./module.js";
+import { language } from "./preferences.js";
+
+let problem: HTMLElement | undefined;
+
+/** Shows an error over any screen, in place of the previous one. A crash is thrown again, for the crash screen. */
+export function report(error: unknown): void {
+  if (isCrash(error)) throw error;
+  dismissProblem();
+  const label = messages.site_dismiss(language());
+  const text = create("p", {}, error instanceof Error ? error.message : String(error));
+  const dismiss = button({ class: "square", "aria-label": label }, dismissProblem, icon("cross"));
+  problem = create(
+    "div",
+    { class: "problem-place", role: "alert" },
+    create("div", { class: "problem" }, text, dismiss),
+  );
+  document.body.append(problem);
+}
+
+/** Returns whether an error was shown. */
+export function dismissProblem(): boolean {
+  const wasShown = problem !== undefined;
+  problem?.remove();
+  problem = undefined;
+  return wasShown;
+}
+
+/**
+ * Runs a download until it succeeds. Meanwhile, `parent` shows its progress, or its error and a button that tries
+ * again. `extra` is a way out, such as a Cancel button.
+ */
+export async function withProgress<Result>(
+  parent: Element,
+  download: (onProgress: OnProgress) => Promise<Result>,
+  ...extra: HTMLElement[]
+): Promise<Result> {
+  const notice = create("div", { class: "waiting", role: "status" });
+  parent.append(notice);
+  for (;;) {
+    const [lang, label] = [language(), messages.player_loading(language())];
+    const bar = create("progress", { "aria-label": label });
+    notice.replaceChildren(create("p", {}, label), bar, ...extra);
+    try {
+      const result = await download((fraction) => {
+        bar.value = fraction;
+      });
+      notice.remove();
+      return result;
+    } catch (error) {
+      if (error instanceof WebAssembly.RuntimeError) throw error;
+      const cause = create("small", {}, error instanceof Error ? error.message : String(error));
+      await new Promise<void>((retry) => {
+        const again = button({ class: "primary" }, retry, messages.player_retry(lang));
+        notice.replaceChildren(create("p", {}, messages.site_load_failed(lang), cause), again, ...extra);
+      });
+    }
+  }
+}

@@ -1,0 +1,16 @@
+import { create } from "../element/dom.js";
+import playerStyles from "../lesson/styles.js";
+import siteStyles from "./player.css";
+
+/** The Content Security Policy refuses a `style` element, but not a constructed sheet. */
+export const PLAYER_SHEET = new CSSStyleSheet();
+PLAYER_SHEET.replaceSync(playerStyles + siteStyles);
+
+/** A place for the player, in a shadow tree, because the workbench's style sheets use some of its class names. */
+export function playerHost(className: string): { host: HTMLElement; content: HTMLElement } {
+  const [host, content] = [create("div", { class: "player-host" }), create("div", { class: className })];
+  const shadow = host.attachShadow({ mode: "open" });
+  shadow.adoptedStyleSheets = [PLAYER_SHEET];
+  shadow.append(content);
+  return { host, content };
+}

@@ -1,0 +1,16 @@
+// The routes of the screens that need no WebAssembly. Every other address belongs to the workbench.
+
+export const HOME = "#/";
+export const LEARN = "#/learn";
+/** A lesson file that the user opened. A link appends a slash and the packed text. */
+export const LESSON_FILE = `${LEARN}/file`;
+/** The list of a course that the user opened. Its lessons append a slash and their number. */
+export const COURSE = `${LEARN}/course`;
+
+/** The address's fragment without trailing slashes. */
+export const currentRoute = (): string => location.hash.replace(/\/+$/, "");
+
+export const isHome = (route: string): boolean => route === "" || route === "#";
+
+/** `is_site_route` in `www/src/state/screen.rs` must agree. */
+export const isSiteRoute = (route: string): boolean => isHome(route) || `${route}/`.startsWith(`${LEARN}/`);

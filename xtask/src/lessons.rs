@@ -1,0 +1,38 @@
+//! Precomputes the home page's figure and the built-in lessons, so that the app can play them without WebAssembly.
+
+use std::{
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use crate::{
+    Outcome, files, npm,
+    process::{self, status},
+    workspace::Workspace,
+};
+
+/// Returns the folder with the files. `count` limits them to the first lessons; the app computes the others itself.
+pub(crate) fn precompute(workspace: &Workspace, bindings: &Path, count: Option<usize>) -> Outcome<PathBuf> {
+    status("Precomputing", "lessons");
+    let (script, folder) = (bindings.join("precompute.mjs"), bindings.join("lessons"));
+    files::recreate_folder(&folder)?;
+    // Node would otherwise read the bindings as CommonJS, if the target folder is outside the repository.
+    files::write(&bindings.join("package.json"), br#"{ "type": "module" }"#)?;
+    process::run(
+        Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
+            .arg(workspace.npm_package().join("src/site/precompute.ts"))
+            .args([
+                "--bundle",
+                "--platform=node",
+                "--format=esm",
+                "--log-level=warning",
+            ])
+            .arg(format!("--outfile={}", script.display())),
+    )?;
+    process::run(
+        Command::new(npm::node()?)
+            .args([&script, bindings, &folder])
+            .args(count.map(|count| count.to_string())),
+    )?;
+    Ok(folder)
+}
