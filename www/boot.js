@@ -444,24 +444,28 @@ var Prompt = class {
 };
 
 // src/lesson/text.ts
+var MAX_UNBROKEN_WORD = 32;
 var STYLES = [
   ["code", "code"],
   ["emphasis", "em"],
   ["strong", "strong"]
 ];
 function richText({ lang, spans }, terms = []) {
-  const nodes = spans.map((span2) => {
+  const element = create("span", { lang });
+  for (const span2 of spans) {
     const term = terms[span2.term ?? -1];
-    const content = term ? mention(span2.text, term) : span2.code ? unbrokenWords(span2.text) : span2.text;
-    return STYLES.reduce(
-      (inner, [style, tag]) => span2[style] ? create(tag, {}, inner) : inner,
-      content
-    );
-  });
-  return create("span", { lang }, ...nodes);
+    let parent = element;
+    for (const [, tag] of STYLES.filter(([style]) => span2[style])) {
+      const last = parent.lastChild;
+      parent = last instanceof Element && last.localName === tag ? last : parent.appendChild(create(tag, {}));
+    }
+    parent.append(term ? mention(span2.text, term) : span2.code ? unbrokenWords(span2.text) : span2.text);
+  }
+  return element;
 }
 function unbrokenWords(text2) {
-  const parts = text2.split(/(\s+)/).map((part, index2) => index2 % 2 ? part : create("span", { class: "word" }, part));
+  const keep = (part) => /^\S+$/.test(part) && part.length <= MAX_UNBROKEN_WORD;
+  const parts = text2.split(/(\s+)/).map((part) => keep(part) ? create("span", { class: "word" }, part) : part);
   return create("span", {}, ...parts);
 }
 function feedback(result, heading, ...lines) {
@@ -474,7 +478,7 @@ function feedback(result, heading, ...lines) {
   );
 }
 function mention(text2, { name, definition }) {
-  const button4 = create("button", { type: "button", class: "term", "aria-expanded": "false" }, text2);
+  const button4 = create("span", { role: "button", tabindex: "0", class: "term", "aria-expanded": "false" }, text2);
   const region = create("span", { "aria-live": "polite", "aria-atomic": "true" });
   const close = () => {
     button4.ariaExpanded = "false";
@@ -483,7 +487,6 @@ function mention(text2, { name, definition }) {
   button4.addEventListener("blur", close);
   button4.addEventListener("click", () => {
     if (region.firstChild) return close();
-    button4.focus();
     button4.ariaExpanded = "true";
     const popover = create(
       "span",
@@ -496,9 +499,10 @@ function mention(text2, { name, definition }) {
     showBeside(popover, button4);
   });
   button4.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape" || !region.firstChild) return;
+    if (event.key === "Enter" || event.key === " ") button4.click();
+    else if (event.key === "Escape" && region.firstChild) close();
+    else return;
     event.preventDefault();
-    close();
   });
   return create("span", {}, button4, region);
 }
@@ -989,11 +993,12 @@ function place({ width, height }, anchor, obstacles, space) {
     const level = Math.max(space.y, Math.min(y, space.y + space.height - height));
     return { side, x: isBeside ? x : clamped, y: isBeside ? level : y, width, height };
   };
-  const isRoomy = anchor.width > width + GAP && anchor.height > 3 * height;
+  const inside = [
+    ...[0.5, 0.38].map((share) => at("inside", anchor.x + (anchor.width - width) * share, anchor.y - height / 3)),
+    at("inside", right - width - GAP / 2, bottom - height - GAP / 2)
+  ];
   const candidates = [
-    ...(isRoomy ? [anchor.y + GAP / 2, bottom - height - GAP / 2] : []).map(
-      (y) => at("inside", right - width - GAP / 2, y)
-    ),
+    ...anchor.width > 1.5 * width && anchor.height > 3 * height ? inside : [],
     ...rows2.flatMap((y) => [at("right", right + GAP, y), at("left", anchor.x - GAP - width, y)]),
     ...columns.flatMap((x) => [at("above", x, anchor.y - GAP - height), at("below", x, bottom + GAP)])
   ];
@@ -1003,6 +1008,7 @@ function place({ width, height }, anchor, obstacles, space) {
 
 // src/lesson/actions.ts
 var MAX_BADGES = 40;
+var MIN_FRAME_AREA = 3e4;
 var Actions = class {
   /** The buttons that are not on the picture. */
   element = create("div", { class: "choices listed" });
@@ -1071,7 +1077,7 @@ var Actions = class {
     const { overlay, element } = this.#pictures;
     if (this.#crowded.subjects.has(subject)) return false;
     const anchor = this.#boxOf(control);
-    const isFrame = (box) => box.width * box.height > 4e4;
+    const isFrame = (box) => box.width * box.height > MIN_FRAME_AREA;
     const drawn = [...element.querySelectorAll("g:not(.rings) > :is(rect, text, circle), .tabs *, .variant-label *")];
     const obstacles = drawn.map((one) => this.#boxOf(one)).filter((box) => !isFrame(box));
     obstacles.push(...[...overlay.children].map((card2) => this.#boxOf(card2)));
@@ -1738,6 +1744,7 @@ var Pictures = class {
       const { type, control } = JSON.parse(json);
       if (type === "activate") this.#onActivate(control);
     });
+    stage.element.setAttribute("tabindex", "-1");
     const element = create("div", { class: "variant" }, label, host);
     this.#columns.push({ element, label, stage });
     this.#row.append(element);
@@ -1817,7 +1824,12 @@ var View = class {
       current,
       ...this.#spacers()
     );
-    const panel = create("div", { class: "panel" }, this.#text, this.tools, this.navigation.element);
+    const panel = create(
+      "div",
+      { class: "panel" },
+      this.#text,
+      create("div", { class: "foot" }, this.tools, this.navigation.element)
+    );
     this.body = [this.pictures.element, this.below, panel];
   }
   /** `command` is what the reader's choice stood for. */
@@ -2033,7 +2045,7 @@ var LessonPlayer = class {
     if (route2.isAsking) {
       route2.response.checked = true;
       this.#showResponse();
-      if (this.#options.layout === "page") this.#view.status.scrollIntoView({ block: "nearest" });
+      this.#view.status.scrollIntoView({ block: "nearest" });
       const answers = [...route2.response.selected].sort((a, b) => a - b).map((index2) => plain(scene2.question?.answers[index2]?.label));
       this.#emit("answer", { step: route2.page, question: plain(scene2.text), answers, correct: route2.isCorrect });
     } else if (following !== void 0) {
@@ -2079,7 +2091,7 @@ var LessonPlayer = class {
     const cause = script.scenes.flatMap(({ options: options2 = [] }) => options2).find((option2) => option2.scene === index2);
     view.showCaption(challenge2 ? "challenge" : question ? "predict" : options && "choose", scene2.text, cause?.command);
     this.#question = question && new QuestionView(question, wording, (answer2) => this.#toggle(answer2));
-    const offersReturn = back !== void 0 && scene2.next !== void 0;
+    const offersReturn = back !== void 0 && scene2.next !== void 0 && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button2("again", wording.span("chooseAgain"), () => this.#go(back)) : void 0;
     view.details.replaceChildren(...[this.#question?.element, challenge2?.element, again].flatMap((one) => one ?? []));
     view.tools.replaceChildren(...challenge2?.tools ?? []);
@@ -2103,7 +2115,7 @@ var LessonPlayer = class {
     const marked = scene2.question?.answers.filter(
       ({ correct }, index2) => response.checked ? correct : response.selected.has(index2)
     );
-    this.#view.pictures.select((marked ?? scene2.options ?? []).map(({ on }) => on));
+    this.#view.pictures.select((marked ?? []).map(({ on }) => on));
     this.#showNavigation();
   }
   #showNavigation() {
@@ -2154,7 +2166,8 @@ var LessonPlayer = class {
       onTurn: (...turn) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn)),
       onVerdict: () => {
         this.#showNavigation();
-        if (layout2 === "page") this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
+        if (layout2 !== "page" && !this.#challenge?.solved) return;
+        this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
       }
     });
   }
@@ -2621,7 +2634,7 @@ async function withProgress(parent, download2, ...extra) {
 }
 
 // src/lesson/controls.css
-var controls_default = '/* Buttons, the clock and the kubectl prompt. */\n.loupe-button {\n  display: inline-flex;\n  align-items: center;\n  justify-content: center;\n  box-sizing: border-box;\n  min-width: 62px;\n  min-height: 36px;\n  padding: 0 10px;\n  border: 1px solid var(--line-strong);\n  border-radius: 7px;\n  background: none;\n  color: var(--ink);\n  font: inherit;\n  font-size: 14px;\n  text-decoration: none;\n  white-space: nowrap;\n  cursor: pointer;\n  touch-action: manipulation;\n\n  &:hover {\n    border-color: var(--accent);\n  }\n\n  &:focus-visible {\n    outline: 2px solid var(--accent);\n    outline-offset: 1px;\n  }\n\n  &.next {\n    border-color: var(--accent);\n    background: var(--accent);\n    color: var(--on-accent);\n    font-weight: 600;\n  }\n\n  &.quiet {\n    border-color: var(--line-strong);\n    background: none;\n    color: var(--ink);\n  }\n\n  &.play {\n    min-width: 68px;\n  }\n\n  &[aria-disabled="true"] {\n    border-color: var(--line);\n    background: none;\n    color: var(--ink-faint);\n    cursor: default;\n  }\n\n  &:is(.try, .export, .import, .restart) {\n    border: 0;\n    color: var(--accent);\n  }\n\n  &:is(.try, .export, .import):hover {\n    text-decoration: underline;\n  }\n\n  &.restart {\n    min-width: 2.2em;\n    padding: 0;\n    color: var(--ink-soft);\n  }\n\n  &.restart::before {\n    content: "";\n    width: 1.1em;\n    height: 1.1em;\n    background: currentcolor;\n    clip-path: polygon(10% 10%, 22% 10%, 22% 46%, 85% 10%, 85% 90%, 22% 54%, 22% 90%, 10% 90%);\n    forced-color-adjust: none;\n  }\n}\n\n.loupe-progress {\n  display: flex;\n  flex-wrap: wrap;\n  align-items: center;\n  color: var(--ink-soft);\n  font-size: 13px;\n\n  .loupe-button {\n    font-size: inherit;\n  }\n\n  [role="status"]:not(:empty) {\n    flex-basis: 100%;\n    padding-inline: 10px;\n  }\n}\n\n.loupe-player {\n  .words > .try,\n  .again,\n  .retry {\n    align-self: start;\n    justify-self: start;\n    font-size: 0.93em;\n  }\n\n  .words > .try {\n    padding: 0;\n  }\n\n  .tools {\n    display: flex;\n    flex-wrap: wrap;\n    gap: 6px;\n    padding: 4px 16px 8px;\n\n    .loupe-button {\n      flex: auto;\n      font-size: 0.93em;\n    }\n  }\n\n  .clock {\n    display: inline-flex;\n    flex: none;\n    align-items: center;\n    gap: 0.45em;\n    color: var(--ink-soft);\n    font-size: 0.93em;\n    font-variant-numeric: tabular-nums;\n    white-space: nowrap;\n\n    /* A clock face with two hands. */\n    &::before {\n      content: "";\n      width: 0.9em;\n      height: 0.9em;\n      border: 1.5px solid;\n      border-radius: 50%;\n      background:\n        linear-gradient(currentcolor 0 0) 50% 25% / 1.5px 40% no-repeat,\n        linear-gradient(currentcolor 0 0) 70% 50% / 35% 1.5px no-repeat;\n    }\n  }\n\n  .head .clock {\n    min-width: 6.4em;\n    padding: 0.25em 0.7em;\n    border-radius: 1em;\n    background: var(--sunk);\n    font-size: 1em;\n    font-weight: 600;\n  }\n\n  &:has(.picture[data-moving]) .clock {\n    color: var(--accent);\n  }\n\n  /* The terminal grows upwards over the picture, so that the picture never moves. */\n  .prompt {\n    position: relative;\n    height: 8.2em;\n    margin: 4px 16px 12px;\n    font-size: 0.87em;\n  }\n\n  .terminal {\n    position: absolute;\n    inset: auto 0 0;\n    z-index: 2;\n    display: flex;\n    flex-direction: column;\n    height: 100%;\n    border: 1px solid var(--line-strong);\n    border-radius: var(--radius);\n    background: var(--sunk);\n\n    :is(code, pre, form, .completions button) {\n      padding-block: 0;\n      background: none;\n      font: 1em / 1.45 var(--mono);\n      font-variant-ligatures: none;\n    }\n\n    &:has(input:focus) {\n      border-color: var(--accent);\n      outline: 1px solid var(--accent);\n    }\n  }\n\n  .open .terminal:focus-within,\n  .terminal:has(.log:focus) {\n    height: auto;\n    min-height: 100%;\n    max-height: min(24em, 45vh);\n    box-shadow: var(--shadow-high);\n  }\n\n  .log {\n    flex: 1 1 auto;\n    min-height: 0;\n    padding: 0.5em 12px 0;\n    overflow: auto;\n    outline-offset: -2px;\n\n    /* Fades a line that is cut off. */\n    &:not(:focus-visible) {\n      mask-image: linear-gradient(transparent, black 0.7em);\n    }\n\n    > div {\n      margin-top: 0.6em;\n    }\n\n    .note {\n      font-size: 1em;\n    }\n\n    code {\n      display: block;\n      padding: 0;\n      font-weight: 600;\n    }\n\n    .wraps {\n      white-space: pre-wrap;\n    }\n\n    .failed {\n      color: var(--deleted);\n    }\n  }\n\n  .completions {\n    display: flex;\n    flex: none;\n    gap: 4px;\n    padding: 4px 8px 0;\n    overflow: auto hidden;\n    scrollbar-width: none;\n\n    .loupe-button {\n      flex: none;\n      min-width: 0;\n      min-height: 26px;\n      background: var(--panel);\n    }\n  }\n\n  .terminal:not(:focus-within) .completions {\n    display: none;\n  }\n\n  .terminal form {\n    display: flex;\n    flex: none;\n    align-items: center;\n    gap: 1ch;\n    height: 3em;\n    padding-inline: 12px 5px;\n    color: var(--ink-faint);\n\n    .loupe-button {\n      min-height: 2.2em;\n      font: 1em var(--font);\n    }\n  }\n\n  .terminal input {\n    flex: 1;\n    min-width: 0;\n    height: 100%;\n    padding: 0;\n    border: 0;\n    outline: none;\n    background: none;\n    color: var(--ink);\n    font: inherit;\n\n    &::placeholder {\n      color: var(--ink-faint);\n      opacity: 1;\n    }\n\n    /* Safari on iOS zooms in on an input with smaller text. */\n    @media (pointer: coarse) {\n      font-size: 16px;\n    }\n  }\n\n  /* On a phone, the log appears only while the prompt has the focus. */\n  @media (width < 860px) {\n    &[data-layout="page"] .prompt {\n      height: calc(3em + 2px);\n      margin: 4px 8px 6px;\n    }\n\n    &[data-layout="page"] .terminal:not(:focus-within) .log {\n      display: none;\n    }\n\n    &[data-layout="page"] .prompt:not(.open) .terminal:focus-within {\n      height: 9em;\n    }\n  }\n}\n';
+var controls_default = '/* Buttons, the clock and the kubectl prompt. */\n.loupe-button {\n  display: inline-flex;\n  align-items: center;\n  justify-content: center;\n  box-sizing: border-box;\n  min-width: 62px;\n  min-height: 36px;\n  padding: 0 10px;\n  border: 1px solid var(--line-strong);\n  border-radius: 7px;\n  background: none;\n  color: var(--ink);\n  font: inherit;\n  font-size: 14px;\n  text-decoration: none;\n  white-space: nowrap;\n  cursor: pointer;\n  touch-action: manipulation;\n\n  &:hover {\n    border-color: var(--accent);\n  }\n\n  &:focus-visible {\n    outline: 2px solid var(--accent);\n    outline-offset: 1px;\n  }\n\n  &.next {\n    border-color: var(--accent);\n    background: var(--accent);\n    color: var(--on-accent);\n    font-weight: 600;\n  }\n\n  &.quiet {\n    border-color: var(--line-strong);\n    background: none;\n    color: var(--ink);\n  }\n\n  &.play {\n    min-width: 68px;\n  }\n\n  &[aria-disabled="true"] {\n    border-color: var(--line);\n    background: none;\n    color: var(--ink-faint);\n    cursor: default;\n  }\n\n  &:is(.try, .export, .import, .restart) {\n    border: 0;\n    color: var(--accent);\n  }\n\n  &:is(.try, .export, .import):hover {\n    text-decoration: underline;\n  }\n\n  &.restart {\n    min-width: 2.2em;\n    padding: 0;\n    color: var(--ink-soft);\n  }\n\n  &.restart::before {\n    content: "";\n    width: 1.1em;\n    height: 1.1em;\n    background: currentcolor;\n    clip-path: polygon(10% 10%, 22% 10%, 22% 46%, 85% 10%, 85% 90%, 22% 54%, 22% 90%, 10% 90%);\n    forced-color-adjust: none;\n  }\n}\n\n.loupe-progress {\n  display: flex;\n  flex-wrap: wrap;\n  align-items: center;\n  color: var(--ink-soft);\n  font-size: 13px;\n\n  .loupe-button {\n    font-size: inherit;\n  }\n\n  [role="status"]:not(:empty) {\n    flex-basis: 100%;\n    padding-inline: 10px;\n  }\n}\n\n.loupe-player {\n  .words > .try,\n  .again,\n  .retry {\n    align-self: start;\n    justify-self: start;\n    font-size: 0.93em;\n  }\n\n  .words > .try {\n    padding: 0;\n  }\n\n  .tools {\n    display: flex;\n    flex-wrap: wrap;\n    gap: 6px;\n    padding: 4px 16px 8px;\n\n    .loupe-button {\n      flex: auto;\n      font-size: 0.93em;\n    }\n  }\n\n  .clock {\n    display: inline-flex;\n    flex: none;\n    align-items: center;\n    gap: 0.45em;\n    color: var(--ink-soft);\n    font-size: 0.93em;\n    font-variant-numeric: tabular-nums;\n    white-space: nowrap;\n\n    /* A clock face with two hands. */\n    &::before {\n      content: "";\n      width: 0.9em;\n      height: 0.9em;\n      border: 1.5px solid;\n      border-radius: 50%;\n      background:\n        linear-gradient(currentcolor 0 0) 50% 25% / 1.5px 40% no-repeat,\n        linear-gradient(currentcolor 0 0) 70% 50% / 35% 1.5px no-repeat;\n    }\n  }\n\n  .head .clock {\n    padding: 0.1em 0.7em;\n    border-radius: 1em;\n    background: var(--sunk);\n    font-weight: 600;\n  }\n\n  &:has(.picture[data-moving]) .clock {\n    color: var(--accent);\n  }\n\n  /* The terminal grows upwards over the picture, so that the picture never moves. */\n  .prompt {\n    position: relative;\n    height: 8.2em;\n    margin: 4px 16px 12px;\n    font-size: 0.87em;\n  }\n\n  .terminal {\n    position: absolute;\n    inset: auto 0 0;\n    z-index: 2;\n    display: flex;\n    flex-direction: column;\n    height: 100%;\n    border: 1px solid var(--line-strong);\n    border-radius: var(--radius);\n    background: var(--sunk);\n\n    :is(code, pre, form, .completions button) {\n      padding-block: 0;\n      background: none;\n      font: 1em / 1.45 var(--mono);\n      font-variant-ligatures: none;\n    }\n\n    &:has(input:focus) {\n      border-color: var(--accent);\n      outline: 1px solid var(--accent);\n    }\n  }\n\n  .open .terminal:focus-within,\n  .terminal:has(.log:focus) {\n    height: auto;\n    min-height: 100%;\n    max-height: min(24em, 45vh);\n    box-shadow: var(--shadow-high);\n  }\n\n  .log {\n    flex: 1 1 auto;\n    min-height: 0;\n    padding: 0.5em 12px 0;\n    overflow: auto;\n    outline-offset: -2px;\n\n    /* Fades a line that is cut off. */\n    &:not(:focus-visible) {\n      mask-image: linear-gradient(transparent, black 0.7em);\n    }\n\n    > div {\n      margin-top: 0.6em;\n    }\n\n    .note {\n      font-size: 1em;\n    }\n\n    code {\n      display: block;\n      padding: 0;\n      font-weight: 600;\n    }\n\n    .wraps {\n      white-space: pre-wrap;\n    }\n\n    .failed {\n      color: var(--deleted);\n    }\n  }\n\n  .completions {\n    display: flex;\n    flex: none;\n    gap: 4px;\n    padding: 4px 8px 0;\n    overflow: auto hidden;\n    scrollbar-width: none;\n\n    .loupe-button {\n      flex: none;\n      min-width: 0;\n      min-height: 26px;\n      background: var(--panel);\n    }\n  }\n\n  .terminal:not(:focus-within) .completions {\n    display: none;\n  }\n\n  .terminal form {\n    display: flex;\n    flex: none;\n    align-items: center;\n    gap: 1ch;\n    height: 3em;\n    padding-inline: 12px 5px;\n    color: var(--ink-faint);\n\n    .loupe-button {\n      min-height: 2.2em;\n      font: 1em var(--font);\n    }\n  }\n\n  .terminal input {\n    flex: 1;\n    min-width: 0;\n    height: 100%;\n    padding: 0;\n    border: 0;\n    outline: none;\n    background: none;\n    color: var(--ink);\n    font: inherit;\n\n    &::placeholder {\n      color: var(--ink-faint);\n      opacity: 1;\n    }\n\n    /* Safari on iOS zooms in on an input with smaller text. */\n    @media (pointer: coarse) {\n      font-size: 16px;\n    }\n  }\n\n  /* On a phone, the log appears only while the prompt has the focus. */\n  @media (width < 860px) {\n    &[data-layout="page"] .prompt {\n      height: calc(3em + 2px);\n      margin: 4px 8px 6px;\n    }\n\n    &[data-layout="page"] .terminal:not(:focus-within) .log {\n      display: none;\n    }\n\n    &[data-layout="page"] .prompt:not(.open) .terminal:focus-within {\n      height: 9em;\n    }\n  }\n}\n';
 
 // src/lesson/layout.css
 var layout_default = `/* The player's three layouts: embedded in an article, a page with a text column, and a page on a phone. */
@@ -2655,18 +2668,36 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
 
   .head {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 8px 16px;
-    padding: 4px 16px 8px;
+    gap: 0 12px;
+    padding: 0 16px 8px;
   }
 
   .titles {
-    flex: 1;
-    min-width: 0;
+    display: contents;
+
+    .note {
+      flex: 1;
+      overflow: hidden;
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
+
+    .note:empty {
+      display: none;
+    }
+
+    .note:empty + .title {
+      flex: 1;
+      order: 0;
+    }
   }
 
   .title {
-    font-size: 1.2em;
+    flex-basis: 100%;
+    order: 1;
+    font-size: 1.15em;
     font-weight: 650;
     letter-spacing: -0.015em;
     line-height: 1.3;
@@ -2707,7 +2738,6 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     display: flex;
     align-items: center;
     gap: 4px 6px;
-    background: inherit;
   }
 
   .count {
@@ -2802,8 +2832,13 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     background: inherit;
   }
 
-  .controls {
+  .foot {
     border-radius: inherit;
+    background: inherit;
+  }
+
+  &[data-kind="challenge"] .scene {
+    min-height: 0;
   }
 
   &:is([data-kind="question"], [data-kind="challenge"]) {
@@ -2811,7 +2846,7 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
       position: static;
     }
 
-    .controls {
+    .foot {
       position: sticky;
       bottom: 0;
       z-index: 2;
@@ -2935,6 +2970,18 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
       line-height: 1.35;
     }
 
+    .titles {
+      display: block;
+      flex: 1;
+      min-width: 0;
+    }
+
+    .head .clock {
+      min-width: 6.4em;
+      padding-block: 0.25em;
+      font-size: 1em;
+    }
+
     .spacer {
       display: none;
     }
@@ -2958,31 +3005,10 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     font-size: 15px;
 
     .head {
-      flex-wrap: wrap;
-      gap: 0 8px;
       padding: 6px 16px 2px;
     }
 
-    .titles {
-      display: contents;
-    }
-
-    .titles .note {
-      flex: 1;
-      overflow: hidden;
-      text-overflow: ellipsis;
-      white-space: nowrap;
-    }
-
-    .head .clock {
-      min-width: 0;
-      padding-block: 0.1em;
-      font-size: 0.93em;
-    }
-
     .title {
-      flex-basis: 100%;
-      order: 1;
       font-size: 1em;
     }
 
@@ -3015,7 +3041,7 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
   .loupe-player {
     color-scheme: light;
 
-    :is(.controls, .overlay, .below) {
+    :is(.foot, .overlay, .below) {
       display: none !important;
     }
   }
@@ -3228,6 +3254,7 @@ var scene_default = `/* The pictures, and what sits on them. */
     pointer-events: auto;
 
     .loupe-button {
+      min-height: 2.3em;
       box-shadow: var(--shadow);
     }
 
@@ -3323,7 +3350,7 @@ var scene_default = `/* The pictures, and what sits on them. */
 `;
 
 // src/lesson/text.css
-var text_default = '/* Captions, answers, feedback and goals. */\n.loupe-player {\n  em {\n    font-style: italic;\n  }\n\n  strong,\n  em:lang(zh) {\n    font-style: normal;\n    font-weight: 650;\n  }\n\n  .word {\n    display: inline-block;\n    max-width: 100%;\n  }\n\n  code {\n    padding: 0.1em 0.25em;\n    border-radius: 4px;\n    background: color-mix(in srgb, currentcolor 8%, transparent);\n    font: 0.88em / 1.3 var(--mono);\n    font-variant-ligatures: none;\n  }\n\n  .note {\n    color: var(--ink-soft);\n    font-size: 0.87em;\n  }\n\n  .kind,\n  [data-copy="kind"] {\n    color: var(--accent);\n    font-size: 0.87em;\n    font-weight: 650;\n  }\n\n  .command,\n  [data-copy="command"] {\n    padding: 0.4em 0.7em;\n    border-radius: 6px;\n    background: color-mix(in srgb, var(--ink) 6%, transparent);\n    color: var(--ink-soft);\n    font: 0.84em / 1.45 var(--mono);\n    font-variant-ligatures: none;\n    white-space: pre-wrap;\n  }\n\n  .term {\n    display: inline;\n    padding: 0;\n    border: 0;\n    border-radius: 2px;\n    background: none;\n    color: inherit;\n    font: inherit;\n    text-decoration: underline dotted var(--ink-faint) 1px;\n    text-underline-offset: 0.22em;\n    cursor: help;\n    user-select: text;\n\n    &:is(:hover, [aria-expanded="true"]) {\n      color: var(--accent);\n    }\n  }\n\n  .term-definition {\n    width: min(24em, 100vw - 32px);\n    padding: 8px 12px;\n    font: 400 max(13px, 0.8em) / 1.45 var(--font);\n\n    b {\n      display: block;\n    }\n  }\n\n  .details,\n  .challenge {\n    display: grid;\n    gap: 0.7em;\n  }\n\n  [data-result="right"] {\n    --result: var(--kept);\n    --result-bg: var(--kept-bg);\n  }\n\n  [data-result="wrong"] {\n    --result: var(--stuck);\n    --result-bg: var(--stuck-bg);\n  }\n\n  .options {\n    display: grid;\n    grid-template-columns: repeat(auto-fit, minmax(min(17em, 100%), 1fr));\n    gap: 6px;\n\n    .note {\n      grid-column: 1 / -1;\n    }\n\n    .loupe-button {\n      justify-content: start;\n      gap: 10px;\n      padding: 6px 12px;\n      background: var(--panel);\n      font-size: 0.95em;\n      line-height: 1.3;\n      text-align: start;\n      white-space: normal;\n    }\n\n    .loupe-button::before {\n      content: "";\n      flex: none;\n      width: 14px;\n      height: 14px;\n      border: 1px solid var(--ink-faint);\n      border-radius: 50%;\n      forced-color-adjust: none;\n    }\n\n    &.multiple .loupe-button::before {\n      border-radius: 3px;\n    }\n\n    .loupe-button:is([aria-pressed="true"], [data-result]) {\n      border-color: var(--result, var(--accent));\n      background: var(--result-bg, var(--accent-bg));\n      color: var(--ink);\n    }\n\n    [aria-pressed="true"]::before {\n      background: var(--result, var(--accent));\n      box-shadow: inset 0 0 0 2px var(--panel);\n    }\n\n    small {\n      flex: none;\n      margin-left: auto;\n      color: var(--result);\n      font-size: 0.85em;\n      font-weight: 600;\n    }\n  }\n\n  .feedback {\n    display: grid;\n    gap: 0.4em;\n    padding: 0.65em 0.8em;\n    border-radius: var(--radius);\n    background: var(--result-bg, var(--accent-bg));\n\n    > b {\n      color: var(--result, var(--accent));\n    }\n  }\n\n  .reason > :first-child {\n    display: block;\n    font-size: 0.87em;\n    font-weight: 600;\n  }\n\n  .solution {\n    padding-left: 1.4em;\n    list-style: decimal;\n\n    li + li {\n      margin-top: 0.3em;\n    }\n  }\n\n  .loading {\n    display: grid;\n    accent-color: var(--accent);\n\n    progress {\n      width: 100%;\n    }\n  }\n\n  .goals li,\n  [data-copy="goal"] {\n    position: relative;\n    padding: 0.15em 0 0.15em 1.8em;\n    list-style: none;\n  }\n\n  .goals i {\n    position: absolute;\n    top: 0.27em;\n    left: 0;\n    display: grid;\n    place-items: center;\n    width: 1.2em;\n    height: 1.2em;\n    border: 1.5px dashed var(--ink-faint);\n    border-radius: 50%;\n    color: var(--on-accent);\n    font-style: normal;\n    line-height: 1;\n    forced-color-adjust: none;\n  }\n\n  [data-met="true"] i {\n    border: 0;\n    background: var(--kept);\n\n    &::after {\n      content: "";\n      width: 0.22em;\n      height: 0.48em;\n      margin-top: -0.12em;\n      border: solid;\n      border-width: 0 2px 2px 0;\n      rotate: 45deg;\n    }\n\n    @media (prefers-reduced-motion: no-preference) {\n      animation: loupe-tick 0.35s ease-out;\n    }\n  }\n\n  [data-failed="true"] i {\n    border: 0;\n    background:\n      linear-gradient(currentcolor 0 0) center / 60% 2px no-repeat,\n      linear-gradient(currentcolor 0 0) center / 2px 60% no-repeat,\n      var(--deleted);\n    rotate: 45deg;\n  }\n}\n\n@keyframes loupe-tick {\n  50% {\n    scale: 1.35;\n  }\n}\n';
+var text_default = '/* Captions, answers, feedback and goals. */\n.loupe-player {\n  em {\n    font-style: italic;\n  }\n\n  strong,\n  em:lang(zh) {\n    font-style: normal;\n    font-weight: 650;\n  }\n\n  .word {\n    white-space: nowrap;\n  }\n\n  code {\n    padding: 0.1em 0.25em;\n    border-radius: 4px;\n    background: color-mix(in srgb, currentcolor 8%, transparent);\n    font: 0.88em / 1.3 var(--mono);\n    font-variant-ligatures: none;\n  }\n\n  .note {\n    color: var(--ink-soft);\n    font-size: 0.87em;\n  }\n\n  .kind,\n  [data-copy="kind"] {\n    color: var(--accent);\n    font-size: 0.87em;\n    font-weight: 650;\n  }\n\n  .command,\n  [data-copy="command"] {\n    padding: 0.4em 0.7em;\n    border-radius: 6px;\n    background: color-mix(in srgb, var(--ink) 6%, transparent);\n    color: var(--ink-soft);\n    font: 0.84em / 1.45 var(--mono);\n    font-variant-ligatures: none;\n    white-space: pre-wrap;\n  }\n\n  .term {\n    text-decoration: underline dotted var(--ink-faint) 1px;\n    text-underline-offset: 0.22em;\n    cursor: help;\n\n    &:is(:hover, [aria-expanded="true"]) {\n      color: var(--accent);\n    }\n  }\n\n  .term-definition {\n    width: min(24em, 100vw - 32px);\n    padding: 8px 12px;\n    font: 400 max(13px, 0.8em) / 1.45 var(--font);\n\n    b {\n      display: block;\n    }\n  }\n\n  .details,\n  .challenge {\n    display: grid;\n    gap: 0.7em;\n  }\n\n  &[data-layout="embedded"] :is(.feedback, [role="status"]) {\n    scroll-margin-bottom: 120px;\n  }\n\n  [data-result="right"] {\n    --result: var(--kept);\n    --result-bg: var(--kept-bg);\n  }\n\n  [data-result="wrong"] {\n    --result: var(--stuck);\n    --result-bg: var(--stuck-bg);\n  }\n\n  .options {\n    display: grid;\n    grid-template-columns: repeat(auto-fit, minmax(min(17em, 100%), 1fr));\n    gap: 6px;\n\n    .note {\n      grid-column: 1 / -1;\n    }\n\n    .loupe-button {\n      justify-content: start;\n      gap: 10px;\n      padding: 6px 12px;\n      background: var(--panel);\n      font-size: 0.95em;\n      line-height: 1.3;\n      text-align: start;\n      white-space: normal;\n    }\n\n    .loupe-button::before {\n      content: "";\n      flex: none;\n      width: 14px;\n      height: 14px;\n      border: 1px solid var(--ink-faint);\n      border-radius: 50%;\n      forced-color-adjust: none;\n    }\n\n    &.multiple .loupe-button::before {\n      border-radius: 3px;\n    }\n\n    .loupe-button:is([aria-pressed="true"], [data-result]) {\n      border-color: var(--result, var(--accent));\n      background: var(--result-bg, var(--accent-bg));\n      color: var(--ink);\n    }\n\n    [aria-pressed="true"]::before {\n      background: var(--result, var(--accent));\n      box-shadow: inset 0 0 0 2px var(--panel);\n    }\n\n    small {\n      flex: none;\n      margin-left: auto;\n      color: var(--result);\n      font-size: 0.85em;\n      font-weight: 600;\n    }\n  }\n\n  .feedback {\n    display: grid;\n    gap: 0.4em;\n    padding: 0.65em 0.8em;\n    border-radius: var(--radius);\n    background: var(--result-bg, var(--accent-bg));\n\n    > b {\n      color: var(--result, var(--accent));\n    }\n  }\n\n  .reason > :first-child {\n    display: block;\n    font-size: 0.87em;\n    font-weight: 600;\n  }\n\n  .solution {\n    padding-left: 1.4em;\n    list-style: decimal;\n\n    li + li {\n      margin-top: 0.3em;\n    }\n  }\n\n  .loading {\n    display: grid;\n    accent-color: var(--accent);\n\n    progress {\n      width: 100%;\n    }\n  }\n\n  .goals li,\n  [data-copy="goal"] {\n    position: relative;\n    padding: 0.15em 0 0.15em 1.8em;\n    list-style: none;\n  }\n\n  .goals i {\n    position: absolute;\n    top: 0.27em;\n    left: 0;\n    display: grid;\n    place-items: center;\n    width: 1.2em;\n    height: 1.2em;\n    border: 1.5px dashed var(--ink-faint);\n    border-radius: 50%;\n    color: var(--on-accent);\n    font-style: normal;\n    line-height: 1;\n    forced-color-adjust: none;\n  }\n\n  [data-met="true"] i {\n    border: 0;\n    background: var(--kept);\n\n    &::after {\n      content: "";\n      width: 0.22em;\n      height: 0.48em;\n      margin-top: -0.12em;\n      border: solid;\n      border-width: 0 2px 2px 0;\n      rotate: 45deg;\n    }\n\n    @media (prefers-reduced-motion: no-preference) {\n      animation: loupe-tick 0.35s ease-out;\n    }\n  }\n\n  [data-failed="true"] i {\n    border: 0;\n    background:\n      linear-gradient(currentcolor 0 0) center / 60% 2px no-repeat,\n      linear-gradient(currentcolor 0 0) center / 2px 60% no-repeat,\n      var(--deleted);\n    rotate: 45deg;\n  }\n}\n\n@keyframes loupe-tick {\n  50% {\n    scale: 1.35;\n  }\n}\n';
 
 // src/lesson/styles.ts
 var styles_default = [layout_default, controls_default, scene_default, text_default].join("");

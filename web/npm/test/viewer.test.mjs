@@ -184,11 +184,15 @@ test("a frame file's content is only data, and bad sources are reported with the
 
 test("in every view, precomputed frames equal a live run, and the player continues from the frame", async (t) => {
   const files = Object.fromEntries(Object.entries(SAMPLES).map(([name, path]) => [`/${name}`, sample(path)]));
-  const { page, element } = await open(t, { files, reducedMotion: "reduce" });
+  const { page, element } = await open(t, { files, reducedMotion: "reduce", expected: /503/ });
+  let attempts = 0;
   await page.route("**/player_bg.wasm", async (route) => {
     await element.getByRole("progressbar").waitFor();
-    await route.continue();
+    await (attempts++ === 0 ? route.fulfill({ status: 503 }) : route.continue());
   });
+  await click(element, "Try it yourself");
+  await click(element, "Try again");
+  await element.locator(".deletion-lens .picture text").first().waitFor();
   for (const scenario of Object.keys(SAMPLES)) {
     const file = await frames(scenario);
     const contents = async (attributes) => {

@@ -8,6 +8,8 @@ import type { RichText } from "./types.js";
 
 /** With more controls, their badges would cover the picture. */
 const MAX_BADGES = 40;
+/** In square pixels. A larger rectangle is taken to be a frame around other things. */
+const MIN_FRAME_AREA = 30_000;
 
 /** An option of a choice, or a move in a challenge. */
 export interface Action {
@@ -100,8 +102,8 @@ export class Actions {
     const { overlay, element } = this.#pictures;
     if (this.#crowded.subjects.has(subject)) return false;
     const anchor = this.#boxOf(control);
-    // Frames around other things may be covered, and so may lines.
-    const isFrame = (box: Box) => box.width * box.height > 40_000;
+    // A card may cover frames and lines.
+    const isFrame = (box: Box) => box.width * box.height > MIN_FRAME_AREA;
     const drawn = [...element.querySelectorAll("g:not(.rings) > :is(rect, text, circle), .tabs *, .variant-label *")];
     const obstacles = drawn.map((one) => this.#boxOf(one)).filter((box) => !isFrame(box));
     obstacles.push(...[...overlay.children].map((card) => this.#boxOf(card)));

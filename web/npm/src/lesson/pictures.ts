@@ -138,6 +138,8 @@ export class Pictures {
       const { type, control } = JSON.parse(json);
       if (type === "activate") this.#onActivate(control);
     });
+    // Chromium makes an SVG element with focus listeners a tab stop.
+    stage.element.setAttribute("tabindex", "-1");
     const element = create("div", { class: "variant" }, label, host);
     this.#columns.push({ element, label, stage });
     this.#row.append(element);

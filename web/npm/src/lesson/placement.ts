@@ -34,11 +34,13 @@ export function place(
     const level = Math.max(space.y, Math.min(y, space.y + space.height - height));
     return { side, x: isBeside ? x : clamped, y: isBeside ? level : y, width, height };
   };
-  const isRoomy = anchor.width > width + GAP && anchor.height > 3 * height;
+  // A large anchor, such as a zone, can have room on its upper edge or in a corner.
+  const inside = [
+    ...[0.5, 0.38].map((share) => at("inside", anchor.x + (anchor.width - width) * share, anchor.y - height / 3)),
+    at("inside", right - width - GAP / 2, bottom - height - GAP / 2),
+  ];
   const candidates = [
-    ...(isRoomy ? [anchor.y + GAP / 2, bottom - height - GAP / 2] : []).map((y) =>
-      at("inside", right - width - GAP / 2, y),
-    ),
+    ...(anchor.width > 1.5 * width && anchor.height > 3 * height ? inside : []),
     ...rows.flatMap((y) => [at("right", right + GAP, y), at("left", anchor.x - GAP - width, y)]),
     ...columns.flatMap((x) => [at("above", x, anchor.y - GAP - height), at("below", x, bottom + GAP)]),
   ];

@@ -229,7 +229,7 @@ export class LessonPlayer {
     if (route.isAsking) {
       route.response.checked = true;
       this.#showResponse();
-      if (this.#options.layout === "page") this.#view.status.scrollIntoView({ block: "nearest" });
+      this.#view.status.scrollIntoView({ block: "nearest" });
       const answers = [...route.response.selected]
         .sort((a, b) => a - b)
         .map((index) => plain(scene.question?.answers[index]?.label));
@@ -283,7 +283,7 @@ export class LessonPlayer {
     const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
     view.showCaption(challenge ? "challenge" : question ? "predict" : options && "choose", scene.text, cause?.command);
     this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
-    const offersReturn = back !== undefined && scene.next !== undefined;
+    const offersReturn = back !== undefined && scene.next !== undefined && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;
     view.details.replaceChildren(...[this.#question?.element, challenge?.element, again].flatMap((one) => one ?? []));
     view.tools.replaceChildren(...(challenge?.tools ?? []));
@@ -309,7 +309,7 @@ export class LessonPlayer {
     const marked = scene.question?.answers.filter(({ correct }, index) =>
       response.checked ? correct : response.selected.has(index),
     );
-    this.#view.pictures.select((marked ?? scene.options ?? []).map(({ on }) => on));
+    this.#view.pictures.select((marked ?? []).map(({ on }) => on));
     this.#showNavigation();
   }
 
@@ -363,7 +363,9 @@ export class LessonPlayer {
       onTurn: (...turn) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn)),
       onVerdict: () => {
         this.#showNavigation();
-        if (layout === "page") this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
+        // In an article, scrolling to each message would hide the picture.
+        if (layout !== "page" && !this.#challenge?.solved) return;
+        this.#view.details.querySelector(".feedback")?.scrollIntoView({ block: "nearest" });
       },
     });
   }

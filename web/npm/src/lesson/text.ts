@@ -4,6 +4,9 @@ import type { RichText, Script } from "./types.js";
 
 type Terms = NonNullable<Script["terms"]>;
 
+/** A longer word may not fit a phone. */
+const MAX_UNBROKEN_WORD = 32;
+
 const STYLES = [
   ["code", "code"],
   ["emphasis", "em"],
@@ -12,20 +15,24 @@ const STYLES = [
 
 /** With `terms`, each mention of a glossary term is a button that shows its definition. */
 export function richText({ lang, spans }: RichText, terms: Terms = []): HTMLElement {
-  const nodes = spans.map((span) => {
+  const element = create("span", { lang });
+  for (const span of spans) {
     const term = terms[span.term ?? -1];
-    const content = term ? mention(span.text, term) : span.code ? unbrokenWords(span.text) : span.text;
-    return STYLES.reduce<Node | string>(
-      (inner, [style, tag]) => (span[style] ? create(tag, {}, inner) : inner),
-      content,
-    );
-  });
-  return create("span", { lang }, ...nodes);
+    let parent: Element = element;
+    for (const [, tag] of STYLES.filter(([style]) => span[style])) {
+      // A term splits a span, but not its background.
+      const last = parent.lastChild;
+      parent = last instanceof Element && last.localName === tag ? last : parent.appendChild(create(tag, {}));
+    }
+    parent.append(term ? mention(span.text, term) : span.code ? unbrokenWords(span.text) : span.text);
+  }
+  return element;
 }
 
-/** Text that wraps only at spaces, so that a flag keeps its dashes. */
+/** Text whose words stay on one line, so that a flag keeps its dashes. */
 export function unbrokenWords(text: string): HTMLElement {
-  const parts = text.split(/(\s+)/).map((part, index) => (index % 2 ? part : create("span", { class: "word" }, part)));
+  const keep = (part: string) => /^\S+$/.test(part) && part.length <= MAX_UNBROKEN_WORD;
+  const parts = text.split(/(\s+)/).map((part) => (keep(part) ? create("span", { class: "word" }, part) : part));
   return create("span", {}, ...parts);
 }
 
@@ -45,7 +52,8 @@ export function feedback(
 }
 
 function mention(text: string, { name, definition }: Terms[number]): HTMLElement {
-  const button = create("button", { type: "button", class: "term", "aria-expanded": "false" }, text);
+  // A real button cannot wrap like text, and would let the punctuation after it start a line.
+  const button = create("span", { role: "button", tabindex: "0", class: "term", "aria-expanded": "false" }, text);
   const region = create("span", { "aria-live": "polite", "aria-atomic": "true" });
   const close = () => {
     button.ariaExpanded = "false";
@@ -54,8 +62,6 @@ function mention(text: string, { name, definition }: Terms[number]): HTMLElement
   button.addEventListener("blur", close);
   button.addEventListener("click", () => {
     if (region.firstChild) return close();
-    // Safari does not focus a button on click, and losing the focus closes the definition.
-    button.focus();
     button.ariaExpanded = "true";
     const popover = create(
       "span",
@@ -68,9 +74,10 @@ function mention(text: string, { name, definition }: Terms[number]): HTMLElement
     showBeside(popover, button);
   });
   button.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape" || !region.firstChild) return;
+    if (event.key === "Enter" || event.key === " ") button.click();
+    else if (event.key === "Escape" && region.firstChild) close();
+    else return;
     event.preventDefault();
-    close();
   });
   return create("span", {}, button, region);
 }

@@ -90,7 +90,12 @@ export class View {
       current,
       ...this.#spacers(),
     );
-    const panel = create("div", { class: "panel" }, this.#text, this.tools, this.navigation.element);
+    const panel = create(
+      "div",
+      { class: "panel" },
+      this.#text,
+      create("div", { class: "foot" }, this.tools, this.navigation.element),
+    );
     this.body = [this.pictures.element, this.below, panel];
   }
 
