@@ -115,10 +115,10 @@ fn side_branches_return_to_their_choice_or_continue() {
     let section = "  steps:
     - say: a
       options:
-        - { label: x, steps: [{ say: b, options: [{ label: y, steps: [{ say: c }] }, { label: z }] }, { say: d }] }
+        - { label: x, steps: [{ say: b, options: [{ label: v, steps: [{ say: c }] }, { label: z }] }, { say: d }] }
         - { label: w, steps: [{ say: e }] }
     - say: f";
-    expect![[]].assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
+    expect![[r#""#]].assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn the_operator_figure_starts_after_set_up() {
     assert!(text.lines().count() <= 35);
     assert_eq!(warnings(text), "");
     let file = compile(text, "en");
-    expect![[]].assert_eq(&objects(&file, 0).join("\n"));
+    expect![[r#""#]].assert_eq(&objects(&file, 0).join("\n"));
     assert!(objects(&file, 4).iter().all(|label| label.contains("eleted")));
     assert_eq!(
         (&file["frames"][0]["seconds"], &file["frames"][2]["seconds"]),
@@ -281,7 +281,7 @@ lesson:
         - {{ say: g, never: request (patch) }}
         - {{ say: h, happens: removed Pod shop/webb }}"
     );
-    expect![[]].assert_eq(&warnings(&text));
+    expect![[r#""#]].assert_eq(&warnings(&text));
     assert_eq!(warnings(guide("$schema")), "");
 }
 
@@ -296,10 +296,10 @@ fn invalid_choices_are_reported_with_line_and_field() {
         format!("{{ label: x, steps: [{{ say: a, options: [{inner}] }}, {{ say: b }}] }}")
     });
     let texts = [
-        choice("{ label: x }, { label: y }"),
+        choice("{ label: x }, { label: v }"),
         choice("{ label: x, kubectl: kubectl delete job reprot }"),
         choice("{ label: x, actions: [{ delete: { kind: Jab, name: a } }] }"),
-        choice("{ label: x, name: y }"),
+        choice("{ label: x, name: v }"),
         choice("{ label: x, after: soon }"),
         choice(&nested),
         choice(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
@@ -309,7 +309,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         job_lesson("  lang: German"),
     ];
     let errors = texts.map(|text| Script::read(source(&text), None).err().unwrap().to_string());
-    expect![[]].assert_eq(
+    expect![[r#""#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())
             .join("\n"),

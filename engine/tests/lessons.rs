@@ -309,11 +309,11 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
         a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
         a.yaml:17: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
-        a.yaml:15: lesson.title: unknown field `fr`, expected `en` or `zh`.
+        a.yaml:15: lesson.title: `french` is not a language tag, expected a string or a tag such as `de`. Put the value in quotes.
         a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
         a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
-        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`.
+        a.yaml:22: lesson.steps[1].answer: unknown field `answer`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `options`, `goals`.
         a.yaml:20: lesson.steps[1].ask: This field requires `why`.
         a.yaml:21: lesson.steps[1].all: This field requires `ask`.
         a.yaml:19: lesson.steps[1].at: The event `removed Job shop/report` does not happen that often. Set `nth` to at most 1.
@@ -324,7 +324,7 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:22: lesson.steps[1].choices: The simulation's answer is `1`. Add it to the choices.
         a.yaml:23: lesson.steps[2].at: The event `request` has already happened. Move this step up, or omit `at` to keep the picture.
         a.yaml:28: lesson.challenge.goals[0].expect[0].fate: unknown fate `delted`. Did you mean `deleted`?
-        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the challenge's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped.
+        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod report-a` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?
         a.yaml:29: lesson.challenge.goals[1].times: Invalid value `often`. Examples: 3, "<= 3", ">= 3".
         32: lesson.challenge.wrong[0]: Meets every goal.
         28: lesson.challenge.goals: Every goal is met before the reader does anything. Add a goal that requires a change.

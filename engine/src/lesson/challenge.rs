@@ -8,9 +8,7 @@ use super::goal::Goal;
 use super::moves::AuthoredMove;
 use super::overrides::ScenarioDraft;
 use super::{Attempt, LessonError, Text};
-use crate::text::format_duration;
 use kubeloupe_core::object::{Duration, Time};
-use kubeloupe_formats::scenario::parse_duration;
 use kubeloupe_formats::text::Lang;
 
 pub(super) const FIELD: &str = "lesson.challenge";
@@ -167,28 +165,6 @@ impl Challenge {
                     option = option
                 )
             });
-        lines.collect()
-    }
-
-    /// The first right solution as the reader sees it. Waits in a row are added up.
-    pub(super) fn solution_lines(&self) -> Vec<Text> {
-        if !self.settings.is_empty() {
-            let line = |index: usize| Text::literal(|lang| self.solution(lang).swap_remove(index));
-            return (0..self.settings.len()).map(line).collect();
-        }
-        let wait = |input: &String| Some(parse_duration(wait_argument(input)?).unwrap_or(self.wait?));
-        let runs = self.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
-        let lines = runs.map(|inputs| match self.find_move(&inputs[0]) {
-            Some(authored) => match authored.on.as_deref().filter(|_| authored.name.contains(' ')) {
-                Some(subject) => authored.label.about(subject),
-                None => authored.label,
-            },
-            None if wait(&inputs[0]).is_some() => {
-                let total = Duration(inputs.iter().filter_map(wait).map(|time| time.0).sum());
-                Text::literal(|lang| tr!(lang, lesson_solution_wait, time = format_duration(lang, total)))
-            }
-            None => Text::code(&inputs[0]),
-        });
         lines.collect()
     }
 

@@ -197,11 +197,7 @@ impl Script {
             ChallengeIntro {
                 scene,
                 hint: language.rich(&challenge.hint),
-                solution: challenge
-                    .solution_lines()
-                    .iter()
-                    .map(|line| language.rich(line))
-                    .collect(),
+                solution: attempt.solution(language),
                 kubectl: challenge.has_kubectl,
                 namespace: attempt.namespace().to_owned(),
                 wait: challenge.wait.map(|wait| wait.0 as f64 / 1e9),

@@ -154,6 +154,8 @@ pub(super) struct OptionSpec {
     pub(super) name: Option<String>,
     pub(super) label: Text,
     /// The subject in the picture that offers it. In a move, `*` is a wildcard, and `$name` is the subject's name.
+    // YAML 1.1 reads the key `on` as `true`.
+    #[serde(alias = "true")]
     pub(super) on: Option<String>,
     /// The commands that it runs.
     #[serde(default, deserialize_with = "lines")]
@@ -316,6 +318,7 @@ pub(super) fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Resul
             .inner()
             .to_string()
             .replace("a borrowed string", "a string")
+            .replace("`on`, `true`", "`on`")
             .replace("a sequence", "a list");
         LessonError::new(field.trim_end_matches('.'), |lang| {
             if detail.contains("expected a string") {

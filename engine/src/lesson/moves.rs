@@ -1,7 +1,8 @@
 //! The moves that a challenge offers on the objects in its picture.
 
 use super::action::{UserAction, short_name};
-use super::compiled::Move;
+use super::attempt::wait_argument;
+use super::compiled::{Move, RichText};
 use super::error::{not_allowed, requires};
 use super::format::OptionSpec;
 use super::text::Language;
@@ -9,9 +10,11 @@ use super::{Attempt, LessonError, Text};
 use crate::Lens;
 use crate::events::matches_wildcard;
 use crate::kubectl::{delete_command, patch_command, remove_finalizer_command};
+use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Cluster, Policy};
-use kubeloupe_core::object::{Facts, Name, Object, OwnerReference};
+use kubeloupe_core::object::{Duration, Facts, Name, Object, OwnerReference};
 use kubeloupe_formats::reference::ObjectRef;
+use kubeloupe_formats::scenario::parse_duration;
 use serde_json::{Value, json};
 
 /// A move that the author wrote.
@@ -57,6 +60,57 @@ impl AuthoredMove {
 }
 
 impl Attempt {
+    /// The first right solution from this initial state, as the reader would play it. Waits in a row are added up.
+    pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
+        let (challenge, lang, mut attempt) = (&self.challenge, language.labels, self.clone());
+        let generated = |text: &str| language.rich(&Text::generated(lang, text));
+        if !challenge.settings.is_empty() {
+            return challenge
+                .solution(lang)
+                .iter()
+                .map(|line| generated(line))
+                .collect();
+        }
+        let wait = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
+        let runs = challenge.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
+        let lines = runs.map(|inputs| {
+            let offered = attempt
+                .moves(language)
+                .into_iter()
+                .find(|offered| offered.id == inputs[0]);
+            inputs.iter().for_each(|input| drop(attempt.take(input, lang)));
+            // A short command says more than its label, but a patch does not.
+            match offered
+                .filter(|offered| offered.group.is_some() || offered.command.as_ref() != Some(&offered.id))
+            {
+                Some(Move {
+                    on, group, mut label, ..
+                }) => {
+                    let path = on.into_iter().chain(
+                        group
+                            .into_iter()
+                            .flat_map(|group| group.spans)
+                            .map(|span| span.text),
+                    );
+                    label
+                        .spans
+                        .splice(0..0, path.flat_map(|part| generated(&(part + ": ")).spans));
+                    label
+                }
+                None if wait(&inputs[0]).is_some() => {
+                    let total = Duration(inputs.iter().filter_map(wait).map(|time| time.0).sum());
+                    generated(&tr!(
+                        lang,
+                        lesson_solution_wait,
+                        time = format_duration(lang, total)
+                    ))
+                }
+                None => language.rich(&Text::code(&inputs[0])),
+            }
+        });
+        lines.collect()
+    }
+
     pub(super) fn moves(&self, language: &Language) -> Vec<Move> {
         let (challenge, subjects, mut moves) = (&self.challenge, self.cursor.subjects(), Vec::new());
         for (setting, &chosen) in challenge.settings.iter().zip(self.chosen()) {

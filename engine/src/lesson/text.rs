@@ -56,14 +56,6 @@ impl Text {
         Text(vec![version("", text.to_owned(), true)])
     }
 
-    /// Names the subject that the text is about.
-    pub(super) fn about(mut self, subject: &str) -> Self {
-        for (_, spans) in &mut self.0 {
-            spans.splice(0..0, version("", format!("{subject}: "), false).1);
-        }
-        self
-    }
-
     pub(super) fn replace(&self, from: &str, to: &str) -> Self {
         let mut text = self.clone();
         for span in text.0.iter_mut().flat_map(|(_, spans)| spans) {
@@ -174,8 +166,10 @@ impl<'de> Deserialize<'de> for Text {
         };
         let versions = map.iter().map(|(tag, text)| match is_language_tag(tag) {
             true => read(tag, text),
+            // YAML 1.1 reads the tag of Norwegian as `false`.
+            false if tag == "false" => read("no", text),
             false => Err(D::Error::custom(format!(
-                "`{tag}` is not a language tag, expected a string or a tag such as `de`"
+                "`{tag}` is not a language tag such as `de`. If it is part of the text, put the text in quotes"
             ))),
         });
         versions.collect::<Result<_, _>>().map(Text)

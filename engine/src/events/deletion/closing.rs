@@ -3,8 +3,9 @@
 use super::caption::CLAIM_PROTECTION;
 use super::event::{Kind, full_name, identity, short_name};
 use super::extract::finalizers;
-use super::switched_off_controller;
+use super::{ObjectRecord, switched_off_controller};
 use crate::events::KeyEvent;
+use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
@@ -173,7 +174,8 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
     (object, "cycle", Name::EMPTY)
 }
 
-/// An object that a Namespace or CRD waits for. Terminating pods come first, because other content waits for them.
+/// An object that a Namespace or CRD waits for, or a claim's Pod that no kubelet stops. Terminating pods come first,
+/// because other content waits for them.
 fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object> {
     let content = match &object.facts {
         Facts::Namespace(facts) if facts.spec_finalizers.contains(&Name::KUBERNETES) => {
@@ -186,6 +188,15 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
             first.filter(|item| item.meta.is_deleting() || world.cluster().discovery_failure.is_none())
         }
         Facts::Crd(facts) => world.api().of_kind(facts.defines?).next(),
+        _ if world.cluster().is_kind(object.kind, CLAIM) => world.api().objects().find(|pod| {
+            let name = world.cluster().names.text(object.meta.name);
+            pod.meta.namespace == object.meta.namespace
+                && switched_off_controller(world, pod) == Some("kubelet")
+                && ObjectRecord::new(world, pod, 0)
+                    .storage
+                    .iter()
+                    .any(|claim| claim == name)
+        }),
         _ => None,
     };
     content.map(|object| &**object)
