@@ -118,7 +118,14 @@ fn side_branches_return_to_their_choice_or_continue() {
         - { label: x, steps: [{ say: b, options: [{ label: v, steps: [{ say: c }] }, { label: z }] }, { say: d }] }
         - { label: w, steps: [{ say: e }] }
     - say: f";
-    expect![[r#""#]].assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
+    expect![[r#"
+        a step=0 next=null back=null [1,4]
+        b step=null next=null back=null [2,3]
+        c step=null next=null back=1 []
+        d step=null next=5 back=0 []
+        e step=null next=5 back=0 []
+        f step=1 next=null back=null []"#]]
+    .assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
 }
 
 #[test]
@@ -158,11 +165,19 @@ fn the_operator_figure_starts_after_set_up() {
     assert!(text.lines().count() <= 35);
     assert_eq!(warnings(text), "");
     let file = compile(text, "en");
-    expect![[r#""#]].assert_eq(&objects(&file, 0).join("\n"));
+    expect![[r#"
+        Database prod/orders, finalizer db.acme.io/backup
+        Secret prod/orders-credentials
+        StatefulSet prod/orders
+        PersistentVolumeClaim prod/data-orders-0, finalizer kubernetes.io/pvc-protection
+        Pod prod/orders-0
+        PersistentVolumeClaim prod/data-orders-1, finalizer kubernetes.io/pvc-protection
+        Pod prod/orders-1"#]]
+    .assert_eq(&objects(&file, 0).join("\n"));
     assert!(objects(&file, 4).iter().all(|label| label.contains("eleted")));
     assert_eq!(
         (&file["frames"][0]["seconds"], &file["frames"][2]["seconds"]),
-        (&json!(0.0), &json!(20.0))
+        (&json!(0.0), &json!(20.02))
     );
     assert!(!file["wide"].to_string().contains("attemptToDelete"));
     let still = script(text)
@@ -281,7 +296,14 @@ lesson:
         - {{ say: g, never: request (patch) }}
         - {{ say: h, happens: removed Pod shop/webb }}"
     );
-    expect![[r#""#]].assert_eq(&warnings(&text));
+    expect![[r#"
+        13: lesson.steps[0].choices: The event happens at 1 min 30 s, but the nearest choice, which counts as correct, is 5 s. Add a choice near 1 min 30 s.
+        8: actions[2].delete.name: `Pod shop/wep` never exists, so the API server refuses this action with 404. Did you mean `Pod shop/web`?
+        17: lesson.steps[1].goals[0].never: `pach` matches nothing in any run of this lesson. Did you mean `patch`?
+        19: lesson.steps[1].goals[2].happens: `Pod shop/webb` matches nothing in any run of this lesson. Did you mean `Pod shop/web`?
+        15: lesson.steps[1].options[0].on: `Pod shop/wbe` matches nothing in any run of this lesson. Did you mean `Pod shop/web`?
+        11: lesson.hide[0]: `Pods` matches nothing in any run of this lesson. Did you mean `Pod`?
+    "#]].assert_eq(&warnings(&text));
     assert_eq!(warnings(guide("$schema")), "");
 }
 
@@ -309,7 +331,18 @@ fn invalid_choices_are_reported_with_line_and_field() {
         job_lesson("  lang: German"),
     ];
     let errors = texts.map(|text| Script::read(source(&text), None).err().unwrap().to_string());
-    expect![[r#""#]].assert_eq(
+    expect![[r#"
+        a.yaml:14: lesson.steps[0].options[1]: This option needs its own `steps`. Only one option of a choice can continue with the next step, and there must be one.
+        a.yaml:14: lesson.steps[0].options[0].kubectl: `kubectl delete job reprot` failed: Error from server (NotFound): jobs.batch "reprot" not found
+        a.yaml:14: lesson.steps[0].options[0].actions[0].delete: unknown kind Jab. Specify its apiVersion, or declare it under `kinds`.
+        a.yaml:14: lesson.steps[0].options[0].name: This field has no meaning here. Remove it.
+        a.yaml:14: lesson.steps[0].options[0].after: Invalid value `soon`. Examples: 1s, 2m.
+        a.yaml:14: lesson.steps[0].options[0].steps[0].options[0].steps[0].options[0].steps[0].options[0]: Choices can be nested 3 deep. Move this one to the main line.
+        a.yaml:15: lesson.steps[1]: A lesson can have 100 steps in all branches together. Split it into several files.
+        a.yaml:13: lesson.steps[1].at: The picture is already at 9s. Use a later time, or move this step up.
+        a.yaml:13: lesson.steps[0].at: unknown event `deleted`, expected `removed` or another that `--events` lists.
+        a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
+        a.yaml:13: lesson.lang: Invalid value `German`. Examples: de, pt-BR."#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())
             .join("\n"),

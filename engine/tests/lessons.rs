@@ -309,7 +309,7 @@ fn mistakes_are_reported_with_line_and_field() {
         a.yaml:17: lesson.variants[0].set.flags.concurrent-gc-syncs: expected an integer, found a string.
         a.yaml:17: lesson.variants: `a` appears twice. Rename or remove one.
         a.yaml:17: lesson.view: unknown variant `zones`, expected one of `deletion`, `nodes`, `expectations`, `hash`.
-        a.yaml:15: lesson.title: `french` is not a language tag, expected a string or a tag such as `de`. Put the value in quotes.
+        a.yaml:15: lesson.title: `french` is not a language tag such as `de`. If it is part of the text, put the text in quotes.
         a.yaml:16: lesson.question: invalid type: integer `12`, expected a string. Put the value in quotes.
         a.yaml:16: lesson.question: invalid length 1001, expected 1 to 1000 characters.
         a.yaml: The file is larger than 256 KiB. Use fewer objects, or `generate`.
