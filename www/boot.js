@@ -2458,14 +2458,14 @@ var url = (name) => new URL(entries.get(name)?.[0] ?? name, document.baseURI);
 var failedImports = /* @__PURE__ */ new Map();
 var worksOffline = list2?.hasAttribute("data-offline") ?? false;
 var assetBytes = (name) => entries.get(name)?.[1];
-async function fetchAsset(name, priority = "auto") {
+async function fetchAsset(name, options) {
   const element = packed(name);
   if (element !== null) {
     const gzip = Uint8Array.from(atob(element.textContent ?? ""), (byte) => byte.charCodeAt(0));
     const body = new Blob([gzip]).stream().pipeThrough(new DecompressionStream("gzip"));
     return new Response(body, { headers: name.endsWith(".wasm") ? { "Content-Type": "application/wasm" } : {} });
   }
-  const response = await fetch(url(name), { priority });
+  const response = await fetch(url(name), options);
   if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
   return response;
 }
@@ -2519,7 +2519,10 @@ function loadYaml() {
   return yamlLoading;
 }
 async function load() {
-  const [module, response] = await Promise.all([importAsset("kubeloupe-www.js"), fetchAsset(MODULE, "low")]);
+  const [module, response] = await Promise.all([
+    importAsset("kubeloupe-www.js"),
+    fetchAsset(MODULE, { priority: "low" })
+  ]);
   reportProgress(response.clone()).catch(() => {
   });
   await module.default({ module_or_path: response });
@@ -2549,6 +2552,7 @@ var isHome = (route2) => route2 === "" || route2 === "#";
 var isSiteRoute = (route2) => isHome(route2) || `${route2}/`.startsWith(`${LEARN}/`);
 
 // src/site/library.ts
+var CACHED_ENGINE_MS = 2e3;
 var files = /* @__PURE__ */ new Map();
 async function builtInCourse(onProgress) {
   const list3 = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
@@ -2579,7 +2583,8 @@ async function read(name, compute, onProgress) {
 }
 function download(name) {
   if (!files.has(name) && assetBytes(name) !== void 0) {
-    const text2 = fetchAsset(name, "high").then((response) => response.text());
+    const signal = navigator.serviceWorker?.controller ? AbortSignal.timeout(CACHED_ENGINE_MS) : null;
+    const text2 = fetchAsset(name, { priority: "high", signal }).then((response) => response.text());
     files.set(
       name,
       text2.catch(() => void files.delete(name))
@@ -3356,7 +3361,7 @@ var text_default = '/* Captions, answers, feedback and goals. */\n.loupe-player 
 var styles_default = [layout_default, controls_default, scene_default, text_default].join("");
 
 // src/site/player.css
-var player_default = '/* How the app adapts the player. */\n.site-lesson,\n.site-home {\n  height: 100%;\n}\n\n.site-lesson {\n  .head:has(.share) {\n    flex-wrap: wrap;\n  }\n\n  .share {\n    display: flex;\n    flex-basis: 100%;\n    align-items: center;\n    gap: 10px;\n    color: var(--ink-soft);\n\n    .loupe-button {\n      flex: none;\n      min-height: 30px;\n      font-size: 13px;\n    }\n\n    small {\n      font-size: 12px;\n      line-height: 1.3;\n    }\n  }\n\n  &[data-presenting] .share {\n    display: none;\n  }\n}\n\n/* The home page has one button: first the choice on the picture, then Start over. */\n.site-home .loupe-player.figure[data-layout] {\n  height: 100%;\n  border-radius: 16px;\n\n  &::after {\n    content: none;\n  }\n\n  .panel {\n    position: static;\n    display: flex;\n    flex: none;\n    flex-direction: row;\n    align-items: center;\n    height: 84px;\n    margin-inline: 24px;\n    background: none;\n  }\n\n  .captions {\n    flex: 1;\n    min-height: 0;\n    padding: 0;\n    font-size: 16px;\n    line-height: 1.4;\n  }\n\n  .controls {\n    padding: 0 0 0 16px;\n  }\n\n  .next {\n    min-height: 40px;\n    padding-inline: 16px;\n  }\n\n  .controls > :not(.next),\n  .command,\n  [data-copy="command"],\n  &[data-kind="choice"] .controls {\n    display: none;\n  }\n\n  @media (width < 720px) {\n    .panel {\n      flex-direction: column;\n      align-items: stretch;\n      height: 130px;\n      margin-inline: 14px;\n      padding-block: 10px 14px;\n    }\n\n    .captions {\n      font-size: 14px;\n    }\n\n    .words {\n      justify-content: space-between;\n    }\n\n    .controls {\n      padding: 0;\n    }\n\n    .next,\n    .listed button {\n      flex: 1;\n      justify-content: center;\n      min-height: 40px;\n      font-size: 14px;\n    }\n  }\n}\n';
+var player_default = '/* How the app adapts the player. */\n.site-lesson,\n.site-home {\n  height: 100%;\n}\n\n.site-lesson {\n  .head:has(.share) {\n    flex-wrap: wrap;\n  }\n\n  .share {\n    display: flex;\n    flex-basis: 100%;\n    align-items: center;\n    gap: 10px;\n    color: var(--ink-soft);\n\n    .loupe-button {\n      flex: none;\n      min-height: 30px;\n      font-size: 13px;\n    }\n\n    small {\n      font-size: 12px;\n      line-height: 1.3;\n    }\n  }\n\n  &[data-presenting] .share {\n    display: none;\n  }\n}\n\n/* The home page has one button: first the choice on the picture, then Start over. */\n.site-home .loupe-player.figure[data-layout] {\n  height: 100%;\n  border-radius: 16px;\n\n  &::after {\n    content: none;\n  }\n\n  .scene {\n    flex: 1 1 0;\n    min-height: 0;\n  }\n\n  .panel {\n    position: static;\n    display: flex;\n    flex: none;\n    flex-direction: row;\n    align-items: center;\n    height: 84px;\n    margin-inline: 24px;\n    background: none;\n  }\n\n  .captions {\n    flex: 1;\n    min-height: 0;\n    padding: 0;\n    font-size: 16px;\n    line-height: 1.4;\n  }\n\n  .controls {\n    padding: 0 0 0 16px;\n  }\n\n  .next {\n    min-height: 40px;\n    padding-inline: 16px;\n  }\n\n  .controls > :not(.next),\n  .command,\n  [data-copy="command"],\n  &[data-kind="choice"] .controls {\n    display: none;\n  }\n\n  @media (width < 720px) {\n    .panel {\n      flex-direction: column;\n      align-items: stretch;\n      height: 138px;\n      margin-inline: 14px;\n      padding-block: 10px 14px;\n    }\n\n    .captions {\n      font-size: 14px;\n    }\n\n    .words {\n      justify-content: space-between;\n    }\n\n    .controls {\n      padding: 0;\n    }\n\n    .next,\n    .listed button {\n      flex: 1;\n      justify-content: center;\n      min-height: 40px;\n      font-size: 14px;\n    }\n  }\n}\n';
 
 // src/site/player-host.ts
 var PLAYER_SHEET = new CSSStyleSheet();
@@ -3543,12 +3548,13 @@ function showProgress({ lessons }, summary, list3) {
   );
   const items = all.map(({ lesson, page, completed }, index2) => {
     const unfinished = page > 0 ? site_continue(lang) : index2 === suggested ? site_start(lang) : "";
+    const marked = { lang: lesson.textLanguage?.(lang) ?? lang };
     const link = create(
       "a",
       { href: lesson.route },
       create("i", { "aria-hidden": "true" }, String(index2 + 1)),
-      create("b", {}, lesson.title(lang)),
-      create("span", {}, lesson.question(lang)),
+      create("b", marked, lesson.title(lang)),
+      create("span", marked, lesson.question(lang)),
       create("small", {}, completed ? site_completed(lang) : unfinished)
     );
     return create("li", { class: completed ? "completed" : index2 === suggested ? "suggested" : "" }, link);
@@ -3726,13 +3732,14 @@ function readLesson(module, { name, text: text2 }, route2, layout2) {
     return file;
   };
   const first = fileIn(language(), layout2);
-  const heading = (field, lang) => plain((files2.get(`${lang} ${layout2}`) ?? first).lesson?.[field]);
+  const script = (lang) => (files2.get(`${lang} ${layout2}`) ?? first).lesson;
   const source = precomputed ? first.source.text : text2;
   return {
     id: fileId(source),
     route: route2,
-    title: (lang) => heading("title", lang) || first.title || name,
-    question: (lang) => heading("question", lang),
+    title: (lang) => plain(script(lang)?.title) || first.title || name,
+    question: (lang) => plain(script(lang)?.question),
+    textLanguage: (lang) => script(lang)?.lang ?? first.lang,
     load: async (lang, layout3, onProgress) => {
       await prepare(lang, onProgress);
       return fileIn(lang, layout3);

@@ -50,7 +50,7 @@ async function stepPlayer(page) {
 
 /** The id of the lesson whose file in this layout is largest after gzip. */
 function largestLesson(layout) {
-  const files = readdirSync(`${APP}lessons`).filter((name) => name.includes(`.en.${layout}-`) && !/^home\./.test(name));
+  const files = readdirSync(`${APP}lessons`).filter((name) => name.includes(`.en.${layout}`) && !/^home\./.test(name));
   const sized = files.map((name) => [gzipSync(readFileSync(`${APP}lessons/${name}`)).length, name.split(".")[0]]);
   return sized.sort(([a], [b]) => b - a)[0][1];
 }

@@ -134,7 +134,7 @@ export async function openFile(page, path) {
 }
 
 /** Opens a lesson file from the lesson list. */
-export const openLessonFile = (page, path) => page.locator('.lesson-list input[type="file"]').setInputFiles(path);
+export const openLessonFile = (page, path) => page.locator('.lesson-own input[type="file"]').setInputFiles(path);
 
 /** The caption of the figure in a `<kube-loupe>`, and the number of shapes and the texts in its picture. */
 export async function figureState(element) {

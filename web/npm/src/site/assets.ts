@@ -17,14 +17,14 @@ export const worksOffline = list?.hasAttribute("data-offline") ?? false;
 /** The size of a file before compression, or `undefined` if the page does not list it. */
 export const assetBytes = (name: string): number | undefined => entries.get(name)?.[1];
 
-export async function fetchAsset(name: string, priority: RequestPriority = "auto"): Promise<Response> {
+export async function fetchAsset(name: string, options?: RequestInit): Promise<Response> {
   const element = packed(name);
   if (element !== null) {
     const gzip = Uint8Array.from(atob(element.textContent ?? ""), (byte) => byte.charCodeAt(0));
     const body = new Blob([gzip]).stream().pipeThrough(new DecompressionStream("gzip"));
     return new Response(body, { headers: name.endsWith(".wasm") ? { "Content-Type": "application/wasm" } : {} });
   }
-  const response = await fetch(url(name), { priority });
+  const response = await fetch(url(name), options);
   if (!response.ok) throw new Error(`${name}: HTTP ${response.status}`);
   return response;
 }

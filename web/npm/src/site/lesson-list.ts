@@ -71,12 +71,13 @@ function showProgress({ lessons }: Course, summary: HTMLElement, list: HTMLEleme
   );
   const items = all.map(({ lesson, page, completed }, index) => {
     const unfinished = page > 0 ? messages.site_continue(lang) : index === suggested ? messages.site_start(lang) : "";
+    const marked = { lang: lesson.textLanguage?.(lang) ?? lang };
     const link = create(
       "a",
       { href: lesson.route },
       create("i", { "aria-hidden": "true" }, String(index + 1)),
-      create("b", {}, lesson.title(lang)),
-      create("span", {}, lesson.question(lang)),
+      create("b", marked, lesson.title(lang)),
+      create("span", marked, lesson.question(lang)),
       create("small", {}, completed ? messages.site_completed(lang) : unfinished),
     );
     return create("li", { class: completed ? "completed" : index === suggested ? "suggested" : "" }, link);

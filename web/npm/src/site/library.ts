@@ -14,6 +14,8 @@ export interface Lesson {
   route: string;
   title(lang: Language): string;
   question(lang: Language): string;
+  /** The language of the title and the question, if it can differ from the reader's. */
+  textLanguage?(lang: Language): string;
   load(lang: Language, layout: Layout, onProgress: OnProgress): Promise<FrameFile>;
   /** Only for a lesson that the user opened. A `link` of `null` means that it does not fit into one. */
   own?: { link: string | null; warnings: string[] };
@@ -26,6 +28,9 @@ export interface Course {
   lessons: Lesson[];
   warnings: string[];
 }
+
+/** With the engine in the offline cache, a download that takes longer is not worth waiting for. */
+const CACHED_ENGINE_MS = 2000;
 
 const files = new Map<string, Promise<string | undefined>>();
 
@@ -64,7 +69,8 @@ async function read(name: string, compute: (module: Module) => string, onProgres
 /** The offline cache has the engine instead of these files, so a failure is no error. */
 function download(name: string): Promise<string | undefined> | undefined {
   if (!files.has(name) && assetBytes(name) !== undefined) {
-    const text = fetchAsset(name, "high").then((response) => response.text());
+    const signal = navigator.serviceWorker?.controller ? AbortSignal.timeout(CACHED_ENGINE_MS) : null;
+    const text = fetchAsset(name, { priority: "high", signal }).then((response) => response.text());
     files.set(
       name,
       text.catch(() => void files.delete(name)),

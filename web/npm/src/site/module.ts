@@ -54,7 +54,10 @@ function loadYaml(): Promise<YamlModule> {
 
 async function load(): Promise<Module> {
   // The low priority lets a lesson's file overtake the download.
-  const [module, response] = await Promise.all([importAsset<Module>("kubeloupe-www.js"), fetchAsset(MODULE, "low")]);
+  const [module, response] = await Promise.all([
+    importAsset<Module>("kubeloupe-www.js"),
+    fetchAsset(MODULE, { priority: "low" }),
+  ]);
   // The browser caches compiled code only for the original response. If the download fails, its reader reports that.
   reportProgress(response.clone()).catch(() => {});
   await module.default({ module_or_path: response });

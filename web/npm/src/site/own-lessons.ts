@@ -81,14 +81,14 @@ export function readLesson(module: Module, { name, text }: TextFile, route: stri
     return file;
   };
   const first = fileIn(language(), layout);
-  const heading = (field: "title" | "question", lang: Language) =>
-    plain((files.get(`${lang} ${layout}`) ?? first).lesson?.[field]);
+  const script = (lang: Language) => (files.get(`${lang} ${layout}`) ?? first).lesson;
   const source = precomputed ? first.source.text : text;
   return {
     id: fileId(source),
     route,
-    title: (lang) => heading("title", lang) || first.title || name,
-    question: (lang) => heading("question", lang),
+    title: (lang) => plain(script(lang)?.title) || first.title || name,
+    question: (lang) => plain(script(lang)?.question),
+    textLanguage: (lang) => script(lang)?.lang ?? first.lang,
     load: async (lang, layout, onProgress) => {
       await prepare(lang, onProgress);
       return fileIn(lang, layout);
