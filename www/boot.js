@@ -3866,15 +3866,15 @@ function topBar(options) {
 var Workbench = class {
   /** While another screen is shown, it has only the workbench's sheets and errors. */
   element = create("div", { class: "workbench" });
-  #onLessons;
+  #listener;
   #starting;
   #handle;
   #requests = [];
   /** Requests that neither start the workbench nor can be cancelled. */
   #deferred = [];
   #notice;
-  constructor(onLessons) {
-    this.#onLessons = onLessons;
+  constructor(listener) {
+    this.#listener = listener;
   }
   /** `undefined` until the workbench runs. */
   get handle() {
@@ -3891,7 +3891,8 @@ var Workbench = class {
     const module = await prepare(language(), onProgress);
     this.#starting ??= new Promise((resolve) => {
       const onEvent = (type, detail) => queueMicrotask(() => {
-        if (type === "lessons") return this.#onLessons(detail);
+        if (type === "lessons") return this.#listener.onLessons(detail);
+        if (type === "shown") return this.#listener.onShown();
         this.#handle = page;
         resolve(page);
         for (const request of this.#deferred.splice(0)) request(page);
@@ -3931,7 +3932,10 @@ var Workbench = class {
 // src/site/site.ts
 var REMOTE_KEYS = { PageDown: "ArrowRight", PageUp: "ArrowLeft" };
 var Site = class {
-  workbench = new Workbench((files2) => this.#openLessons(files2).catch(report));
+  workbench = new Workbench({
+    onLessons: (files2) => this.#openLessons(files2).catch(report),
+    onShown: () => this.#showWorkbench()
+  });
   #router = new Router(this.workbench);
   #frame = create("div", { class: "app" });
   /** Covers the page while the workbench loads. */

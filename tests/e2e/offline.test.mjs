@@ -43,7 +43,12 @@ test("after the first visit the app works without a network, below any path, and
   const cached = await cachedFiles(page);
   const [files] = Object.values(cached);
   assert.equal(Object.keys(cached).length, 1);
-  assert.ok(files.length > 10 && files.every((file) => file.startsWith(url)), files.join("\n"));
+  const expected = await page.evaluate(() => {
+    const tagged = [...document.querySelectorAll("link, script[src]")].map(({ href, src }) => href ?? src);
+    const listed = Object.values(JSON.parse(document.getElementById("assets").textContent)).map(([path]) => path);
+    return ["./", ...tagged, ...listed].map((path) => new URL(path, location.href).href);
+  });
+  assert.deepEqual(files, expected.filter((file) => !file.includes("/lessons/")).sort());
   for (const part of [
     /kubeloupe-www-[0-9a-f]+_bg\.wasm$/,
     /kubeloupe-yaml-[0-9a-f]+_bg\.wasm$/,

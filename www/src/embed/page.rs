@@ -18,7 +18,7 @@ pub struct Page(Bridge);
 
 #[wasm_bindgen]
 impl Page {
-    /// Starts the workbench in `root`. `on_event` receives the name and detail of `ready` and `lessons`.
+    /// Starts the workbench in `root`. `on_event` receives the name and detail of `ready`, `shown` and `lessons`.
     #[wasm_bindgen(constructor)]
     pub fn new(root: Element, on_event: Function) -> Page {
         let bridge = Bridge::new(on_event);

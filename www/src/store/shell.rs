@@ -112,6 +112,10 @@ impl ShellStore {
     }
 
     pub fn set_covered(&self, covered: bool) {
+        // The address changes later, and until then both screens would be in the page.
+        if self.state().covered && !covered {
+            self.notify_host("shown", Value::Null);
+        }
         self.state.update(|state| {
             state.problem.take_if(|_| covered != state.covered);
             (state.covered, state.sheet) = (covered, None);

@@ -16,7 +16,10 @@ import { type OpenedFile, Workbench } from "./workbench.js";
 const REMOTE_KEYS: Record<string, string> = { PageDown: "ArrowRight", PageUp: "ArrowLeft" };
 
 export class Site {
-  readonly workbench = new Workbench((files) => this.#openLessons(files).catch(report));
+  readonly workbench = new Workbench({
+    onLessons: (files) => this.#openLessons(files).catch(report),
+    onShown: () => this.#showWorkbench(),
+  });
   readonly #router = new Router(this.workbench);
   readonly #frame = create("div", { class: "app" });
   /** Covers the page while the workbench loads. */

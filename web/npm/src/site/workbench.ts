@@ -16,10 +16,16 @@ export interface OpenedFile {
   isLesson: boolean;
 }
 
+export interface WorkbenchListener {
+  onLessons(files: OpenedFile[]): void;
+  /** The workbench takes over the page, for example to show a dropped file. */
+  onShown(): void;
+}
+
 export class Workbench {
   /** While another screen is shown, it has only the workbench's sheets and errors. */
   readonly element = create("div", { class: "workbench" });
-  readonly #onLessons: (files: OpenedFile[]) => void;
+  readonly #listener: WorkbenchListener;
   #starting: Promise<Handle> | undefined;
   #handle: Handle | undefined;
   readonly #requests: Request[] = [];
@@ -27,8 +33,8 @@ export class Workbench {
   readonly #deferred: Request[] = [];
   #notice: HTMLElement | undefined;
 
-  constructor(onLessons: (files: OpenedFile[]) => void) {
-    this.#onLessons = onLessons;
+  constructor(listener: WorkbenchListener) {
+    this.#listener = listener;
   }
 
   /** `undefined` until the workbench runs. */
@@ -51,7 +57,8 @@ export class Workbench {
       // The module cannot be called while it renders.
       const onEvent = (type: string, detail: unknown) =>
         queueMicrotask(() => {
-          if (type === "lessons") return this.#onLessons(detail as OpenedFile[]);
+          if (type === "lessons") return this.#listener.onLessons(detail as OpenedFile[]);
+          if (type === "shown") return this.#listener.onShown();
           this.#handle = page;
           resolve(page);
           for (const request of this.#deferred.splice(0)) request(page);
