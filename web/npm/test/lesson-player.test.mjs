@@ -137,6 +137,15 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
   await player.locator(".term").first().tap();
   await player.locator(".term-definition").waitFor();
   await assertAccessible(page);
+
+  for (const file of readdirSync(new URL("lessons", DIST)).filter((name) => name.endsWith(".zh.js"))) {
+    const text = await page.locator("kube-loupe").evaluate(async (one, name) => {
+      one.setAttribute("lesson", name);
+      await one.begin();
+      return one.shadowRoot.querySelector(".caption")?.textContent;
+    }, file.split(".")[0]);
+    assert.match(text, /\p{Script=Han}/u, file);
+  }
   assert.doesNotMatch(site.requests.join(), /wasm|player/);
 });
 
