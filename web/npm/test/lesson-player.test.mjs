@@ -129,7 +129,7 @@ test("on a phone, a built-in lesson keeps its caption and Next on screen, and ex
     const { y, height } = await player.locator(selector).boundingBox();
     assert.ok(y > 0 && y + height <= 500, selector);
   }
-  await player.getByRole("button", { name: "下一步" }).tap();
+  await player.locator(".next", { hasText: /\p{Script=Han}/u }).tap();
   await page.locator('.loupe-player:not([data-scene="0"])').waitFor();
   await page.keyboard.press("Home");
   for (let step = 0; step < 9 && (await player.locator(".term").count()) === 0; step++)
