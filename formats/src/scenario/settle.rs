@@ -2,7 +2,7 @@
 
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::sim::Schedule;
+use kubeloupe_core::sim::{Action, Schedule};
 
 /// Any work that is left after this many steps happens in the run itself.
 const MAX_STEPS: usize = 50_000;
@@ -16,14 +16,14 @@ pub(super) fn settle(scenario: &mut Scenario) {
     // The clock starts again at 0, so the set-up must leave no timestamps that lie far ahead.
     let config = &mut set_up.config;
     config.pod_start = config.pod_start.map(|_| Duration(0));
-    (
-        config.nodes.lifecycle,
-        config.nodes.taint_eviction,
-        config.nodes.heartbeats,
-    ) = (false, false, false);
+    // Taint eviction stays on, because Pods get their default tolerations only with a node controller.
+    (config.nodes.lifecycle, config.nodes.heartbeats) = (false, false);
     let (mut world, mut progress) = (set_up.world(set_up.seed), ScenarioProgress::default());
     for _ in 0..MAX_STEPS {
+        let eviction = world.nodes().and_then(|nodes| nodes.eviction()?.next_due());
+        let only_evictions_remain = eviction.is_some() && world.next_due() == eviction;
         match next_step(&set_up, Until::Quiescent, &world, Schedule::Fair, &mut progress) {
+            NextStep::Own(Action::Advance) if only_evictions_remain => break,
             NextStep::Own(action) if world.apply_silently(&action).is_ok() => {}
             NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,
         }
