@@ -28,7 +28,7 @@ pub struct Story {
     scenario: Arc<Scenario>,
     options: StoryOptions,
     end: World,
-    events: Vec<KeyEvent>,
+    pub(super) events: Vec<KeyEvent>,
     pub(super) painter: Rc<dyn Painter>,
     /// The time at each position.
     pub(super) times: Rc<[Time]>,

@@ -65,11 +65,14 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
             _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
         }
     }
-    for index in 0..events.len() {
+    for index in (0..events.len()).rev() {
         if let Kind::FinalizerRemoved(name, Actor::FinalizerController) = events[index].kind
             && (step.world.config().finalizer_controllers.iter()).any(|(simulated, _)| *simulated == name)
         {
-            events.push(Event::new(Kind::CleanedUp(name), events[index].subject));
+            events.insert(
+                index + 1,
+                Event::new(Kind::CleanedUp(name), events[index].subject),
+            );
         }
     }
     // A worker can orphan the dependents and remove their owner in one step. The captions then mention both.

@@ -103,7 +103,7 @@ impl<'a> Annotator<'a> {
             match (detail, &object.facts) {
                 (Detail::Uids, _) => {
                     let owners = object.meta.owner_references.iter();
-                    rows.extend(owners.map(|owner| note("owner uid", &short_uid(text(owner.uid)))));
+                    rows.extend(owners.map(|owner| note("owner", &short_uid(text(owner.uid)))));
                 }
                 (Detail::Controller, _) => {
                     let mut owners = object.meta.owner_references.iter();
@@ -143,12 +143,13 @@ impl<'a> Annotator<'a> {
                     else {
                         continue;
                     };
-                    shown.rows.push(Row::Note(text(condition.reason).to_owned()));
+                    let reason = text(condition.reason).to_owned();
                     if let ConditionMessage::Finalizers(counts) = &condition.message {
-                        let counts = counts.iter();
-                        shown
-                            .rows
-                            .extend(counts.map(|one| note(text(one.finalizer), &one.count.to_string())));
+                        shown.rows.push(Row::Note(reason));
+                        let names = counts.iter().map(|count| text(count.finalizer).to_owned());
+                        shown.rows.extend(names.map(Row::Condition));
+                    } else {
+                        shown.rows.push(Row::Condition(reason));
                     }
                 }
                 _ => {}

@@ -23,6 +23,8 @@ pub(super) enum Presence {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum Row {
     Note(String),
+    /// A note about a condition, which a small box keeps.
+    Condition(String),
     Finalizer(String),
     Countdown(Countdown),
     /// The data of a volume is destroyed, or will be.

@@ -93,7 +93,7 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
         let rows = states.iter().map(|state| &state.objects[index].rows);
         entity.row_count = rows.clone().map(Vec::len).max().unwrap_or(0);
         let widths = rows.flatten().map(|row| match row {
-            Row::Note(text) | Row::Finalizer(text) => text_width(text, 1.0),
+            Row::Note(text) | Row::Condition(text) | Row::Finalizer(text) => text_width(text, 1.0),
             Row::DataLoss | Row::DataKept => text_width(tr!(Lang::En, deletion_data_at_risk), 1.0),
             Row::Warning(warning) => text_width(&tr!(Lang::En, deletion_warning, warning = *warning), 1.0),
             Row::Countdown(countdown) => text_width(

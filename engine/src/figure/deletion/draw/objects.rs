@@ -45,7 +45,7 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
         let first_finalizer = kept.iter().position(is_finalizer);
         let first_countdown = kept.iter().position(|row| matches!(row, Row::Countdown(_)));
         let least_important = (0..kept.len()).max_by_key(|&index| match kept[index] {
-            Row::DataLoss | Row::DataKept | Row::Warning(_) => 0,
+            Row::DataLoss | Row::DataKept | Row::Warning(_) | Row::Condition(_) => 0,
             Row::Countdown(_) if first_countdown == Some(index) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
             Row::Note(_) => 3,
@@ -173,7 +173,7 @@ impl Scene<'_> {
             .flatten()
             .map(str::to_owned);
         let rows = object.rows.iter().filter_map(|row| match row {
-            Row::Note(text) => Some(text.clone()),
+            Row::Note(text) | Row::Condition(text) => Some(text.clone()),
             Row::Finalizer(name) => Some(format!("finalizer {name}")),
             Row::DataLoss => Some(self.data_loss(object).to_owned()),
             Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
@@ -224,7 +224,11 @@ impl Scene<'_> {
             let y = metrics.height(number) - 4.0;
             let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
             match row {
-                Row::Note(text) => {
+                Row::Note(text) | Row::Condition(text) => {
+                    let text = match text.split_once(": ") {
+                        Some((_, value)) if text_width(text, font) > width + 0.01 => value,
+                        _ => text,
+                    };
                     let y = baseline(rect.centre().y, font);
                     pen.text(Line::new(&fit(text, font, width), padding, y, Ink::Heading).size(font));
                 }
