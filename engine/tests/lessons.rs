@@ -1,12 +1,10 @@
-//! The built-in lessons, and the lesson format as variations on the guide's example.
+//! The lesson format, as variations on the guide's example.
 
 use crate::common::{guide, source};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
-use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 use kubeloupe_formats::text::Lang::{En, Zh};
-use std::{env, fs};
 
 fn read(text: &str) -> Lesson {
     Lesson::read(source(text)).unwrap_or_else(|error| panic!("{error}"))
@@ -27,64 +25,6 @@ fn failures(text: &str) -> Vec<String> {
             .map(|check| format!("{}: {}: {}", check.line, check.field, check.message))
             .collect(),
         Err(error) => vec![error.to_string()],
-    }
-}
-
-/// `LESSON=03` selects files by name, and prints their events and answers.
-#[test]
-fn built_in_lessons_agree_with_the_simulation() {
-    let selected = env::var("LESSON").ok();
-    let (mut problems, mut count) = (Vec::new(), 0);
-    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap() {
-        let path = entry.unwrap().path();
-        let name = path.file_name().unwrap().to_str().unwrap();
-        if !name.ends_with(".yaml") || !name.contains(selected.as_deref().unwrap_or("")) {
-            continue;
-        }
-        let text = fs::read_to_string(&path).unwrap();
-        if selected.is_some() {
-            println!("{name}\n{}", list_events(source(&text), En).unwrap_or_default());
-            for check in check(source(&text), En).iter().flat_map(|report| &report.checks) {
-                println!("{}: {}", check.field, check.message);
-            }
-        }
-        let found = failures(&text);
-        if found.is_empty() {
-            assert_complete(name, &text);
-        }
-        problems.extend(found.iter().map(|problem| format!("{name}: {problem}")));
-        count += 1;
-    }
-    assert!(count > 0 && problems.is_empty(), "{}", problems.join("\n"));
-}
-
-/// Checks the additional requirements on a built-in lesson.
-fn assert_complete(name: &str, text: &str) {
-    let scenario = ScenarioFile::new(name, text).read().unwrap();
-    for result in run_scenario(&scenario, RunOptions::default()).expectations {
-        assert!(result.ok, "{name}: {result:?}");
-    }
-    let lesson = read(text);
-    let predictions: Vec<_> = lesson.steps.iter().flat_map(|step| &step.prediction).collect();
-    assert!(predictions.len() >= 2, "{name} needs two predictions");
-    let challenge = lesson.challenge.as_ref().expect(name);
-    assert!(!challenge.wrong.is_empty(), "{name} needs a wrong solution");
-    let attempt = challenge.start().unwrap();
-    let texts = [&lesson.title, &lesson.question, &challenge.task, &challenge.hint]
-        .into_iter()
-        .chain(&challenge.why)
-        .chain(lesson.steps.iter().map(|step| &step.text))
-        .chain(predictions.iter().map(|prediction| &prediction.why))
-        .chain(attempt.goals().iter().map(|goal| &goal.text));
-    for text in texts {
-        assert_ne!(text.plain(En), text.plain(Zh), "{name} needs a translation");
-        for span in text.spans(En).iter().chain(text.spans(Zh)) {
-            assert!(
-                span.code || !span.text.contains(['*', '`']),
-                "{name} has broken Markdown: {}",
-                span.text
-            );
-        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The engine's integration tests. They form one binary, so that the engine is linked once.
 
+mod built_in_lessons;
 mod common;
 mod deletion_picture;
 mod events;

@@ -21,33 +21,6 @@ objects:
   - apiVersion: example.com/v1
     kind: App
     metadata: { name: web, namespace: shop, uid: c9d4 }
-actions:
-  # At 0s, `egg` is still queued from the collector's startup, and its worker misses the cycle.
-  - { at: 1s, delete: { kind: ConfigMap, namespace: shop, name: hen, propagationPolicy: Foreground } }
-  - at: 10s
-    create:
-      apiVersion: v1
-      kind: Secret
-      metadata:
-        name: copy
-        namespace: blog
-        ownerReferences:
-          - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }
-  - at: 10s
-    create:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: ClusterRole
-      metadata:
-        name: reader
-        ownerReferences:
-          - { apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }
-  - { at: 20s, delete: { kind: App, namespace: shop, name: web, propagationPolicy: Background } }
-expect:
-  objects:
-    - { ref: ConfigMap shop/hen, fate: deleted, at: "< 2s" }
-    - { ref: ConfigMap shop/egg, fate: deleted, at: "< 2s" }
-    - { ref: Secret blog/copy, fate: deleted, at: "< 11s" }
-    - { ref: ClusterRole reader, fate: uncollectable }
 
 lesson:
   title:
@@ -58,60 +31,110 @@ lesson:
     zh: 属主引用不合常理时，会发生什么？
   steps:
     - say:
-        en: '`hen` owns `egg`, and `egg` owns `hen`. The API server does not check for cycles. Each has an owner that exists, so neither is garbage.'
-        zh: '`hen` 是 `egg` 的属主，`egg` 又是 `hen` 的属主。API 服务器不检查循环。两者的属主都存在，所以都不是垃圾。'
+        en: "`hen` owns `egg`, and `egg` owns `hen`. Both arrows are thick: they have `blockOwnerDeletion: true`, so a foreground deletion waits for the dependent."
+        zh: "`hen` 是 `egg` 的属主，`egg` 又是 `hen` 的属主。两个箭头都是粗线：它们带有 `blockOwnerDeletion: true`，所以前台删除会等待依赖对象。"
+      options:
+        # At 0s, `egg` is still queued from the collector's startup, and its worker misses the cycle.
+        - label: { en: Delete it in the foreground, zh: 前台删除 }
+          on: ConfigMap shop/hen
+          after: 1s
+          kubectl: kubectl delete configmap hen --cascade=foreground
+        - label: { en: Delete both in the foreground, zh: 同时前台删除两者 }
+          after: 1s
+          kubectl: kubectl delete configmap hen egg --cascade=foreground --wait=false
+          steps:
+            - at: end
+              say:
+                en: If both requests arrive before the garbage collector reacts, each object waits for the other forever. Someone must remove a reference or a finalizer.
+                zh: 如果两个请求都在垃圾收集器反应之前到达，两个对象就会永远互相等待，必须有人移除一个引用或 Finalizer。
     - at: terminating ConfigMap shop/hen
       say:
-        en: 'You delete `hen` in the foreground, so it waits for `egg`. Both references have `blockOwnerDeletion: true`.'
-        zh: '你以前台方式删除 `hen`，于是它等待 `egg`。两个引用都带有 `blockOwnerDeletion: true`。'
-    - ask:
-        en: Foreground deletion will make `egg` wait for `hen` in turn. How many of the two ConfigMaps disappear?
-        zh: 前台删除又会让 `egg` 反过来等待 `hen`。这两个 ConfigMap 最终会消失几个？
-      count: removed ConfigMap *
-      choices: [0, 1, 2]
-      why:
-        en: Before it deletes `egg`, the garbage collector notices that a dependent of `egg` is already waiting. It treats that as a cycle and breaks it.
-        zh: 删除 `egg` 之前，垃圾收集器发现 `egg` 的一个依赖对象已经在等待了。它把这种情况视为循环并将其打破。
+        en: "`hen` now waits for `egg`. If the garbage collector simply deleted `egg` in the foreground, `egg` would wait for `hen`, and neither could go."
+        zh: 现在 `hen` 在等待 `egg`。如果垃圾收集器直接以前台方式删除 `egg`，`egg` 又会等待 `hen`，结果谁也走不了。
     - at: cycle ConfigMap shop/egg
-      say:
-        en: 'The collector sets `blockOwnerDeletion: false` on the reference from `egg` to `hen`.'
-        zh: '垃圾收集器把 `egg` 对 `hen` 的引用改为 `blockOwnerDeletion: false`。'
-    - at: removed ConfigMap shop/hen
-      say:
-        en: Nothing blocks `hen` now, so it disappears.
-        zh: '`hen` 不再被阻塞，于是消失了。'
+      ask:
+        en: The collector notices that a dependent of `egg` is already waiting. It makes the reference from `egg` to `hen` non-blocking. Which object disappears first?
+        zh: 垃圾收集器发现 `egg` 的一个依赖对象已经在等待，于是把 `egg` 对 `hen` 的引用改为非阻塞。哪个对象先消失？
+      next: removed
+      choices:
+        - ConfigMap shop/hen
+        - value: ConfigMap shop/egg
+          why:
+            en: The arrow that points to `egg` is still thick, so `egg` has to wait for `hen`.
+            zh: 指向 `egg` 的箭头仍然是粗线，所以 `egg` 必须等待 `hen`。
+      why:
+        en: The arrow that points to `hen` is thin now, so nothing blocks `hen`.
+        zh: 指向 `hen` 的箭头已经变细，所以 `hen` 不再被阻塞。
     - at: removed ConfigMap shop/egg
       say:
-        en: '`egg` follows. This has a limit: if you delete both in the foreground before the collector reacts, they wait for each other forever.'
-        zh: '`egg` 随之消失。不过这个机制有局限：如果在垃圾收集器反应之前两者都被前台删除，它们就会永远互相等待。'
-    - at: created ClusterRole reader
-      say:
-        en: Next, an operator creates a Secret in namespace `blog` and a cluster-scoped ClusterRole. Both refer to App `web` in `shop`, with the correct name and UID.
-        zh: 接着，一个 Operator 在命名空间 `blog` 中创建了 Secret，还创建了集群作用域的 ClusterRole。两者都引用 `shop` 中的 App `web`，名称和 UID 都正确。
-    - ask:
-        en: Nobody has deleted the App. Which objects does the collector delete, if any?
-        zh: 没有人删除 App。垃圾收集器会删除哪些对象（也可能没有）？
-      all: removed
-      before: request App shop/web
+        en: "`hen` goes, and `egg` follows. Next, App `web` in namespace `shop` needs a Secret in namespace `blog`. Make the App its owner."
+        zh: "`hen` 消失了，`egg` 紧随其后。接下来，命名空间 `shop` 中的 App `web` 需要在命名空间 `blog` 中有一个 Secret。请把 App 设为它的属主。"
+      options:
+        - label: { en: "Create the Secret in `blog`", zh: "在 `blog` 中创建 Secret" }
+          command: kubectl create -n blog -f secret.yaml
+          after: 1s
+          actions:
+            - create:
+                apiVersion: v1
+                kind: Secret
+                metadata:
+                  name: copy
+                  namespace: blog
+                  ownerReferences: &web [{ apiVersion: example.com/v1, kind: App, name: web, uid: c9d4 }]
+    - at: created Secret blog/copy
+      ask:
+        en: The name and UID are right. But a reference has no namespace field, so the collector looks for the owner in the dependent's namespace. What happens to the Secret?
+        zh: 名称和 UID 都正确。但引用没有命名空间字段，所以垃圾收集器会到依赖对象所在的命名空间中查找属主。这个 Secret 会怎样？
+      count: removed Secret blog/copy
+      choices:
+        - value: 0
+          label: { en: It stays while the App exists, zh: 只要 App 还在就保留 }
+          why:
+            en: The App exists in `shop`, but the collector looks only in `blog`.
+            zh: App 确实存在于 `shop` 中，但垃圾收集器只在 `blog` 中查找。
+        - value: 1
+          label: { en: It is deleted at once, zh: 立即被删除 }
       why:
-        en: An owner reference has no namespace field. The collector looks for the Secret's owner in `blog`, and finds nothing.
-        zh: 属主引用没有命名空间字段。垃圾收集器到 `blog` 中查找 Secret 的属主，结果没有找到。
+        en: There is no App `web` in `blog`, so the reference is dangling.
+        zh: "`blog` 中没有 App `web`，所以这个引用是悬空的。"
     - at: removed Secret blog/copy
       say:
-        en: The Secret is deleted right after its creation. To find this mistake, look for a warning Event with the reason `OwnerRefInvalidNamespace`.
-        zh: Secret 刚创建就被删除了。要排查这类错误，可以查找原因为 `OwnerRefInvalidNamespace` 的警告事件。
-    - ask:
-        en: At 20 seconds, you delete the App. When is the ClusterRole deleted?
-        zh: 第 20 秒，你删除 App。ClusterRole 何时被删除？
-      time: removed ClusterRole reader
-      choices: [20s, 50s, never]
-      why:
-        en: A ClusterRole has no namespace in which to look for an App. The collector cannot confirm that the owner is absent, so it deletes nothing.
-        zh: ClusterRole 没有命名空间，也就无处查找 App。垃圾收集器无法确认属主不存在，所以不会删除它。
-    - at: removed App shop/web
+        en: The Secret is deleted, and only a warning Event, `OwnerRefInvalidNamespace`, says why. Now give the App a dependent that is in no namespace at all.
+        zh: Secret 被删除了，只有一个警告事件 `OwnerRefInvalidNamespace` 说明了原因。现在给 App 添加一个不属于任何命名空间的依赖对象。
+      options:
+        - label: { en: Create a ClusterRole, zh: 创建 ClusterRole }
+          command: kubectl create -f clusterrole.yaml
+          after: 1s
+          actions:
+            - create:
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: { name: reader, ownerReferences: *web }
+    - at: invalidReference ClusterRole reader
       say:
-        en: The App is gone. The ClusterRole and its invalid reference stay until someone removes them.
-        zh: App 消失了。ClusterRole 和它的无效引用会一直留着，直到有人手动清理。
+        en: The same warning appears. This time the collector has no namespace to look in, so it cannot find out whether the owner exists.
+        zh: 同样的警告又出现了。这一次垃圾收集器连可以查找的命名空间都没有，因此无法得知属主是否存在。
+      options:
+        - label: { en: Delete it, zh: 删除它 }
+          on: App shop/web
+          after: 1s
+          kubectl: kubectl delete app web -n shop
+    - at: removed App shop/web
+      ask:
+        en: The App is gone. What happens to the ClusterRole?
+        zh: App 消失了。ClusterRole 会怎样？
+      count: removed ClusterRole reader
+      choices:
+        - value: 0
+          label: { en: It stays forever, zh: 永远保留 }
+        - value: 1
+          label: { en: It is deleted, zh: 被删除 }
+          why:
+            en: The event queues the ClusterRole for a check, but that check has no namespace in which to look for the App.
+            zh: 事件会让 ClusterRole 进入队列等待检查，但这次检查同样没有命名空间可以用来查找 App。
+      why:
+        en: The collector deletes an object only after it has confirmed that the owners are absent.
+        zh: 垃圾收集器只有确认了属主不存在，才会删除对象。
     - at: end
       say:
         en: An owner must be cluster-scoped or in its dependent's namespace. Otherwise, a namespaced dependent is deleted too early, and a cluster-scoped one never.
@@ -120,6 +143,7 @@ lesson:
     task:
       en: This App's foreground deletion is stuck. Find the cause and repair it. Other teams still need the ClusterRole.
       zh: 这个 App 的前台删除卡住了。请找出原因并修复。其他团队还需要这个 ClusterRole。
+    wait: 10s
     set:
       objects:
         - apiVersion: example.com/v1
@@ -141,27 +165,28 @@ lesson:
       actions:
         - { at: 1s, delete: { kind: App, namespace: shop, name: web, propagationPolicy: Foreground } }
     goals:
-      - say:
-          en: The App is gone
-          zh: App 已消失
+      - say: { en: The App is gone, zh: App 已消失 }
         expect: [{ ref: App shop/web, fate: deleted }]
-      - say:
-          en: The ClusterRole still exists
-          zh: ClusterRole 仍然存在
+      - say: { en: The ClusterRole still exists, zh: ClusterRole 仍然存在 }
         keeps: [ClusterRole reader]
-      - say:
-          en: The invalid reference is removed
-          zh: 无效引用已被移除
+        why:
+          en: That unblocks the App, but the other teams have lost their permissions.
+          zh: App 确实不再被阻塞，但其他团队也失去了权限。
+      - say: { en: The cause is removed, zh: 根源已消除 }
         happens: referenceRemoved ClusterRole reader
     hint:
-      en: The App waits for a dependent that the collector will never delete. Patch that object's `ownerReferences`, or recall which `--cascade` option removes references.
-      zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。可以修改那个对象的 `ownerReferences`，或者想想哪个 `--cascade` 选项会移除引用。
+      en: The App waits for a dependent that the collector will never delete. What makes that object a dependent?
+      zh: App 在等待一个垃圾收集器永远不会删除的依赖对象。是什么让那个对象成了依赖对象？
     why:
-      en: An invalid reference still blocks, because the collector's graph links objects by UID alone. Removing only the App's finalizer would have left the cause in place.
-      zh: 无效引用照样会造成阻塞，因为垃圾收集器的图只按 UID 关联对象。如果只移除 App 的 Finalizer，问题的根源仍然存在。
+      en: An invalid reference still blocks, because the collector's graph links objects by UID alone.
+      zh: 无效引用照样会造成阻塞，因为垃圾收集器的图只按 UID 关联对象。
     right:
       - - kubectl patch clusterrole reader --type=merge -p '{"metadata":{"ownerReferences":[]}}'
       - - kubectl delete app web --cascade=orphan
     wrong:
-      - - kubectl delete clusterrole reader
-      - - kubectl patch app web --type=merge -p '{"metadata":{"finalizers":[]}}'
+      - [kubectl delete clusterrole reader]
+      - do:
+          - kubectl patch app web --type=merge -p '{"metadata":{"finalizers":[]}}'
+        why:
+          en: The App is gone, but the ClusterRole still has its invalid reference.
+          zh: App 消失了，但 ClusterRole 的无效引用还在。

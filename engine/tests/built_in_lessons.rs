@@ -1,0 +1,136 @@
+//! The lessons in `www/lessons`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
+
+use crate::lesson_scenes::{items, plain, script};
+use kubeloupe_formats::text::Lang::En;
+use serde_json::{Value, json};
+use std::fs;
+
+/// A lesson, words of one of its captions, and words that the picture beside that caption must have.
+#[rustfmt::skip]
+const DRAWN: &[(&str, &str, &str)] = &[
+    ("owners", "accepts that without checking", "Secret shop/tls, owner: a1f3"),
+    ("adoption", "no longer matches", "Pod shop/web-a, app=debug"),
+    ("references", "classifies each reference", "App shop/green owns ConfigMap shop/shared, blockOwnerDeletion, dangling"),
+    ("collector", "missed two deletions", "App shop/blue, deleted, watch is broken, still in the graph"),
+    ("cycles", "only a warning Event", "ns: blog, OwnerRefInvalidNamespace"),
+    ("namespaces", "outside the namespace", "Namespace team"),
+    ("collector", "keeps this graph", "graphChanges is empty"),
+    ("namespaces", "conditions report nothing", "ContentHasNoFinalizers"),
+    ("namespaces", "conditions now name", "SomeFinalizersRemain, example.com/vault"),
+    ("adoption", "marks it as the owner", "owns Pod shop/web-a, blockOwnerDeletion, controller"),
+    ("jobs", "did not ask for", "Request from API client: DELETE Job shop/report"),
+    ("dead-node", "without heartbeats", "no heartbeats, taint: unreachable"),
+    ("dead-node", "Nothing has stopped", "stop not confirmed"),
+];
+
+#[test]
+fn built_in_lessons_agree_with_the_simulation() {
+    let (mut problems, mut pictures) = (Vec::new(), 0);
+    for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let mut report = |problem: String| problems.push(format!("{name}: {problem}"));
+        let script = script(&fs::read_to_string(&path).unwrap());
+        let review = script.review(En).unwrap();
+        for check in review.checks.iter().filter(|check| !check.ok) {
+            report(format!("{}: {}", check.field, check.message));
+        }
+        for warning in review
+            .warnings
+            .iter()
+            .chain(&script.failed_expectations(En).unwrap())
+        {
+            report(warning.message.clone());
+        }
+        if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
+            report("the challenge needs a wrong solution".into());
+        }
+        let [english, chinese] = ["en", "zh"].map(|tag| {
+            let layouts = serde_json::from_value(json!({ "narrow": { "width": 366, "height": 440 } }));
+            serde_json::from_str::<Value>(&script.compile(tag, layouts.unwrap()).unwrap()).unwrap()
+        });
+        check_texts(&english["lesson"], &chinese["lesson"], &mut report);
+        if items(&english["lesson"]["scenes"]).any(|scene| scene["options"].is_array()) {
+            check_teaching(&english["lesson"], &mut report);
+        }
+        for (_, caption, words) in DRAWN.iter().filter(|(id, ..)| name[3..] == **id) {
+            let picture = picture_beside(&english, caption);
+            if !picture.contains(words) {
+                report(format!("`{caption}` needs `{words}` in:\n{picture}"));
+            }
+            pictures += 1;
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    assert_eq!(pictures, DRAWN.len());
+}
+
+fn check_teaching(lesson: &Value, report: &mut dyn FnMut(String)) {
+    let scenes = || items(&lesson["scenes"]);
+    if !scenes().take(2).any(|scene| scene["options"].is_array()) {
+        report("the reader must act in the first two steps".into());
+    }
+    let questions = Vec::from_iter(scenes().filter_map(|scene| scene.get("question")));
+    if questions.len() < 2 {
+        report("needs two predictions".into());
+    }
+    for question in questions {
+        // This also fails if the simulation's answer is not the one that the author meant.
+        for answer in items(&question["answers"]) {
+            let can_be_wrong = question["multiple"] == true || answer["correct"] == false;
+            if can_be_wrong != answer["why"].is_object() {
+                report(format!(
+                    "only a wrong answer has a reason, and each does: {}",
+                    plain(&answer["label"])
+                ));
+            }
+        }
+    }
+    for line in items(&lesson["challenge"]["solution"]).map(plain) {
+        if line.contains('{') {
+            report(format!("the solution needs typed JSON: {line}"));
+        }
+    }
+}
+
+/// Checks that each sentence is translated, and that no Markdown is left in it.
+fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String)) {
+    if english["spans"].is_array() {
+        let is_prose = |span: &&Value| span["code"] != true;
+        let has_words = items(&english["spans"]).filter(is_prose).any(|span| {
+            let text = span["text"].as_str().unwrap();
+            text.split(' ').count() > 3
+        });
+        if has_words && plain(english) == plain(chinese) {
+            report(format!("needs a translation: {}", plain(english)));
+        }
+        for span in items(&english["spans"])
+            .chain(items(&chinese["spans"]))
+            .filter(is_prose)
+        {
+            if span["text"].as_str().unwrap().contains(['*', '`']) {
+                report(format!("broken Markdown: {}", span["text"]));
+            }
+        }
+    } else if let Some(fields) = english.as_object() {
+        for (key, value) in fields {
+            check_texts(value, &chinese[key], report);
+        }
+    } else {
+        for (english, chinese) in items(english).zip(items(chinese)) {
+            check_texts(english, chinese, report);
+        }
+    }
+}
+
+/// The descriptions of everything in the picture of the scene whose caption contains `caption`.
+fn picture_beside(file: &Value, caption: &str) -> String {
+    let mut scenes = items(&file["lesson"]["scenes"]);
+    let scene = scenes
+        .position(|scene| plain(&scene["text"]).contains(caption))
+        .expect(caption);
+    let beat = items(&file["narrow"]["scenes"][scene][0]).next_back().unwrap();
+    let groups =
+        items(&beat["groups"]).map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
+    Vec::from_iter(groups.filter_map(|group| group["label"].as_str())).join("\n")
+}
