@@ -10,13 +10,14 @@ import { withCluster, withControlPlane } from "./cluster.ts";
 import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
 import { recordKubectl } from "./kubectl.ts";
+import { checkLessons } from "./lessons.ts";
 import { prepareLive, runChecks } from "./live.ts";
 import { pluginChecks } from "./plugin.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
-const SUITES = ["deletions", "diagnosis", "plugin", "app"];
-const USAGE = `cargo xtask conformance [deletions] [diagnosis] [plugin] [app] [option…]
+const SUITES = ["deletions", "diagnosis", "plugin", "app", "lessons"];
+const USAGE = `cargo xtask conformance [deletions] [diagnosis] [plugin] [app] [lessons] [option…]
 
 Runs all suites unless some are named.
 
@@ -111,6 +112,10 @@ async function main(): Promise<boolean> {
       if (suites.includes("plugin")) results.push(await runChecks(pluginChecks(live)));
       if (suites.includes("app")) results.push(await runChecks(appChecks(live, app)));
     });
+  }
+  if (binaries && suites.includes("lessons")) {
+    console.log("Replaying the lessons");
+    results.push(await withControlPlane(binaries, scratch("lessons"), (plane) => checkLessons(plane, npmPackage)));
   }
   return results.every(Boolean);
 }
