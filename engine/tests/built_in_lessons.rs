@@ -45,15 +45,21 @@ fn built_in_lessons_agree_with_the_simulation() {
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
+        let drawn = Vec::from_iter(DRAWN.iter().filter(|(id, ..)| name[3..] == **id));
         let [english, chinese] = ["en", "zh"].map(|tag| {
-            let layouts = serde_json::from_value(json!({ "narrow": { "width": 366, "height": 440 } }));
-            serde_json::from_str::<Value>(&script.compile(tag, layouts.unwrap()).unwrap()).unwrap()
+            // Drawing is slow, so it is left out where no picture is checked.
+            let layouts = match tag == "en" && !drawn.is_empty() {
+                true => json!({ "narrow": { "width": 366, "height": 440 } }),
+                false => json!({}),
+            };
+            let file = script.compile(tag, serde_json::from_value(layouts).unwrap());
+            serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
         if items(&english["lesson"]["scenes"]).any(|scene| scene["options"].is_array()) {
             check_teaching(&english["lesson"], &mut report);
         }
-        for (_, caption, words) in DRAWN.iter().filter(|(id, ..)| name[3..] == **id) {
+        for (_, caption, words) in drawn {
             let picture = picture_beside(&english, caption);
             if !picture.contains(words) {
                 report(format!("`{caption}` needs `{words}` in:\n{picture}"));
