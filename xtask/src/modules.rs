@@ -27,7 +27,13 @@ pub(crate) const ENGINE: &str = "kubeloupe_web";
 const WASM_OPT_VERSION: &str = "132";
 
 /// Inlining functions that have one caller makes a module 2% smaller, but 8% larger after compression, so it is off.
-const WASM_OPT_FLAGS: [&str; 3] = ["-Os", "--one-caller-inline-max-function-size", "0"];
+/// Sorting by name puts the instances of a generic function side by side, which compresses 6% better.
+const WASM_OPT_FLAGS: [&str; 4] = [
+    "-Os",
+    "--one-caller-inline-max-function-size",
+    "0",
+    "--reorder-functions-by-name",
+];
 
 /// The WebAssembly features that the compiler uses.
 const WASM_FEATURES: [&str; 8] = [

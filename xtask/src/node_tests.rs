@@ -1,6 +1,7 @@
 //! Runs the test suites that use Node's test runner.
 
 use std::{
+    env,
     path::{Path, PathBuf},
     process::Command,
     thread,
@@ -21,6 +22,7 @@ use crate::{
 };
 
 const PACKAGE_COMPAT: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
+const QUICK_WASM_FLAGS: &str = "tests/e2e/helpers/quick-wasm.cjs";
 const APP_COMPAT: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
@@ -87,6 +89,15 @@ fn run(
 ) -> Outcome {
     let concurrency = thread::available_parallelism().map_or(1, usize::from);
     let mut runner = command(folder, tests, &context.test_names, concurrency)?;
+    if context.profile == Profile::Quick {
+        let options = env::var("NODE_OPTIONS").unwrap_or_default();
+        let preload = context.workspace.path(QUICK_WASM_FLAGS);
+        runner.env(
+            "NODE_OPTIONS",
+            format!("{options} --require {:?}", preload.to_string_lossy()),
+        );
+        runner.env("KUBELOUPE_QUICK_BUILD", "1");
+    }
     if let Some(site) = site {
         runner.env("KUBELOUPE_URL", Server::spawn(site)?);
     }

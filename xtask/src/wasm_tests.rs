@@ -1,14 +1,6 @@
 //! Runs the `wasm-bindgen-test` tests in Chromium.
 
-use crate::{
-    Outcome,
-    chromium::Chromium,
-    context::Context,
-    modules::{APP, Profile},
-    process,
-    tally::Tally,
-    tools,
-};
+use crate::{Outcome, chromium::Chromium, context::Context, modules::Profile, process, tally::Tally, tools};
 
 pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
     if context.test_names.is_empty() {
@@ -26,7 +18,7 @@ fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> O
     let chromium = Chromium::find_or_install()?;
     let mut tests = Profile::Quick.cargo(workspace, "test");
     tests
-        .args(["--bin", APP, "--test", "*", "--no-fail-fast", "--"])
+        .args(["--test", "*", "--no-fail-fast", "--"])
         .args(filter)
         .env(
             "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",

@@ -38,6 +38,8 @@ const ARGS = [
   "--disable-sync",
   "--no-first-run",
   "--disable-quic",
+  // As in quick-wasm.cjs.
+  ...(process.env.KUBELOUPE_QUICK_BUILD ? ["--js-flags=--wasm-lazy-validation --wasm-tiering-budget=50000000"] : []),
 ];
 
 /** Starts a browser. The caller closes it. */

@@ -1,7 +1,5 @@
 //! Components and hooks that all lenses share. They know nothing about the app's state.
 
-#[cfg(test)]
-mod browser_tests;
 pub mod chart;
 mod dock;
 mod drawer;

@@ -1,11 +1,23 @@
-//! Renders the shared components in a browser.
+//! Renders the shared components in a browser. They are compiled without the rest of the app, which is much faster.
+#![allow(dead_code, unused_imports, unreachable_pub, reason = "the app uses the rest")]
 
-use super::chart::*;
-use super::*;
+#[macro_use]
+extern crate kubeloupe_formats;
+
+#[path = "../src/ui/mod.rs"]
+mod ui;
+
+mod messages {
+    use kubeloupe_formats::catalogue::Catalogue;
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 use gloo_timers::future::TimeoutFuture;
 use kubeloupe_core::object::Time;
 use std::cell::RefCell;
 use std::rc::Rc;
+use ui::chart::*;
+use ui::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{Element, HtmlElement, HtmlSelectElement};
