@@ -23,9 +23,13 @@ pub(crate) fn main() {
 }
 
 fn generate() -> Result<()> {
-    let package = env::var("CARGO_PKG_NAME")?;
-    let folders =
-        LANGUAGES.map(|language| format!("../locales/{language}/{}", package.replace("kubeloupe-", "")));
+    let name = env::var("CARGO_PKG_NAME")?.replace("kubeloupe-", "");
+    let folders = LANGUAGES.map(|language| format!("../locales/{language}/{name}"));
+    let formats = if name == "formats" {
+        "crate"
+    } else {
+        "kubeloupe_formats"
+    };
     let mut files = BTreeSet::new();
     for folder in &folders {
         println!("cargo::rerun-if-changed={folder}");
@@ -45,7 +49,8 @@ fn generate() -> Result<()> {
             |path: &str| format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), \"/{path}\"))");
         writeln!(
             code,
-            "static FILE_{index}: Catalogue = Catalogue::new([{}, {}]);",
+            "static FILE_{index}: Catalogue = Catalogue::on_demand({}, \"{name}/{file}\", \
+             || {formats}::catalogue::chinese::if_linked({}));",
             include(&en),
             include(&zh)
         )?;

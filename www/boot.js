@@ -2488,7 +2488,7 @@ var loading;
 var yamlLoading;
 var received = 0;
 var listeners = /* @__PURE__ */ new Set();
-async function prepare(_lang, onProgress = () => {
+async function prepare(lang, onProgress = () => {
 }) {
   loading ??= load().catch((error) => {
     [loading, received] = [void 0, 0];
@@ -2496,7 +2496,9 @@ async function prepare(_lang, onProgress = () => {
   });
   listeners.add(onProgress);
   onProgress(received);
-  return loading.finally(() => listeners.delete(onProgress));
+  const module = await loading.finally(() => listeners.delete(onProgress));
+  await module.loadMessages(lang);
+  return module;
 }
 async function prepareFor(texts, lang, onProgress) {
   const module = await prepare(lang, onProgress);
@@ -2528,6 +2530,7 @@ async function load() {
   await module.default({ module_or_path: response });
   module.setStageClass(Stage);
   module.useYaml(loadYaml);
+  module.setTextLoader(async (name) => (await fetchAsset(name)).text());
   watchForCrashes(module.rescue);
   if (worksOffline) navigator.serviceWorker?.register("./offline.js", { scope: "./" }).catch(() => {
   });

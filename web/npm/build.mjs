@@ -47,7 +47,7 @@ const options = {
   plugins: [
     {
       name: "external-frames",
-      setup: (bundler) => bundler.onResolve({ filter: /^\.\/(frames|lessons)\// }, () => ({ external: true })),
+      setup: (bundler) => bundler.onResolve({ filter: /^\.\/(frames|lessons|texts)\// }, () => ({ external: true })),
     },
     {
       name: "asynchronous-restart",
@@ -77,6 +77,7 @@ const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", ".
 copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
 writeMessages();
 await checkAppScript();
+const texts = writeTexts();
 // The element lists the built-in figures, which this entry point draws.
 await build({ ...lazy, entryPoints: ["src/figure.ts"], platform: "neutral" });
 const { figure } = await import("./dist/figure.js");
@@ -183,6 +184,16 @@ function minifyCss(css) {
   return transformSync(css, { loader: "css", minifyWhitespace: true }).code;
 }
 
+/** Writes each text that the player loads on demand as a module. Returns their names. */
+function writeTexts() {
+  const [source, out] = [join(folder, "dist/wasm/texts"), join(folder, "dist/texts")];
+  mkdirSync(out, { recursive: true });
+  return readdirSync(source).map((name) => {
+    writeFileSync(join(out, `${name}.js`), `export default ${JSON.stringify(readFileSync(join(source, name), "utf8"))}`);
+    return name;
+  });
+}
+
 function textModule(text) {
   return transformSync(text, { loader: "text", format: "esm", charset: "utf8", minify: true }).code;
 }
@@ -206,6 +217,10 @@ function writeElementData(figures, lessons) {
     LESSONS: [
       `Map<string, ${loadersType}>`,
       `new Map([${lessons.map((name) => `["${name}", { ${loaders(`lessons/${name}`)} }]`)}])`,
+    ],
+    TEXTS: [
+      "Map<string, () => Promise<{ default: string }>>",
+      `/* @__PURE__ */ new Map([${texts.map((name) => `["${name}", () => import("./texts/${name}.js")]`)}])`,
     ],
     RESERVE_CSS: ["string", JSON.stringify(minifyCss(css))],
     PLAYER_BYTES: ["number", statSync(join(folder, "dist/wasm/player_bg.wasm")).size],

@@ -45,4 +45,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(start)]
 pub fn start() {
     panic::install_hook();
+    // This module is built together with the app, but its API is synchronous.
+    kubeloupe_formats::catalogue::chinese::link();
 }

@@ -8,6 +8,7 @@ use std::{
 use crate::{
     Outcome, files, npm,
     process::{self, status},
+    texts,
     workspace::Workspace,
 };
 
@@ -18,6 +19,7 @@ pub(crate) fn precompute(workspace: &Workspace, bindings: &Path, count: Option<u
     files::recreate_folder(&folder)?;
     // Node would otherwise read the bindings as CommonJS, if the target folder is outside the repository.
     files::write(&bindings.join("package.json"), br#"{ "type": "module" }"#)?;
+    texts::write(workspace, bindings)?;
     process::run(
         Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
             .arg(workspace.npm_package().join("src/site/precompute.ts"))

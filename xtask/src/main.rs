@@ -35,6 +35,7 @@ mod sizes;
 mod stage;
 mod suite;
 mod tally;
+mod texts;
 mod tools;
 mod trunk;
 mod wasm_tests;
@@ -94,6 +95,11 @@ fn run(args: &[&str]) -> Outcome {
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
+        // A hook in Trunk.toml.
+        ["texts"] => {
+            let folder = env::var("TRUNK_STAGING_DIR").map_err(|_| "only Trunk runs this command")?;
+            texts::write(&workspace, folder.as_ref())
+        }
         ["schema"] => schema::run(&workspace),
         ["bench", options @ ..] => bench::run(&workspace, options),
         ["fuzz", options @ ..] => fuzz::run(&workspace, options),

@@ -10,6 +10,7 @@ use crate::{
     files::{self, read, read_text, recreate_folder, write},
     modules::{APP, ENGINE, YAML},
     page::{AssetKind, Page},
+    texts,
     workspace::Workspace,
 };
 
@@ -70,6 +71,9 @@ pub(crate) fn assemble(
         for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
             site.add(&file, &read(&bindings.join(&file))?)?;
         }
+    }
+    for (name, bytes) in texts::all(workspace)? {
+        site.add(name, &bytes)?;
     }
     if let Some(lessons) = lessons {
         recreate_folder(&out.join("lessons"))?;
@@ -147,6 +151,8 @@ pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) 
             write(&out.join(format!("{to}{suffix}")), &bytes)?;
         }
     }
+    recreate_folder(&out.join("texts"))?;
+    texts::write(workspace, &out.join("texts"))?;
     write(
         &out.join("player.css"),
         &joined_style(workspace, &Page::read(workspace)?)?,

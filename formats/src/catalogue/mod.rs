@@ -3,6 +3,8 @@
 //! A crate uses `locales/build.rs` as its build script, includes the output as its `messages` module, and formats
 //! messages with [`tr!`](crate::tr) and [`tr_parts!`](crate::tr_parts).
 
+#[doc(hidden)]
+pub mod chinese;
 mod lang;
 
 pub use lang::Lang;
@@ -107,9 +109,13 @@ pub enum Piece<T> {
 /// Encloses the name of a slot while a message is formatted.
 const MARKER: char = '\0';
 
+type LinkedSource = fn() -> Option<&'static str>;
+
 /// One Fluent file in every language. Each language is parsed on first use.
 pub struct Catalogue {
     sources: [&'static str; 2],
+    /// Replaces the Chinese source: the file's path in `locales/zh-Hans`, and its text if the module has it.
+    chinese: Option<(&'static str, LinkedSource)>,
     bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
     /// Constant messages that are not a slice of the source, such as those of several lines.
     assembled: Mutex<Vec<&'static str>>,
@@ -118,8 +124,19 @@ pub struct Catalogue {
 impl Catalogue {
     /// Takes the file's text in the order of [`Lang::ALL`].
     pub const fn new(sources: [&'static str; 2]) -> Self {
+        Catalogue::with_chinese(sources, None)
+    }
+
+    /// A file whose Chinese text can be [supplied later](chinese).
+    #[doc(hidden)]
+    pub const fn on_demand(english: &'static str, path: &'static str, chinese: LinkedSource) -> Self {
+        Catalogue::with_chinese([english, ""], Some((path, chinese)))
+    }
+
+    const fn with_chinese(sources: [&'static str; 2], chinese: Option<(&'static str, LinkedSource)>) -> Self {
         Catalogue {
             sources,
+            chinese,
             bundles: [OnceLock::new(), OnceLock::new()],
             assembled: Mutex::new(Vec::new()),
         }
@@ -189,8 +206,18 @@ impl Catalogue {
             .collect()
     }
 
+    fn source(&self, lang: Lang) -> &'static str {
+        match (lang, self.chinese) {
+            (Lang::Zh, Some((path, linked))) => linked()
+                .or_else(|| chinese::supplied(path))
+                .unwrap_or(self.sources[0]),
+            _ => self.sources[lang as usize],
+        }
+    }
+
     fn resolve(&self, lang: Lang, id: &'static str, args: Option<&FluentArgs<'_>>) -> Cow<'_, str> {
-        let bundle = self.bundles[lang as usize].get_or_init(|| parse(lang, self.sources[lang as usize]));
+        let lang = if chinese::is_available() { lang } else { Lang::En };
+        let bundle = self.bundles[lang as usize].get_or_init(|| parse(lang, self.source(lang)));
         // The build script has checked every id and variable.
         match bundle.get_message(id).and_then(|message| message.value()) {
             Some(pattern) => bundle.format_pattern(pattern, args, &mut Vec::new()),
@@ -261,6 +288,13 @@ mod tests {
                 Piece::Text(" has \u{fffd}owner\u{fffd} pods.".into())
             ]
         );
+    }
+
+    #[test]
+    fn supplied_text_provides_a_file_that_is_not_linked() {
+        static SECOND: Catalogue = Catalogue::on_demand("name = two\n", "www/b.ftl", || None);
+        chinese::supply("\n### file www/a.ftl\nname = 一\n\n### file www/b.ftl\nname = 二\n".into());
+        assert_eq!(Lang::ALL.map(|lang| SECOND.text(lang, "name")), ["two", "二"]);
     }
 
     #[test]

@@ -14,6 +14,7 @@ open_drop_here = 松开以打开文件
 open_failed = 无法打开 { $name }。
 open_read_failed = 无法读取 { $name }。如果该文件已被修改或移动，请重新打开。
 open_no_objects = 未找到 Kubernetes 对象。
+open_text_unavailable = 无法加载 { $name }。请检查网络连接后重试。
 open_yaml_unavailable = 无法加载 YAML 解析器。请刷新页面，或改用 JSON：kubectl get -o json。
 
 notes_count = { $count } 条说明

@@ -48,10 +48,10 @@ export function configure(options: { module?: ModuleSource; yaml?: ModuleSource 
 }
 
 /** Loads the engine, and the YAML parser if `text` needs it. */
-async function loadEngine(text: string, onProgress: (fraction: number) => void): Promise<Engine> {
+async function loadEngine(text: string, lang: string, onProgress: (fraction: number) => void): Promise<Engine> {
   const engine = await import("./player.js");
   await engine.start(modules.module, modules.yaml, onProgress);
-  await engine.prepareToRead(text);
+  await engine.prepareToRead(text, lang);
   return engine;
 }
 
@@ -192,7 +192,7 @@ export class KubeLoupe extends Base {
     this.#updateAppearance();
     this.#shell.site.observe(() => this.#updateAppearance(), signal);
     const downloads = new Downloads(this.#attributes.lang, signal, (text) =>
-      loadEngine(text, this.#shell.showProgress(this.#wording)),
+      loadEngine(text, this.#attributes.lang, this.#shell.showProgress(this.#wording)),
     );
     this.#loading = mount(downloads).catch((error: unknown) =>
       signal.aborted ? this.#loading : this.#fail(error, downloads.canRetry ? () => this.#replace(mount) : undefined),
@@ -231,7 +231,7 @@ export class KubeLoupe extends Base {
       heading: !this.#attributes.isFigure,
       lang: this.#attributes.lang,
       strings: this.#strings,
-      engine: (onProgress) => loadEngine(file.source.text, onProgress),
+      engine: (onProgress) => loadEngine(file.source.text, this.#attributes.lang, onProgress),
       emit: (type, detail) => {
         course?.save({ page: view.position.page, completed: type === "complete" });
         const source = { lesson, ...(course && type === "complete" && { course: course.count }) };

@@ -13,6 +13,9 @@ export function loadPlayer(): typeof player {
     yaml.initSync({ module: readFileSync(new URL("./wasm/yaml_bg.wasm", import.meta.url)) });
     player.initSync({ module: readFileSync(new URL("./wasm/player_bg.wasm", import.meta.url)) });
     player.setYamlParser(yaml);
+    // The file is a module that exports one JSON string.
+    const chinese = readFileSync(new URL("./texts/zh-Hans.ftl.js", import.meta.url), "utf8");
+    player.setChineseMessages(JSON.parse(chinese.slice(chinese.indexOf('"'))));
     loaded = true;
   }
   return player;

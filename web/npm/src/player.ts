@@ -1,9 +1,9 @@
 // What the element needs once it begins: the visualizer's module, its bindings and its style sheet. `define` loads this
 // when the first element comes into view, so a page whose reader never scrolls there loads nothing.
-import init, { __wbg_reset_state, FigureHandle, hasPanicked, Player, rescue, sampleNames, setYamlParser, setStageClass, useYaml } from "../dist/wasm/player.js";
+import init, { __wbg_reset_state, FigureHandle, hasPanicked, loadMessages, Player, rescue, sampleNames, setYamlParser, setStageClass, setTextLoader, useYaml } from "../dist/wasm/player.js";
 import text from "../dist/wasm/player.css";
 import { crashBox, type Rescued } from "./crash.js";
-import { PLAYER_BYTES } from "../dist/generated/element.js";
+import { PLAYER_BYTES, TEXTS } from "../dist/generated/element.js";
 import * as messages from "../dist/locales/messages.js";
 import { shareGestures, withPassivePanels } from "./element/gestures.js";
 import { Once, type Parser } from "./host.js";
@@ -57,6 +57,7 @@ async function restart(parser: Once<Parser>): Promise<void> {
   await __wbg_reset_state();
   setStageClass(Stage);
   useYaml(() => parser.start());
+  setTextLoader(loadText);
   failed = false;
 }
 
@@ -169,6 +170,7 @@ async function begin(source: ModuleSource, parser: Once<Parser>): Promise<void> 
   ({ memory } = await init({ module_or_path: module }));
   setStageClass(Stage);
   useYaml(() => parser.start());
+  setTextLoader(loadText);
   addEventListener("error", (event) => watch(event, event.error));
   addEventListener("unhandledrejection", (event) => watch(event, event.reason));
 }
@@ -192,8 +194,11 @@ async function reportProgress(response: Response): Promise<void> {
   await response.body?.pipeTo(new WritableStream({ write }));
 }
 
-/** Loads the YAML parser, unless the text is JSON. Call `start` first. */
-export async function prepareToRead(text: string): Promise<void> {
+const loadText = async (name: string) => (await TEXTS.get(name)?.())?.default;
+
+/** Loads the messages of a language, and the YAML parser unless the text is JSON. Call `start` first. */
+export async function prepareToRead(text: string, lang: string): Promise<void> {
+  await loadMessages(lang);
   try {
     JSON.parse(text);
   } catch {

@@ -17,7 +17,7 @@ test("what is published is what is needed", () => {
   assert.ok(shipped.files.includes("dist/frames/foreground.zh.js"));
   assert.ok(shipped.files.includes("dist/lessons/owners.zh.js"));
   assert.deepEqual(
-    shipped.files.filter((file) => !types.includes(file) && !/^dist\/(frames|lessons)\/[\w-]+\.(en|zh)\.js$/.test(file)),
+    shipped.files.filter((file) => !types.includes(file) && !/^dist\/(frames|lessons|texts)\/[\w-]+\.(en|zh|json|ftl)\.js$/.test(file)),
     [
       "LICENSE-APACHE",
       "LICENSE-MIT",

@@ -87,7 +87,7 @@ pub(super) fn preference_items(stores: &Stores, shell: &ShellState) -> Html {
                 <MenuItem label={tr!(lang, present_start)} note={html! { <kbd aria-hidden="true">{"P"}</kbd> }} on_select={on_select(stores, Rc::new(|stores| stores.shell.set_presenting(true)))} />
             }
             {sheet_item(stores, tr!(lang, help_title), String::new(), Sheet::Help)}
-            <MenuItem label={tr!(lang, app_other_language)} on_select={on_select(stores, Rc::new(move |stores| stores.shell.set_language(other)))} />
+            <MenuItem label={tr!(lang, app_other_language)} on_select={on_select(stores, Rc::new(move |stores| stores.set_language(other)))} />
             // An element's theme belongs to the page around it.
             if is_page {
                 <hr />

@@ -1,10 +1,12 @@
 use super::bridge::{Bridge, ElementEvents};
 use super::open_request::OpenRequest;
 use super::screens::Screens;
+use crate::browser::has_messages;
 use crate::crash::{self, Checkpoint};
 use crate::hooks::use_theme;
 use crate::host::Host;
 use crate::store::{Stores, use_cluster, use_forecast, use_new_stores, use_playback, use_shell, use_stores};
+use crate::ui::use_job;
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
@@ -29,6 +31,15 @@ pub fn App(
     let shell = stores.shell.state();
     use_theme(host, shell.theme, shell.language);
     use_memo((), |()| bridge.connect(&stores));
+    let (update, loading) = (use_force_update(), stores.clone());
+    use_job((), async move |(), job| {
+        if !has_messages(loading.shell.language()) {
+            loading.shell.load_first_language().await;
+            job.ensure_active()?;
+            update.force_update();
+        }
+        Some(())
+    });
     html! {
         <ContextProvider<Stores> context={stores}>
             <ContextProvider<Lang> context={shell.language}>
@@ -36,7 +47,9 @@ pub fn App(
                     <ElementEvents bridge={bridge.clone()} />
                 }
                 <CrashCheckpoints />
-                <Screens request={request.clone()} />
+                if has_messages(shell.language) {
+                    <Screens request={request.clone()} />
+                }
             </ContextProvider<Lang>>
         </ContextProvider<Stores>>
     }

@@ -1,6 +1,8 @@
+use crate::browser::load_text;
 use crate::components::SheetFrame;
-use crate::text::rule_entry;
-use crate::ui::use_lang;
+use crate::ui::{use_job, use_lang};
+use kubeloupe_formats::text::Lang;
+use serde_json::Value;
 use yew::prelude::*;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -12,22 +14,44 @@ pub struct Props {
 /// Shows a rule's title, explanation and upstream source.
 #[component]
 pub fn RuleSheet(Props { rule }: &Props) -> Html {
-    let lang = use_lang();
+    let (lang, table) = (use_lang(), use_state(|| None));
+    let loaded = table.setter();
+    use_job((), async move |(), _| {
+        let text = load_text("rules.json", lang).await;
+        loaded.set(Some(
+            text.map(|text| serde_json::from_str(&text).unwrap_or_default()),
+        ));
+        Some(())
+    });
+    let content = match &*table {
+        None => Html::default(),
+        Some(Ok(table)) => entry(table, rule, lang).unwrap_or_default(),
+        Some(Err(problem)) => html! { <p role="alert">{problem}</p> },
+    };
     html! {
-        <SheetFrame title={tr!(lang, rule_title, rule = rule)} class="rule-text right">
-            if let Some(entry) = rule_entry(rule, lang) {
-                <h3>{entry.title}</h3>
-                <p>{entry.explanation}</p>
-                <p class="note rule-source">
-                    if let Some(source) = entry.upstream {
-                        {tr!(lang, rule_upstream, version = source.version)}
-                        <code>{for source.file.split_inclusive('/').map(|part| html! { <>{part}<wbr /></> })}</code>
-                        <code>{source.symbol}</code>
-                    } else {
-                        {tr!(lang, rule_simulator)}
-                    }
-                </p>
-            }
-        </SheetFrame>
+        <SheetFrame title={tr!(lang, rule_title, rule = rule)} class="rule-text right">{content}</SheetFrame>
     }
+}
+
+fn entry(table: &Value, id: &str, lang: Lang) -> Option<Html> {
+    let topics = table["topics"].as_array()?.iter();
+    let mut rules = topics.filter_map(|topic| topic["rules"].as_array()).flatten();
+    let rule = rules.find(|rule| rule["id"] == id)?;
+    let key = if lang == Lang::Zh { "zh" } else { "en" };
+    let (version, upstream) = (table["kubernetes"].as_str()?, &rule["upstream"]);
+    Some(html! {
+        <>
+            <h3>{rule["title"][key].as_str()?}</h3>
+            <p>{rule["explanation"][key].as_str()?}</p>
+            <p class="note rule-source">
+                if let Some((file, symbol)) = upstream["file"].as_str().zip(upstream["symbol"].as_str()) {
+                    {tr!(lang, rule_upstream, version = version)}
+                    <code>{for file.split_inclusive('/').map(|part| html! { <>{part}<wbr /></> })}</code>
+                    <code>{symbol}</code>
+                } else {
+                    {tr!(lang, rule_simulator)}
+                }
+            </p>
+        </>
+    })
 }

@@ -1,4 +1,4 @@
-//! Browser services: storage, the address, files, downloads and the YAML parser.
+//! Browser services: storage, the address, files, downloads, and what loads on demand.
 
 mod blobs;
 mod clipboard;
@@ -8,6 +8,7 @@ mod gather;
 mod location;
 mod picture;
 mod storage;
+mod texts;
 mod yaml;
 
 pub use blobs::BlobChunks;
@@ -21,4 +22,5 @@ pub use storage::{
     local_storage, session_storage, store_cluster_settings, store_setting, stored_base, stored_namespace,
     stored_setting,
 };
+pub use texts::{has_messages, load_messages, load_sample, load_text};
 pub use yaml::{load_yaml, needs_yaml, wants_yaml};

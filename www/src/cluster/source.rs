@@ -38,12 +38,16 @@ pub struct Sample {
     /// Its name in links and in the element's `sample` attribute.
     pub slug: &'static str,
     pub name: &'static str,
-    /// The output of `kubectl get -o json`.
-    pub json: &'static str,
+    /// The output of `kubectl get -o json`, or `None` if it is loaded on demand as `SLUG.json`.
+    pub json: Option<&'static str>,
     /// The kind, namespace and name of the object that is planned for deletion when the sample opens.
     pub target: (&'static str, &'static str, &'static str),
     /// The policy of that deletion.
     pub cascade: Cascade,
+}
+
+const fn in_tests(json: &str) -> Option<&str> {
+    if cfg!(test) { Some(json) } else { None }
 }
 
 impl Sample {
@@ -51,7 +55,7 @@ impl Sample {
     pub const BASIC: Sample = Sample {
         slug: "basic",
         name: "web-app",
-        json: include_str!("../../samples/basic.json"),
+        json: Some(include_str!("../../samples/basic.json")),
         cascade: Cascade::Background,
         target: ("Deployment", "shop", "web"),
     };
@@ -59,7 +63,7 @@ impl Sample {
     pub const SHOP: Sample = Sample {
         slug: "shop",
         name: "shop-cluster",
-        json: include_str!("../../samples/shop.json"),
+        json: in_tests(include_str!("../../samples/shop.json")),
         cascade: Cascade::Foreground,
         target: ("Deployment", "shop", "web"),
     };
@@ -67,7 +71,7 @@ impl Sample {
     pub const STUCK: Sample = Sample {
         slug: "stuck",
         name: "stuck-cluster",
-        json: include_str!("../../samples/stuck.json"),
+        json: in_tests(include_str!("../../samples/stuck.json")),
         cascade: Cascade::Foreground,
         target: ("Database", "data", "orders"),
     };

@@ -165,7 +165,7 @@ impl Player {
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
         self.stores()
-            .inspect(|stores| stores.shell.set_language(Lang::of_tag(tag)));
+            .inspect(|stores| stores.set_language(Lang::of_tag(tag)));
     }
 
     /// Any value other than `light` and `dark` selects the system's theme.

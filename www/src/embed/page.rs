@@ -65,7 +65,7 @@ impl Page {
 
     #[wasm_bindgen(js_name = setLanguage)]
     pub fn set_language(&self, tag: &str) {
-        self.with(|stores| stores.shell.set_language(Lang::of_tag(tag)));
+        self.with(|stores| stores.set_language(Lang::of_tag(tag)));
     }
 
     #[wasm_bindgen(js_name = setTheme)]

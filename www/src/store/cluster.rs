@@ -137,7 +137,7 @@ impl ClusterStore {
         let origin = self.origin.borrow().clone();
         match origin {
             Origin::Unavailable => None,
-            Origin::Sample(sample) => Some(Inputs::one(sample.name, sample.json.as_bytes())),
+            Origin::Sample(sample) => Some(Inputs::of_sample(sample)),
             Origin::Files(selection) => Some(selection.gather().await.inputs),
         }
     }

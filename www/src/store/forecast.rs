@@ -76,6 +76,7 @@ pub struct ForecastStore {
     cluster: Rc<ClusterStore>,
     forecasting: JobSlot,
     revising: JobSlot,
+    diagnosing: JobSlot,
 }
 
 impl ForecastStore {
@@ -86,6 +87,7 @@ impl ForecastStore {
             cluster: cluster.clone(),
             forecasting: JobSlot::default(),
             revising: JobSlot::default(),
+            diagnosing: JobSlot::default(),
         }
     }
 
@@ -97,6 +99,7 @@ impl ForecastStore {
     pub(super) fn reset(&self) {
         self.stop_forecasting();
         self.revising.cancel();
+        self.diagnosing.cancel();
         let findings = self.cluster.read(|workspace| workspace.findings().cloned());
         self.state.update(|state| {
             *state = ForecastState::new(state.cascade);
@@ -227,6 +230,30 @@ impl ForecastStore {
             publish(policies.clone());
         }
         Some(())
+    }
+
+    /// Replaces the findings of the open cluster with the same ones, written in the languages that are loaded now.
+    pub(super) fn diagnose_again(self: &Rc<Self>) {
+        let store = self.clone();
+        self.diagnosing.start(async move |mut job| {
+            let cluster = &store.cluster;
+            let mut run = cluster.read(|workspace| workspace.forecast(&[], Cascade::Background))?;
+            while run.unshare() || !run.advance(BATCH_STEPS.into()) {
+                job.checkpoint().await?;
+            }
+            let mut diagnosis = cluster.write(|workspace| workspace.diagnose(run))?;
+            let findings = loop {
+                job.checkpoint().await?;
+                if let Some(findings) = diagnosis.advance(BATCH_STEPS.into()) {
+                    break findings;
+                }
+            };
+            cluster.write(|workspace| workspace.set_findings(findings));
+            let findings = cluster.read(|workspace| workspace.findings().cloned())?;
+            store.state.update(|state| state.original_findings = findings);
+            store.revise();
+            Some(())
+        });
     }
 
     /// Recomputes the outcomes and findings for the current run, if the user has acted in it.

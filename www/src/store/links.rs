@@ -99,7 +99,7 @@ impl Stores {
         self.restore_lenses(ready);
     }
 
-    fn restore_lenses(&self, states: Vec<(Lens, LensState)>) {
+    pub(super) fn restore_lenses(&self, states: Vec<(Lens, LensState)>) {
         for (lens, state) in states {
             let stores = self.clone();
             spawn_local(async move { stores.restore_lens(lens, state).await });

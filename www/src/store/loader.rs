@@ -7,7 +7,7 @@ use super::cluster::{ClusterStore, Replacement};
 use super::forecast::ForecastStore;
 use super::playback::PlaybackStore;
 use super::shell::{Activity, ShellStore};
-use crate::browser::{BlobChunks, load_yaml, needs_yaml};
+use crate::browser::{BlobChunks, load_sample, load_yaml, needs_yaml};
 use crate::cluster::ObjectId;
 use crate::state::{Busy, DumpParser, Inputs, ParsedDump, ScenarioPreview, ScenarioSource, Workspace};
 use crate::ui::{Job, JobSlot, paint};
@@ -127,8 +127,11 @@ impl Loader {
     /// Parses a dump. Without `minor`, the version is inferred if possible.
     pub(super) async fn read(&self, job: &mut Job, inputs: Inputs, minor: Option<u32>) -> Option<Workspace> {
         paint().await;
+        let lang = self.shell.language();
+        let inputs = load_sample(inputs, lang).await;
         job.ensure_active()?;
-        let (mut chunks, lang) = (BlobChunks::new(&inputs.files), self.shell.language());
+        let inputs = self.or_report(inputs)?;
+        let mut chunks = BlobChunks::new(&inputs.files);
         let mut parser = DumpParser::new(inputs, minor.unwrap_or_else(|| self.default_minor()), lang);
         loop {
             let supplied = match parser.wanted() {

@@ -13,6 +13,7 @@ mod element;
 mod export;
 mod forecast;
 mod hooks;
+mod language;
 mod lenses;
 mod links;
 mod live_cluster;

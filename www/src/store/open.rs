@@ -37,7 +37,7 @@ impl Stores {
             stores.forecast.set_cascade(sample.cascade);
             stores.plan_deletion(Vec::from_iter(target));
         };
-        let inputs = Inputs::one(sample.name, sample.json.as_bytes());
+        let inputs = Inputs::of_sample(sample);
         let minor = Some(self.loader.default_minor());
         self.open_dump(inputs, minor, Origin::Sample(sample), Box::new(plan));
     }

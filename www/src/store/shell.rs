@@ -1,13 +1,15 @@
 //! What surrounds the lenses: language, theme, navigation, the open sheet, problems and progress.
 
 use super::observable::Observable;
-use crate::browser::{address, addressed_lens, behind_proxy, store_setting, stored_setting};
+use crate::browser::{
+    address, addressed_lens, behind_proxy, has_messages, load_messages, store_setting, stored_setting,
+};
 use crate::host::Host;
 use crate::state::{Busy, Lens, Sheet, Theme, is_site_route};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -60,6 +62,10 @@ pub struct ShellStore {
     pub(super) progress: Observable<[Option<Busy>; 3]>,
     /// Receives the name and detail of each event for the host.
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
+    /// It becomes the language once its messages are loaded.
+    pub(super) requested_language: Cell<Lang>,
+    /// Whether captions and findings were computed with the Chinese messages.
+    pub(super) has_chinese_results: Cell<bool>,
 }
 
 impl ShellStore {
@@ -87,6 +93,8 @@ impl ShellStore {
         };
         ShellStore {
             host: host.clone(),
+            requested_language: Cell::new(state.language),
+            has_chinese_results: Cell::new(state.language == Lang::Zh || has_messages(Lang::Zh)),
             state: Observable::new(state),
             progress: Observable::default(),
             on_event: RefCell::default(),
@@ -101,9 +109,18 @@ impl ShellStore {
         self.state().language
     }
 
-    pub fn set_language(&self, language: Lang) {
+    pub(super) fn set_language(&self, language: Lang) {
         self.state.update(|state| state.language = language);
         self.remember(LANGUAGE_KEY, language.tag());
+    }
+
+    /// Loads the messages of the first language, or falls back to English.
+    pub async fn load_first_language(&self) {
+        if let Err(problem) = load_messages(self.language()).await {
+            self.has_chinese_results.set(false);
+            self.state.update(|state| state.language = Lang::En);
+            self.report(problem);
+        }
     }
 
     pub fn set_theme(&self, theme: Theme) {

@@ -15,14 +15,16 @@ let received = 0;
 const listeners = new Set<OnProgress>();
 
 /** The module, ready for use in a language. A call after a failure tries again. */
-export async function prepare(_lang: string, onProgress: OnProgress = () => {}): Promise<Module> {
+export async function prepare(lang: string, onProgress: OnProgress = () => {}): Promise<Module> {
   loading ??= load().catch((error: unknown) => {
     [loading, received] = [undefined, 0];
     throw error;
   });
   listeners.add(onProgress);
   onProgress(received);
-  return loading.finally(() => listeners.delete(onProgress));
+  const module = await loading.finally(() => listeners.delete(onProgress));
+  await module.loadMessages(lang);
+  return module;
 }
 
 /** Like `prepare`, and the module can also parse these texts. */
@@ -64,6 +66,7 @@ async function load(): Promise<Module> {
   module.setStageClass(Stage);
   // biome-ignore lint/correctness/useHookAtTopLevel: not a React hook
   module.useYaml(loadYaml);
+  module.setTextLoader(async (name: string) => (await fetchAsset(name)).text());
   watchForCrashes(module.rescue);
   // The worker downloads the whole site, so it starts last. If it is refused, the app still works online.
   if (worksOffline) navigator.serviceWorker?.register("./offline.js", { scope: "./" }).catch(() => {});

@@ -8,6 +8,7 @@ import type { Module } from "./module.js";
 const [bindings = "", folder = "", count] = process.argv.slice(2);
 const module: Module = await import(pathToFileURL(join(bindings, "kubeloupe-www.js")).href);
 module.initSync({ module: readFileSync(join(bindings, "kubeloupe-www_bg.wasm")) });
+module.setChineseMessages(readFileSync(join(bindings, "zh-Hans.ftl"), "utf8"));
 
 const write = (name: string, json: string) => writeFileSync(join(folder, basename(name)), json);
 write(LIST_FILE, module.lessonList());

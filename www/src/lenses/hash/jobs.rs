@@ -30,8 +30,12 @@ pub fn use_jobs(state: &HashState, dispatch: &Callback<HashAction>) {
             fail.emit(tr!(lang, open_yaml_unavailable).to_owned());
             return None;
         }
+        let downloaded = load.download(lang).await;
         let (mut reader, mut chunks) = load.start(lang);
         let result = loop {
+            if let Err(cause) = &downloaded {
+                break Err(cause.clone());
+            }
             if job.checkpoint().await? {
                 let (done, total) = reader.progress();
                 send.emit(HashAction::SetBusy(Busy::Reading(done, total)));

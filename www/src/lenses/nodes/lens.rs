@@ -114,13 +114,16 @@ fn use_nodes_state() -> StateProps {
         Some(())
     });
     let StateProps { state, send } = props.clone();
-    use_job([0, 1].map(|side| state.request(side)), async move |_, mut job| {
-        let unfinished = (0..2).filter(|side| !state.is_complete(*side));
-        let requests: Vec<_> = unfinished
-            .filter_map(|side| Some((side, state.request(side)?)))
-            .collect();
-        simulate(&requests, lang, &mut job, |msg| send.emit(msg)).await
-    });
+    use_job(
+        (state.openings, [0, 1].map(|side| state.request(side))),
+        async move |_, mut job| {
+            let unfinished = (0..2).filter(|side| !state.is_complete(*side));
+            let requests: Vec<_> = unfinished
+                .filter_map(|side| Some((side, state.request(side)?)))
+                .collect();
+            simulate(&requests, lang, &mut job, |msg| send.emit(msg)).await
+        },
+    );
     props
 }
 

@@ -11,6 +11,7 @@ pub use lessons::is_course_list;
 
 use super::SharedCluster;
 use super::share::snapshot_controllers;
+use crate::cluster::Sample;
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_formats::dump::{Epoch, FileSkipReason};
 use serde_json::{Value, json};
@@ -29,6 +30,8 @@ pub struct Inputs {
     pub kinds: Value,
     /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
     pub controllers: Option<ControllerSet>,
+    /// The sample that must be loaded as the only file.
+    pub missing_sample: Option<Sample>,
 }
 
 impl Default for Inputs {
@@ -39,6 +42,7 @@ impl Default for Inputs {
             epoch: None,
             kinds: Value::Null,
             controllers: Some(ControllerSet::all()),
+            missing_sample: None,
         }
     }
 }
@@ -71,12 +75,22 @@ impl Inputs {
         }
     }
 
+    pub fn of_sample(sample: Sample) -> Self {
+        match sample.json {
+            Some(json) => Inputs::one(sample.name, json.as_bytes()),
+            None => Inputs {
+                missing_sample: Some(sample),
+                ..Inputs::default()
+            },
+        }
+    }
+
     /// The objects of a link.
     pub fn of_shared(shared: &SharedCluster) -> Self {
         if let Some(sample) = shared.sample() {
             return Inputs {
                 controllers: snapshot_controllers(&shared.scenario),
-                ..Inputs::one(sample.name, sample.json.as_bytes())
+                ..Inputs::of_sample(sample)
             };
         }
         let title = shared.scenario["title"].as_str().unwrap_or_default();

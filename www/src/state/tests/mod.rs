@@ -28,7 +28,7 @@ fn open(inputs: Inputs) -> Workspace {
 }
 
 pub(super) fn open_sample(sample: Sample) -> Workspace {
-    open(Inputs::one(sample.name, sample.json.as_bytes()))
+    open(Inputs::of_sample(sample))
 }
 
 pub fn opened_sample(sample: Sample) -> Rc<Source> {

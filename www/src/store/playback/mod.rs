@@ -176,6 +176,13 @@ impl PlaybackStore {
         self.step_to(|run| run.next_due());
     }
 
+    /// Computes the shown frame again.
+    pub(super) fn refresh(&self) {
+        if let Some(frame) = self.state().frame.as_ref().filter(|_| !self.is_simulating()) {
+            self.show(frame.position, None);
+        }
+    }
+
     /// Discards the run.
     pub(super) fn reset(&self) {
         self.stop_simulating();

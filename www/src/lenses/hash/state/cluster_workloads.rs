@@ -111,7 +111,7 @@ mod tests {
     use kubeloupe_formats::text::Lang;
 
     fn read(source: Rc<Source>) -> (Vec<String>, Option<String>) {
-        let inputs = crate::state::Inputs::one("shop.json", Sample::SHOP.json.as_bytes());
+        let inputs = crate::state::Inputs::of_sample(Sample::SHOP);
         let mut reader = WorkloadReader::new(inputs, Lang::En);
         reader.cluster = Some(ClusterWorkloads::new(source));
         let read = reader.read_all().unwrap();

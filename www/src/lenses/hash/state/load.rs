@@ -1,7 +1,7 @@
 use super::HashOptions;
 use super::cluster_workloads::ClusterWorkloads;
 use super::reader::WorkloadReader;
-use crate::browser::BlobChunks;
+use crate::browser::{BlobChunks, load_sample};
 use crate::cluster::{Sample, Source};
 use crate::state::{Input, Inputs, LensSource, is_scenario};
 use kubeloupe_formats::text::Lang;
@@ -58,7 +58,7 @@ impl LoadRequest {
             LensSource::Preset(slug) => {
                 let sample =
                     Sample::of_slug(slug).ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
-                Inputs::one(sample.name, sample.json.as_bytes())
+                Inputs::of_sample(sample)
             }
             LensSource::Scenario(script) => {
                 let main = (script.name.to_string(), script.text.as_bytes().to_vec());
@@ -78,6 +78,13 @@ impl LoadRequest {
             source: Some(source),
             ..LoadRequest::files(inputs)
         })
+    }
+
+    /// Loads the sample that is to be read, if there is one. The error is a message for the user.
+    pub async fn download(&self, lang: Lang) -> Result<(), String> {
+        let inputs = load_sample(self.inputs.take(), lang).await?;
+        self.inputs.replace(inputs);
+        Ok(())
     }
 
     /// Returns a reader, and the source of the chunks that it needs. The YAML parser must be loaded.

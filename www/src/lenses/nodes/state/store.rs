@@ -25,6 +25,8 @@ pub struct NodesState {
     pub cluster: Option<Rc<Source>>,
     /// Increases whenever the scenario must be loaded again.
     pub generation: u32,
+    /// The number of saved states that have been opened.
+    pub openings: u32,
     pub loaded: Option<Rc<LoadedScenario>>,
     /// Why the scenario could not be loaded or run.
     pub error: Option<String>,
@@ -82,6 +84,7 @@ impl NodesState {
             minor,
             cluster: None,
             generation: 0,
+            openings: 0,
             loaded: None,
             error: None,
             playing: false,
@@ -234,6 +237,8 @@ impl NodesState {
             }
             Msg::Open(state) => {
                 self.open(state.source, state.options);
+                // The same run is simulated again, because its captions may lack a language.
+                (self.results, self.openings) = (Default::default(), self.openings + 1);
                 (self.cursor, self.is_restored) = (Time(state.position.try_into().unwrap_or(i64::MAX)), true);
             }
             Msg::Preset(preset) => self.open(LensSource::Preset(preset.slug.to_owned()), preset.options()),

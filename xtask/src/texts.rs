@@ -1,0 +1,42 @@
+//! The texts that the app and the element load on demand.
+
+use std::path::Path;
+
+use crate::{Outcome, files, workspace::Workspace};
+
+const COPIED: [&str; 3] = [
+    "formats/rules.json",
+    "www/samples/shop.json",
+    "www/samples/stuck.json",
+];
+
+/// The crates in the app's module that have messages.
+const CRATES: [&str; 3] = ["formats", "engine", "www"];
+
+/// The name and the content of each text.
+pub(crate) fn all(workspace: &Workspace) -> Outcome<Vec<(&'static str, Vec<u8>)>> {
+    let mut texts = vec![("zh-Hans.ftl", chinese_messages(workspace)?.into_bytes())];
+    for path in COPIED {
+        let name = path.rsplit('/').next().unwrap_or(path);
+        texts.push((name, files::read(&workspace.path(path))?));
+    }
+    Ok(texts)
+}
+
+pub(crate) fn write(workspace: &Workspace, folder: &Path) -> Outcome {
+    all(workspace)?
+        .iter()
+        .try_for_each(|(name, bytes)| files::write(&folder.join(name), bytes))
+}
+
+/// Joins the files in the format that `kubeloupe_formats::catalogue::chinese` reads.
+fn chinese_messages(workspace: &Workspace) -> Outcome<String> {
+    let mut joined = String::new();
+    for name in CRATES {
+        for path in files::list(&workspace.path(&format!("locales/zh-Hans/{name}")))? {
+            let file = files::name(&path);
+            joined += &format!("\n### file {name}/{file}\n{}", files::read_text(&path)?);
+        }
+    }
+    Ok(joined)
+}
