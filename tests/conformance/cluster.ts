@@ -1,13 +1,27 @@
 // Builds a seeded random cluster on a new control plane.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ApiClient } from "./api-client.ts";
+import { attacher } from "./attacher.ts";
 import type { Binaries } from "./binaries.ts";
 import { ControlPlane } from "./control-plane.ts";
 import { kubelets, microTime } from "./kubelets.ts";
-import { CUSTOM_KINDS, crd, DRIVER, HOLD, manifest, node, staticVolume, storageClass } from "./manifests.ts";
+import {
+  CUSTOM_KINDS,
+  crd,
+  DRIVER,
+  HOLD,
+  MISSING_IMAGE,
+  manifest,
+  node,
+  PRIORITY_CLASSES,
+  staticVolume,
+  storageClass,
+} from "./manifests.ts";
 import { type KubeObject, referenceTo } from "./objects.ts";
 import { provisioner } from "./provisioner.ts";
 import { Random } from "./random.ts";
+import { SHAPES } from "./shapes.ts";
+import { spareVolumes, storageManifests } from "./storage.ts";
 import { WORKLOAD_KINDS, WorkloadGenerator } from "./workloads.ts";
 
 export const NAMESPACES = ["alpha", "beta", "gamma"];
@@ -48,11 +62,17 @@ export function withCluster<T>(
       NAMESPACES,
     );
     const discovered = sleep(DISCOVERY_SECONDS * 1000);
-    await createNodes(plane, random);
+    const nodes = await createNodes(plane, random);
+    await plane.create([
+      ...storageManifests(random, nodes),
+      ...PRIORITY_CLASSES.map((name, value) => manifest("scheduling.k8s.io/v1", "PriorityClass", { name }, { value })),
+    ]);
     const objects: KubeObject[] = [];
     for (const namespace of NAMESPACES) objects.push(...(await populate(plane, random, namespace)));
     await plane.settle(3);
     for (const object of objects) await addHistory(plane, random, object);
+    await plane.settle(QUIET_SECONDS);
+    await addLateHistory(plane, random);
     await Promise.all([discovered, plane.settle(QUIET_SECONDS)]);
     return use(plane);
   });
@@ -60,11 +80,15 @@ export function withCluster<T>(
 
 /** Runs until a request or a watch fails, at the latest when the API server stops. */
 async function runStandIns(api: ApiClient, stoppedNodes: ReadonlySet<string>): Promise<never> {
-  const standIns = [await kubelets(api, stoppedNodes), await provisioner(api)];
-  for (;;) {
-    for (const sync of standIns) await sync();
-    await sleep(250);
-  }
+  const standIns = [await kubelets(api, stoppedNodes), await provisioner(api), await attacher(api)];
+  return Promise.race(
+    standIns.map(async (sync) => {
+      for (;;) {
+        await sync();
+        await sleep(250);
+      }
+    }),
+  );
 }
 
 export async function createInfrastructure(plane: ControlPlane, crds: object[], namespaces: string[]): Promise<void> {
@@ -83,15 +107,18 @@ export async function createInfrastructure(plane: ControlPlane, crds: object[], 
   await plane.kubectl(["wait", "--for=condition=Established", "crd", "--all"]);
 }
 
-async function createNodes(plane: ControlPlane, random: Random): Promise<void> {
+/** Returns the names of the nodes. */
+async function createNodes(plane: ControlPlane, random: Random): Promise<string[]> {
   const version = await plane.version();
-  const manifests = Array.from({ length: random.integer(3, 5) }, (_, index) => {
+  const names = Array.from({ length: random.integer(4, 5) }, (_, index) => `node-${index}`);
+  const manifests = names.map((name, index) => {
     const labels = { disk: index % 2 ? "hdd" : "ssd", "topology.kubernetes.io/zone": random.pick(["a", "b"]) };
-    const tainted = index >= 2 && random.percent(60);
+    const tainted = index >= 3 && random.percent(60);
     const taints = tainted ? [{ key: "dedicated", effect: random.pick(["NoSchedule", "NoExecute"]) }] : [];
-    return node(`node-${index}`, version, labels, taints);
+    return node(name, version, labels, taints, { "volumes.kubernetes.io/controller-managed-attach-detach": "true" });
   });
   await registerNodes(plane, manifests);
+  return names;
 }
 
 /** Creates the Nodes and their Leases. */
@@ -126,6 +153,7 @@ async function populate(plane: ControlPlane, random: Random, namespace: string):
   for (const [index, kind] of [...WORKLOAD_KINDS, ...extra].entries()) {
     generator.addWorkload(kind, `${kind.toLowerCase()}${index}`);
   }
+  for (const [name, shape] of Object.entries(SHAPES)) generator.addShape(name, shape(random));
   generator.addUnused("unused");
   return plane.create(generator.manifests);
 }
@@ -135,12 +163,37 @@ async function addHistory(plane: ControlPlane, random: Random, { kind, metadata 
   const target = `${kind.toLowerCase()}/${metadata.name}`;
   const kubectl = (...args: string[]) => plane.kubectl([...args, `--namespace=${metadata.namespace}`]);
   if (kind === "CronJob") {
-    for (let count = random.integer(1, 2); count > 0; count--) {
+    for (let count = metadata.name === "history" ? 3 : random.integer(1, 2); count > 0; count--) {
       await kubectl("create", "job", `${metadata.name}-${count}`, `--from=${target}`);
+      // The history is ordered by start time, in whole seconds.
+      await kubectl("wait", "--for=jsonpath={.status.ready}", `job/${metadata.name}-${count}`).catch(() => {});
+      await sleep(1100);
     }
+  } else if (kind === "Deployment" && metadata.name === "stalled") {
+    await kubectl("set", "image", target, `main=${MISSING_IMAGE}`);
   } else if (kind === "StatefulSet" && random.percent(25)) {
     await kubectl("scale", target, "--replicas=1");
   } else if (["Deployment", "StatefulSet", "DaemonSet"].includes(kind) && random.percent(40)) {
     await kubectl("set", "image", target, "main=example/app:2");
+  }
+}
+
+/** Adds what needs settled workloads: spare volumes, failed Jobs in a history, and TTLs that outlast the run. */
+async function addLateHistory(plane: ControlPlane, random: Random): Promise<void> {
+  await plane.create(spareVolumes());
+  for (const { kind, metadata, status } of await plane.dump()) {
+    if (kind !== "Job") continue;
+    const kubectl = (...args: string[]) => plane.kubectl([...args, `--namespace=${metadata.namespace}`]);
+    const finished = status?.conditions?.some(({ type }) => type === "Complete" || type === "Failed");
+    if (metadata.name === "history-3") {
+      await kubectl("delete", "pods", "--selector=job-name=history-3", "--wait=false");
+    } else if (finished && !metadata.deletionTimestamp && random.percent(50)) {
+      await kubectl(
+        "patch",
+        `job/${metadata.name}`,
+        "-p",
+        JSON.stringify({ spec: { ttlSecondsAfterFinished: 86400 } }),
+      );
+    }
   }
 }

@@ -1,9 +1,12 @@
 // A stand-in for all kubelets. It only writes to the API server and runs no containers.
 import type { ApiClient } from "./api-client.ts";
+import { MISSING_IMAGE } from "./manifests.ts";
 import type { KubeObject } from "./objects.ts";
 
 const HEARTBEAT_MS = 10_000;
 const SHUTDOWN_MS = 2_000;
+/** The time between a pod's last status and its removal, in which its volumes are unmounted. */
+const CLEANUP_MS = 2_000;
 const SIGTERM_EXIT_CODE = 143;
 /** Commands that exit immediately. All others run until the pod is deleted. */
 const EXIT_CODES: Record<string, number> = { true: 0, false: 1 };
@@ -32,18 +35,36 @@ function podStatus(pod: KubeObject, podIP: string, exitCode?: number): object {
   };
 }
 
+function imagePullStatus(pod: KubeObject): object {
+  const state = { waiting: { reason: "ImagePullBackOff" } };
+  return {
+    conditions: [{ type: "Ready", status: "False", lastTransitionTime: new Date().toISOString() }],
+    containerStatuses: pod.spec?.containers?.map(({ name, image }) => ({ name, image, ready: false, state })),
+  };
+}
+
 /** Returns the sync function of the kubelets. It skips the nodes that are in `stopped` at the time. */
 export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Promise<() => Promise<void>> {
   const allNodes = await api.watch("/api/v1/nodes");
   const nodes = () => allNodes().filter((node) => !stopped.has(node.metadata.name));
   const pods = await api.watch("/api/v1/pods");
   const shutdownDeadlines = new Map<string, number>();
+  const cleanupDeadlines = new Map<string, number>();
   let lastHeartbeat = 0;
   let addresses = 0;
 
   function allocateAddress(): string {
     addresses += 1;
     return `10.244.${addresses >> 8}.${addresses & 255}`;
+  }
+
+  async function heartbeat(names: string[]): Promise<void> {
+    if (Date.now() - lastHeartbeat <= HEARTBEAT_MS) return;
+    lastHeartbeat = Date.now();
+    const spec = { renewTime: microTime() };
+    for (const name of names) {
+      await api.write("PATCH", `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`, { spec });
+    }
   }
 
   async function syncPod(pod: KubeObject): Promise<void> {
@@ -64,9 +85,12 @@ export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Pr
       if (Date.now() < deadline) return;
       if (phase === "Pending" || phase === "Running") {
         await report(pod.spec?.restartPolicy === "Always" ? 0 : SIGTERM_EXIT_CODE);
-      } else if (deletionGracePeriodSeconds) {
+        cleanupDeadlines.set(uid, Date.now() + CLEANUP_MS);
+      } else if (deletionGracePeriodSeconds && Date.now() >= (cleanupDeadlines.get(uid) ?? 0)) {
         await api.write("DELETE", path, { gracePeriodSeconds: 0, preconditions: { uid } });
       }
+    } else if (pod.spec?.containers?.[0]?.image === MISSING_IMAGE) {
+      if (!pod.status?.containerStatuses) await api.write("PATCH", `${path}/status`, { status: imagePullStatus(pod) });
     } else if (phase === "Pending") {
       await report();
     } else if (phase === "Running") {
@@ -79,14 +103,10 @@ export async function kubelets(api: ApiClient, stopped: ReadonlySet<string>): Pr
     const lost = nodes().find((node) => node.status?.conditions?.some(({ status }) => status === "Unknown"));
     if (lost) throw new Error(`Node ${lost.metadata.name} missed its heartbeats. Retry with fewer seeds or less load.`);
     const names = nodes().map((node) => node.metadata.name);
-    if (Date.now() - lastHeartbeat > HEARTBEAT_MS) {
-      lastHeartbeat = Date.now();
-      const spec = { renewTime: microTime() };
-      for (const name of names) {
-        await api.write("PATCH", `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`, { spec });
-      }
-    }
+    await heartbeat(names);
     for (const pod of pods()) {
+      // On a busy machine, one pass over all pods can take longer than a node's grace period.
+      await heartbeat(names);
       if (names.includes(pod.spec?.nodeName ?? "")) await syncPod(pod);
     }
   };

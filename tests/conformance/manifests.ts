@@ -2,6 +2,11 @@
 import type { Metadata } from "./objects.ts";
 
 export const DRIVER = "disk.csi.example.com";
+/** A driver whose volumes need a VolumeAttachment. */
+export const ATTACHING_DRIVER = "san.csi.example.com";
+/** An image that the kubelets cannot pull. */
+export const MISSING_IMAGE = "example/missing:1";
+export const PRIORITY_CLASSES = ["gold", "silver"];
 /** A finalizer that no controller removes. */
 export const HOLD = "example.com/hold";
 /** The value in every generated Secret. The audit check searches responses for it. */
@@ -27,7 +32,13 @@ export function crd({ kind, group, scope }: (typeof CUSTOM_KINDS)[number], plura
   return manifest("apiextensions.k8s.io/v1", "CustomResourceDefinition", { name: `${plural}.${group}` }, { spec });
 }
 
-export function node(name: string, version: string, labels: Record<string, string>, taints: object[]): object {
+export function node(
+  name: string,
+  version: string,
+  labels: Record<string, string>,
+  taints: object[],
+  annotations?: Record<string, string>,
+): object {
   const now = new Date().toISOString();
   const status = {
     capacity: { cpu: "16", memory: "64Gi", pods: "250" },
@@ -35,12 +46,17 @@ export function node(name: string, version: string, labels: Record<string, strin
     nodeInfo: { kubeletVersion: `v${version}.0` },
     conditions: [{ type: "Ready", status: "True", lastHeartbeatTime: now, lastTransitionTime: now }],
   };
-  const metadata = { name, labels: { "kubernetes.io/hostname": name, ...labels } };
+  const metadata = { name, labels: { "kubernetes.io/hostname": name, ...labels }, annotations };
   return manifest("v1", "Node", metadata, { spec: { taints }, status });
 }
 
-export function storageClass(name: string, reclaimPolicy: string, volumeBindingMode: string): object {
-  const fields = { provisioner: DRIVER, reclaimPolicy, volumeBindingMode };
+export function storageClass(
+  name: string,
+  reclaimPolicy: string,
+  volumeBindingMode: string,
+  provisioner = DRIVER,
+): object {
+  const fields = { provisioner, reclaimPolicy, volumeBindingMode };
   return manifest("storage.k8s.io/v1", "StorageClass", { name }, fields);
 }
 

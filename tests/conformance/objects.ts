@@ -38,10 +38,16 @@ export interface KubeObject {
     resources?: { requests: object };
     persistentVolumeReclaimPolicy?: string;
     parallelism?: number;
+    ttlSecondsAfterFinished?: number;
+    backoffLimitPerIndex?: number;
+    podFailurePolicy?: object;
+    source?: { persistentVolumeName?: string };
   };
   status?: {
     phase?: string;
     podIP?: string;
+    attached?: boolean;
+    containerStatuses?: object[];
     startTime?: string;
     active?: number;
     failed?: number;

@@ -47,7 +47,7 @@ export function pluginChecks({ plane, npmPackage, kubernetes, objects, dump, fro
   addForecast(["sts", "ledger", "-n", "alpha"], "StatefulSet/alpha/ledger", "background");
   const random = new Random("plugin");
   for (const kind of KINDS) {
-    const target = targetOf(pickTarget(random, objects, [kind]));
+    const target = targetOf(pickTarget(random, objects, { kinds: [kind] }));
     addForecast([target], target, random.pick(CASCADES));
   }
 

@@ -1,26 +1,28 @@
 // A stand-in for a CSI external-provisioner.
 import type { ApiClient } from "./api-client.ts";
-import { DRIVER } from "./manifests.ts";
+import { ATTACHMENTS, attaches, VOLUMES } from "./attacher.ts";
+import { ATTACHING_DRIVER, DRIVER } from "./manifests.ts";
 import type { KubeObject } from "./objects.ts";
 
 const FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer";
-const VOLUMES = "/api/v1/persistentvolumes";
 
 /** Returns the sync function of the provisioner. */
 export async function provisioner(api: ApiClient): Promise<() => Promise<void>> {
   const claims = await api.watch("/api/v1/persistentvolumeclaims");
   const volumes = await api.watch(VOLUMES);
+  const attachments = await api.watch(ATTACHMENTS);
   const classes = await api.watch("/apis/storage.k8s.io/v1/storageclasses");
 
   async function provision({ apiVersion, kind, metadata, spec }: KubeObject): Promise<void> {
     const { namespace, name, uid, annotations } = metadata;
-    if (!spec || spec.volumeName || annotations?.["volume.kubernetes.io/storage-provisioner"] !== DRIVER) return;
+    const driver = annotations?.["volume.kubernetes.io/storage-provisioner"];
+    if (!spec || spec.volumeName || (driver !== DRIVER && driver !== ATTACHING_DRIVER)) return;
     const policy = classes().find((each) => each.metadata.name === spec.storageClassName)?.reclaimPolicy;
     if (!policy || volumes().some((volume) => volume.metadata.name === `pvc-${uid}`)) return;
     await api.write("POST", VOLUMES, {
       metadata: {
         name: `pvc-${uid}`,
-        annotations: { "pv.kubernetes.io/provisioned-by": DRIVER },
+        annotations: { "pv.kubernetes.io/provisioned-by": driver },
         finalizers: policy === "Delete" ? [FINALIZER] : [],
       },
       spec: {
@@ -28,15 +30,17 @@ export async function provisioner(api: ApiClient): Promise<() => Promise<void>> 
         accessModes: spec.accessModes,
         storageClassName: spec.storageClassName,
         persistentVolumeReclaimPolicy: policy,
-        csi: { driver: DRIVER, volumeHandle: uid },
+        csi: { driver, volumeHandle: uid },
         claimRef: { apiVersion, kind, namespace, name, uid },
       },
     });
   }
 
-  async function reclaim({ metadata, spec, status }: KubeObject): Promise<void> {
+  async function reclaim(volume: KubeObject): Promise<void> {
+    const { metadata, spec, status } = volume;
     if (status?.phase !== "Released" || spec?.persistentVolumeReclaimPolicy !== "Delete") return;
     if (!metadata.finalizers?.includes(FINALIZER)) return;
+    if (attachments().some((attachment) => attaches(attachment, volume))) return;
     const path = `${VOLUMES}/${metadata.name}`;
     await api.write("DELETE", path);
     await api.write("PATCH", path, { metadata: { "$deleteFromPrimitiveList/finalizers": [FINALIZER] } });

@@ -11,16 +11,25 @@ import { CASCADES, pickTarget, ROUND } from "./targets.ts";
 /** The StatefulSet controller does not watch these kinds. It re-creates such an object at its next sync. */
 const UNWATCHED_KINDS = ["ControllerRevision", "PersistentVolumeClaim"];
 
+const MAX_IGNORED_FAILURES = 3;
+/** Kinds whose deletion a controller notices only in a periodic pass, and a time longer than that period. */
+const PERIOD_SECONDS: Record<string, number> = { CustomResourceDefinition: DISCOVERY_SECONDS, VolumeAttachment: 70 };
+
 /** How long a controller may wait, without writing, before it acts on `object`. */
 function timerSeconds({ kind, metadata, spec, status }: KubeObject, all: KubeObject[]): number {
   if (kind === "Pod" && spec?.nodeName && metadata.deletionGracePeriodSeconds !== 0) {
     // Pod GC checks every 20 s and quarantines a missing node for 40 s.
     return all.some((node) => node.kind === "Node" && node.metadata.name === spec.nodeName) ? 0 : 85;
   }
-  if (kind === "Job" && status?.failed && !metadata.deletionTimestamp) {
+  // Pod GC also marks an unscheduled terminating pod as Failed, which its Job may wait for.
+  if (kind === "Pod" && !spec?.nodeName && metadata.deletionTimestamp && status?.phase === "Pending") return 25;
+  if (kind === "Job" && status && !metadata.deletionTimestamp) {
+    // Ignored failures are not in the status, but they lengthen the delay too.
+    const failures = (status.failed ?? 0) + (spec?.podFailurePolicy ? MAX_IGNORED_FAILURES : 0);
     // The delay before a replacement pod starts at 10 s and doubles with each failure.
     const stopped = status.conditions?.some((condition) => condition.status === "True");
-    if (!stopped && (status.active ?? 0) < (spec?.parallelism ?? 1)) return 10 * 2 ** (status.failed - 1) + 5;
+    const missing = (status.active ?? 0) < (spec?.parallelism ?? 1);
+    if (failures > 0 && !stopped && missing) return Math.min(10 * 2 ** (failures - 1), 160) + 5;
   }
   return 0;
 }
@@ -52,16 +61,12 @@ export async function record(plane: ControlPlane, seed: string, count: number, f
   const random = new Random(`deletions/${seed}`);
   const kubernetes = await plane.version();
   let before = await plane.dump();
-  for (const [index, kinds] of random.shuffled(ROUND).slice(0, count).entries()) {
-    const target = pickTarget(random, before, kinds);
+  for (const [index, choice] of random.shuffled(ROUND).slice(0, count).entries()) {
+    const target = pickTarget(random, before, choice);
     const cascade = random.pick(CASCADES);
     const { name, namespace = "default" } = target.metadata;
     await plane.kubectl(["delete", target.kind, name, "-n", namespace, `--cascade=${cascade}`, "--wait=false"]);
-    const after = await dumpAtRest(
-      plane,
-      before,
-      target.kind === "CustomResourceDefinition" ? DISCOVERY_SECONDS : QUIET_SECONDS,
-    );
+    const after = await dumpAtRest(plane, before, PERIOD_SECONDS[target.kind] ?? QUIET_SECONDS);
     const recording: Recording = { kubernetes, delete: targetOf(target), cascade, ...outcomeOf(before, after) };
     const stem = join(folder, String(index + 1).padStart(2, "0"));
     writeFileSync(`${stem}.dump.json`, listJson(before));

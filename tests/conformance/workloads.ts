@@ -1,6 +1,15 @@
-import { claimSpec, HOLD, manifest, type NewMetadata, SECRET_DATA, tokenSecret } from "./manifests.ts";
+import {
+  claimSpec,
+  HOLD,
+  manifest,
+  type NewMetadata,
+  PRIORITY_CLASSES,
+  SECRET_DATA,
+  tokenSecret,
+} from "./manifests.ts";
 import { type KubeObject, referenceTo } from "./objects.ts";
 import type { Random } from "./random.ts";
+import type { Shape } from "./shapes.ts";
 
 export const WORKLOAD_KINDS = [
   "Deployment",
@@ -12,7 +21,10 @@ export const WORKLOAD_KINDS = [
   "CronJob",
   "Pod",
 ] as const;
-type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
+export type WorkloadKind = (typeof WORKLOAD_KINDS)[number];
+
+/** Half a year away, so that the schedule never fires during a run. */
+const DISTANT_SCHEDULE = `0 3 1 ${((new Date().getMonth() + 6) % 12) + 1} *`;
 
 /** Generates the random workloads of one namespace, and the objects that they use. */
 export class WorkloadGenerator {
@@ -37,6 +49,31 @@ export class WorkloadGenerator {
       this.#add("policy/v1", "PodDisruptionBudget", name, {
         spec: { minAvailable: 1, selector: { matchLabels: { app: name } } },
       });
+    }
+  }
+
+  /** Adds a workload whose pods can run, and the objects that it needs. */
+  addShape(name: string, { kind, spec, pod, claim, account }: Shape): void {
+    if (claim) this.#add("v1", "PersistentVolumeClaim", name, { spec: claim });
+    if (account) this.#addServiceAccount(name);
+    const isJob = kind === "Job" || kind === "CronJob";
+    const template = {
+      metadata: { labels: { app: name } },
+      spec: {
+        containers: [{ name: "main", image: "example/app:1", command: ["serve"] }],
+        restartPolicy: isJob ? "Never" : "Always",
+        volumes: claim && [{ name: "files", persistentVolumeClaim: { claimName: name } }],
+        serviceAccountName: account ? name : undefined,
+        ...pod,
+      },
+    };
+    if (kind === "CronJob") {
+      const jobTemplate = { spec: { backoffLimit: 0, template } };
+      this.#add("batch/v1", kind, name, { spec: { schedule: DISTANT_SCHEDULE, jobTemplate, ...spec } });
+    } else if (kind === "Job") {
+      this.#add("batch/v1", kind, name, { spec: { template, ...spec } });
+    } else {
+      this.#add("apps/v1", kind, name, { spec: { selector: { matchLabels: { app: name } }, template, ...spec } });
     }
   }
 
@@ -69,7 +106,10 @@ export class WorkloadGenerator {
           serviceName: name,
           podManagementPolicy: random.pick(["OrderedReady", "Parallel"]),
           persistentVolumeClaimRetentionPolicy: { whenDeleted: retention(), whenScaled: retention() },
-          volumeClaimTemplates: claims.map((claim) => ({ metadata: { name: claim }, spec: this.#claimSpec() })),
+          volumeClaimTemplates: claims.map((claim) => ({
+            metadata: { name: claim },
+            spec: this.#claimSpec("attached"),
+          })),
           template: this.#template(name),
         };
         return ["apps/v1", spec];
@@ -79,9 +119,12 @@ export class WorkloadGenerator {
       case "Job":
         return ["batch/v1", this.#jobSpec(name)];
       case "CronJob": {
-        // Half a year away, so that the schedule never fires during a run.
-        const schedule = `0 3 1 ${((new Date().getMonth() + 6) % 12) + 1} *`;
-        return ["batch/v1", { schedule, suspend: random.percent(30), jobTemplate: { spec: this.#jobSpec(name) } }];
+        const jobTemplate = { spec: this.#jobSpec(name) };
+        const failedJobsHistoryLimit = random.pick([undefined, 0, 2]);
+        return [
+          "batch/v1",
+          { schedule: DISTANT_SCHEDULE, suspend: random.percent(30), failedJobsHistoryLimit, jobTemplate },
+        ];
       }
       case "Pod":
         return ["v1", this.#template(name).spec];
@@ -100,6 +143,7 @@ export class WorkloadGenerator {
       // A failing Job would otherwise retry for minutes.
       backoffLimit: command === "false" ? 0 : random.pick([0, 1, 2, 6]),
       suspend: random.percent(10),
+      ttlSecondsAfterFinished: command === "serve" ? random.pick([undefined, undefined, 0, 5]) : undefined,
       template: this.#template(name, command, "Never"),
     };
   }
@@ -112,7 +156,10 @@ export class WorkloadGenerator {
       volumes.push({ name: "files", persistentVolumeClaim: { claimName: name } });
     }
     if (random.percent(20)) {
-      volumes.push({ name: "scratch", ephemeral: { volumeClaimTemplate: { spec: this.#claimSpec() } } });
+      volumes.push({
+        name: "scratch",
+        ephemeral: { volumeClaimTemplate: { spec: this.#claimSpec("attached", "pool") } },
+      });
     }
     if (random.percent(25)) {
       this.#add("v1", "ConfigMap", name, { data: { mode: "normal" } });
@@ -125,6 +172,7 @@ export class WorkloadGenerator {
       restartPolicy,
       volumes,
       serviceAccountName: hasAccount ? name : undefined,
+      priorityClassName: random.percent(15) ? random.pick(PRIORITY_CLASSES) : undefined,
       // No node has a tape, so those pods stay Pending.
       nodeSelector: random.percent(30) ? { disk: random.pick(["ssd", "ssd", "hdd", "hdd", "tape"]) } : undefined,
       tolerations: random.percent(35) ? [{ key: "dedicated", operator: "Exists" }] : undefined,
