@@ -1,7 +1,7 @@
 use super::{Cascade, Fate, Impact, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
-use crate::controllers::{ControllerSet, Sync, operators, stateful_set, volumes};
+use crate::controllers::{Sync, operators, stateful_set, volumes};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use crate::sim::World;
@@ -103,7 +103,7 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
     let selected = world
         .config()
         .selected()
-        .filter(|set| *set != ControllerSet::all())
+        .filter(|set| !set.is_wildcard())
         .unwrap_or_default();
     let ignored = selected.contains("nodelifecycle") || selected.contains("tainteviction");
     let about = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));

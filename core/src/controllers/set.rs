@@ -63,6 +63,12 @@ impl ControllerSet {
             .map(|index| NAMES[index])
     }
 
+    /// Whether this is what `*` selects, or selected when links first listed their controllers.
+    pub(crate) fn is_wildcard(self) -> bool {
+        const FIRST_RELEASED: u64 = (1 << 24) - 2;
+        self == Self::all() || self.0 == FIRST_RELEASED
+    }
+
     /// Whether the named controller is selected.
     pub fn contains(self, name: &str) -> bool {
         self.names().any(|selected| selected == name)

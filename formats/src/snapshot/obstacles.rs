@@ -5,7 +5,7 @@ use super::view::View;
 pub(crate) use super::webhooks::{Backend, Webhook};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::HeldRequest;
-use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, VOLUME};
+use kubeloupe_core::controllers::kinds::{ATTACHMENT, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
 };
@@ -29,7 +29,7 @@ pub(crate) enum ObstacleKind {
     ContentError,
     /// A namespace reports content of these resources, which were not dumped.
     UnseenContent(Vec<ResourceCount>),
-    /// A released volume or a stopped pod still has a finalizer that a simulated controller would remove.
+    /// A released volume, a VolumeAttachment or a stopped pod still has a finalizer that a simulated controller would remove.
     StalledController,
 }
 
@@ -119,13 +119,14 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             );
         }
     }
-    for pod in view
-        .list(POD)
-        .filter(|object| age(object) >= OVERDUE && object.meta.grace_period_is_zero())
+    let stopped = view.list(POD).filter(|pod| pod.meta.grace_period_is_zero());
+    for object in stopped
+        .chain(view.list(ATTACHMENT))
+        .filter(|object| age(object) >= OVERDUE)
     {
         add(
             ObstacleKind::StalledController,
-            pod,
+            object,
             HeldRequest::ControllerUpdate,
         );
     }

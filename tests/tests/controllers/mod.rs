@@ -1,11 +1,13 @@
 //! Forecasts and scenarios with all controllers.
 
+mod jobs;
 mod operators;
 mod partial_dumps;
 mod recorded;
 mod report;
 mod scale;
 mod scenarios;
+mod storage;
 
 use crate::support::{json_list, read_data};
 use kubeloupe_core::analyse::Cascade;
@@ -31,6 +33,48 @@ fn read(bytes: &[u8]) -> Forecaster {
 
 fn case(name: &str) -> Forecaster {
     read(&read_data(&format!("forecasts/{name}.yaml")))
+}
+
+/// Loads a case whose YAML has every occurrence of each text replaced.
+fn case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
+    let mut yaml = String::from_utf8(read_data(&format!("forecasts/{name}.yaml"))).expect("UTF-8");
+    for (old, new) in replacements {
+        assert!(yaml.contains(old), "{name} lacks {old:?}");
+        yaml = yaml.replace(old, new);
+    }
+    read(yaml.as_bytes())
+}
+
+/// The sorted fates of a background deletion, as `FATE NAME`. A created object has its kind instead of its name.
+fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
+    let forecast = forecast(dump, targets);
+    let describe = |object: &Value| {
+        let (kind, name) = text(&object["ref"]).split_once(' ').expect("a reference");
+        match text(&object["fate"]) {
+            "created" => format!("created {kind}"),
+            fate => format!("{fate} {}", name.rsplit('/').next().unwrap_or_default()),
+        }
+    };
+    let mut fates: Vec<String> = json_list(&forecast["objects"]).iter().map(describe).collect();
+    fates.sort();
+    fates
+}
+
+/// The first object of a forecast that has this fate and whose `ref` starts with `prefix`.
+#[track_caller]
+fn object_with<'a>(forecast: &'a Value, fate: &str, prefix: &str) -> &'a Value {
+    let mut objects = json_list(&forecast["objects"]).iter();
+    objects
+        .find(|object| object["fate"] == fate && text(&object["ref"]).starts_with(prefix))
+        .expect(prefix)
+}
+
+/// The whole seconds after which the object meets its fate.
+fn seconds(object: &Value) -> u64 {
+    text(&object["at"])
+        .trim_end_matches('s')
+        .parse::<f64>()
+        .expect("seconds") as u64
 }
 
 /// Loads the dump of the full cluster. `edit` may change each object, and returns whether to keep it.

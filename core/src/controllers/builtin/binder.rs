@@ -1,7 +1,9 @@
-//! The PersistentVolume controller, which provisions, releases and reclaims volumes (upstream: `syncVolume` and
+//! The PersistentVolume controller, which binds, provisions, releases and reclaims volumes (upstream: `syncVolume` and
 //! `reclaimVolume` in `volume/persistentvolume`). It also does the work of a CSI driver's sidecars (upstream:
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
+use super::attachments::ATTACHER;
+use super::matching::{self, DEFAULT_CLASS, NO_PROVISIONER, STORAGE_CLASS};
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use crate::controllers::reconcile::{Reconciler, Sync, kinds::*, text};
 use crate::model::Rule;
@@ -10,14 +12,12 @@ use alloc::format;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
-const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 /// The finalizer of a volume whose storage a CSI provisioner must delete.
 const PROVISIONER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 /// The finalizer of a volume whose storage an in-tree plugin must delete.
 const IN_TREE: &str = "kubernetes.io/pv-controller";
-const FINALIZERS: &[&str] = &[PROVISIONER, IN_TREE, "external-attacher/"];
+const FINALIZERS: &[&str] = &[PROVISIONER, IN_TREE, ATTACHER];
 
 pub(super) const BINDER: Reconciler = Reconciler {
     name: "persistentvolume-binder",
@@ -44,6 +44,8 @@ pub(super) const BINDER: Reconciler = Reconciler {
             STORAGE_CLASS,
             &["provisioner", "reclaimPolicy", "volumeBindingMode"],
         ),
+        matching::READS[0],
+        matching::READS[1],
     ],
     annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
     finalizers: FINALIZERS,
@@ -56,7 +58,23 @@ pub(super) const BINDER: Reconciler = Reconciler {
             return claim_keys(cx, object);
         }
         let fields = cx.fields(object);
-        Vec::from_iter(cx.referenced(CLAIM, &fields["spec"]["claimRef"]))
+        let claim = cx.referenced(CLAIM, &fields["spec"]["claimRef"]);
+        Vec::from_iter(
+            claim.or_else(|| matching::unreserved(cx).filter(|_| fields["status"]["phase"] == "Available")),
+        )
+    },
+    fan_out: |cx, object| {
+        let is_available = cx.is(object.kind, VOLUME)
+            && cx.active(object.key()).is_some()
+            && cx.fields(object)["status"]["phase"] == "Available";
+        if !is_available {
+            return Vec::new();
+        }
+        let claims = cx.list(CLAIM, None);
+        claims
+            .filter(|claim| cx.fields(claim)["status"]["phase"] != "Bound")
+            .map(Object::key)
+            .collect()
     },
     sync,
     ..Reconciler::DEFAULT
@@ -64,10 +82,13 @@ pub(super) const BINDER: Reconciler = Reconciler {
 
 /// Syncs a claim and the volumes that refer to it.
 fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    if key.name == Name::EMPTY {
+        return None;
+    }
     let (volumes, pods): (Vec<&Object>, Vec<&Object>) =
         cx.related(key).partition(|one| cx.is(one.kind, VOLUME));
     let mut bound = false;
-    for volume in volumes {
+    for &volume in &volumes {
         let fields = cx.fields(volume);
         let (uid, phase) = (
             fields["spec"]["claimRef"]["uid"].as_str(),
@@ -91,14 +112,45 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             bound = true;
         }
     }
-    let claim = cx
-        .active(key)
-        .filter(|claim| !bound && !cx.is_from_snapshot(claim))?;
-    provision(
-        cx,
-        claim,
-        pods.iter().any(|pod| super::pods::node(pod) != Name::EMPTY),
-    )
+    let claim = cx.active(key)?;
+    let consumer = pods.into_iter().find(|pod| super::pods::node(pod) != Name::EMPTY);
+    let fields = cx.fields(claim);
+    let is_new = !cx.is_from_snapshot(claim);
+    if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
+        let unreserved = cx.related(matching::unreserved(cx)?).filter(|_| !bound);
+        if let Some(volume) =
+            matching::best_volume(cx, claim, consumer, &mut volumes.into_iter().chain(unreserved))
+        {
+            bind(cx, claim, volume);
+            return None;
+        }
+    }
+    if is_new && !bound {
+        provision(cx, claim, consumer.is_some())
+    } else {
+        None
+    }
+}
+
+/// The `claimRef` of a volume that is bound to the claim.
+fn claim_reference(cx: &Sync<'_>, claim: &Object) -> Value {
+    let [namespace, name, uid] =
+        [claim.meta.namespace, claim.meta.name, claim.meta.uid].map(|name| cx.text(name));
+    json!({ "namespace": namespace, "name": name, "uid": uid })
+}
+
+fn bind(cx: &mut Sync<'_>, claim: &Object, volume: &Object) {
+    let specs = [
+        (volume, json!({ "claimRef": claim_reference(cx, claim) })),
+        (claim, json!({ "volumeName": cx.text(volume.meta.name) })),
+    ];
+    for (object, spec) in specs {
+        cx.update(
+            Some(Rule("CTL-33")),
+            object,
+            &json!({ "spec": spec, "status": { "phase": "Bound" } }),
+        );
+    }
 }
 
 fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
@@ -136,14 +188,9 @@ fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()
     if fields["spec"]["volumeName"].is_string() {
         return None;
     }
-    let class =
-        cx.list(STORAGE_CLASS, None)
-            .find(|class| match fields["spec"]["storageClassName"].as_str() {
-                Some(name) => cx.text(class.meta.name) == name,
-                None => cx.fields(class)["metadata"]["annotations"][DEFAULT_CLASS] == "true",
-            })?;
+    let class = matching::class_of(cx, &fields["spec"])?;
     let class = cx.fields(class);
-    if class["provisioner"] == "kubernetes.io/no-provisioner"
+    if class["provisioner"] == NO_PROVISIONER
         || class["volumeBindingMode"] == "WaitForFirstConsumer" && !has_consumer
     {
         return None;
@@ -154,17 +201,17 @@ fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()
         .into_iter()
         .chain([VOLUME_FINALIZER])
         .collect();
-    let [namespace, name, uid] =
-        [claim.meta.namespace, claim.meta.name, claim.meta.uid].map(|name| cx.text(name));
     let fields = json!({
         "metadata": { "finalizers": finalizers },
         "spec": {
-            "claimRef": { "namespace": namespace, "name": name, "uid": uid },
+            "accessModes": fields["spec"]["accessModes"],
+            "claimRef": claim_reference(cx, claim),
+            "csi": { "driver": class["provisioner"] },
             "persistentVolumeReclaimPolicy": policy,
         },
         "status": { "phase": "Bound" },
     });
-    let name = format!("pvc-{uid}");
+    let name = format!("pvc-{}", cx.text(claim.meta.uid));
     let key = cx.named(VOLUME, Name::EMPTY, &name)?;
     let volume = cx.object(key, &fields);
     cx.create(Rule("CTL-17"), volume, &fields);

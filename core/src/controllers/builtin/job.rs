@@ -1,14 +1,17 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
+use super::job_policy::{self, INDEX, INDEX_FAILURES};
 use super::pods;
 use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
 use crate::model::Rule;
-use crate::object::{Duration, Object, ObjectKey, PodPhase, Time, merge_fields};
+use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
 use crate::workloads::controller_of;
+use alloc::format;
+use alloc::string::ToString;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-const TRACKING: &str = "batch.kubernetes.io/job-tracking";
+pub(super) const TRACKING: &str = "batch.kubernetes.io/job-tracking";
 
 pub(super) const JOBS: Reconciler = Reconciler {
     name: "job",
@@ -18,20 +21,25 @@ pub(super) const JOBS: Reconciler = Reconciler {
             JOB,
             &[
                 "spec.backoffLimit",
+                "spec.backoffLimitPerIndex",
                 "spec.completions",
                 "spec.managedBy",
+                "spec.maxFailedIndexes",
                 "spec.parallelism",
-                "spec.podFailurePolicy!",
+                "spec.podFailurePolicy",
                 "spec.podReplacementPolicy",
                 "spec.suspend",
                 "status.active",
+                "status.completedIndexes",
                 "status.conditions.status",
                 "status.conditions.type",
                 "status.failed",
+                "status.failedIndexes",
                 "status.succeeded",
             ],
         ),
     ],
+    annotations: &[INDEX_FAILURES],
     finalizers: &[TRACKING],
     creates_pods: true,
     keys: |cx, object| {
@@ -42,8 +50,8 @@ pub(super) const JOBS: Reconciler = Reconciler {
             .collect()
     },
     fan_out: |cx, object| {
-        let is_over =
-            cx.is(object.kind, JOB) && (cx.active(object.key()).is_none() || is_finished(&cx.fields(object)));
+        let is_over = cx.is(object.kind, JOB)
+            && (cx.active(object.key()).is_none() || releases_pods(&cx.fields(object)));
         if is_over {
             cx.related(object.key()).map(Object::key).collect()
         } else {
@@ -72,6 +80,17 @@ fn is_finished(job: &Value) -> bool {
     })
 }
 
+/// Whether the Job no longer tracks its pods. One that holds failed pods releases them as soon as it must fail, even in
+/// a terminating namespace, where [`sync_job`] does nothing.
+fn releases_pods(job: &Value) -> bool {
+    is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure(job).is_some()
+}
+
+/// Whether the pod has been counted, and keeps its finalizer until a pod with its index replaces it.
+fn is_held(cx: &mut Sync<'_>, pod: &Object) -> bool {
+    cx.fields(pod)["status"]["held"] == true
+}
+
 /// Whether `spec.managedBy` assigns the Job to another controller.
 fn is_external(job: &Value) -> bool {
     !matches!(
@@ -84,8 +103,7 @@ fn is_external(job: &Value) -> bool {
 fn has_ended(pod: &Object, job: &Value) -> bool {
     let spec = &job["spec"];
     let waits_for_kubelet = spec["podReplacementPolicy"] == "Failed" || !spec["podFailurePolicy"].is_null();
-    pods::phase(pod).is_finished()
-        || pod.meta.is_deleting() && (!waits_for_kubelet || pod.meta.grace_period_is_zero())
+    pods::has_stopped(pod) || pod.meta.is_deleting() && !waits_for_kubelet
 }
 
 /// Counts a pod that has ended, and removes its finalizer.
@@ -96,18 +114,17 @@ fn sync_pod(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     }
     if let Some(job) = cx.controller(pod) {
         let fields = cx.fields(job);
-        let running = !job.meta.is_deleting() && !is_finished(&fields);
-        if is_external(&fields) || running && !has_ended(pod, &fields) {
+        let running = !job.meta.is_deleting() && !releases_pods(&fields);
+        if is_external(&fields) || running && (!has_ended(pod, &fields) || is_held(cx, pod)) {
             return None;
         }
-        let next = |counter: &str| pods::count(&fields["status"][counter], 0) + 1;
-        // `backoff` models the controller's in-memory count of failures since the last success.
-        let status = match pods::phase(pod) {
-            PodPhase::Succeeded => json!({ "succeeded": next("succeeded"), "backoff": 0 }),
-            _ => json!({ "failed": next("failed"), "backoff": next("backoff"), "failedAt": cx.now.0 }),
-        };
         if running {
+            let status = job_policy::count(cx, pod, &fields);
             cx.update(None, job, &json!({ "status": status }));
+            if status["retries"].is_object() && pods::is_complete(cx, job, &fields) {
+                cx.update(None, pod, &json!({ "status": { "held": true } }));
+                return None;
+            }
         }
     }
     cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
@@ -122,11 +139,21 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         .related(key)
         .filter(|pod| cx.is(pod.kind, POD) && pods::is_controlled(pod, job));
     let (ended, active): (Vec<&Object>, Vec<&Object>) = owned.partition(|pod| has_ended(pod, &fields));
-    if ended.iter().any(|pod| cx.has_finalizer(pod, TRACKING)) {
+    let mut tracked = ended;
+    tracked.retain(|pod| cx.has_finalizer(pod, TRACKING));
+    if !tracked.iter().all(|pod| is_held(cx, pod)) {
         return None;
     }
-    if pods::count(&status["failed"], 0) > pods::count(&spec["backoffLimit"], 6) {
-        active.iter().for_each(|pod| cx.delete(Rule("CTL-8"), pod));
+    for pod in tracked {
+        if active
+            .iter()
+            .any(|other| cx.label(other, INDEX) == cx.label(pod, INDEX))
+        {
+            cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
+        }
+    }
+    if let Some(rule) = job_policy::failure(&fields) {
+        active.iter().for_each(|pod| cx.delete(rule, pod));
         cx.update(
             None,
             job,
@@ -153,17 +180,43 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     if active.len() >= desired {
         return None;
     }
-    if let Some(doublings) = pods::count(&status["backoff"], 0).checked_sub(1) {
-        let delay = Duration::from_secs((10 << doublings.min(6)).min(600));
-        cx.wait_until(Time(status["failedAt"].as_i64()?) + delay)?;
-    }
     let mut template = spec["template"].clone();
     let finalizers = [items(&template["metadata"]["finalizers"]), &[TRACKING.into()]].concat();
     merge_fields(
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
-    (active.len()..desired)
-        .take(pods::BURST)
-        .try_for_each(|_| pods::create(cx, job, &template, ""))
+    let missing = (desired - active.len()).min(pods::BURST);
+    if !job_policy::has_index_limit(spec) {
+        cx.wait_until(retry_time(status))?;
+        return (0..missing).try_for_each(|_| pods::create(cx, job, &template, ""));
+    }
+    let mut next_retry = None;
+    for index in job_policy::pending_indexes(cx, &fields, &active, missing) {
+        let index = index.to_string();
+        let retry = &status["retries"][&index];
+        let due = retry_time(retry);
+        if due > cx.now {
+            next_retry = Some(due.min(next_retry.unwrap_or(due)));
+            continue;
+        }
+        let metadata =
+            json!({ "labels": { INDEX: index }, "annotations": { INDEX_FAILURES: retry["failures"] } });
+        merge_fields(&mut template, &json!({ "metadata": metadata }));
+        pods::create(cx, job, &template, &format!("{index}-"));
+    }
+    cx.wait_until(next_retry?)
+}
+
+/// When the back-off after the failures in `record` ends; see [`job_policy::count`].
+fn retry_time(record: &Value) -> Time {
+    match (
+        pods::count(&record["backoff"], 0).checked_sub(1),
+        record["failedAt"].as_i64(),
+    ) {
+        (Some(doublings), Some(failed)) => {
+            Time(failed) + Duration::from_secs((10 << doublings.min(6)).min(600))
+        }
+        _ => Time::START,
+    }
 }

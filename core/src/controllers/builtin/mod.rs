@@ -2,11 +2,15 @@
 //! relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;
+mod attachments;
 mod binder;
 mod daemon_set;
 mod endpoints;
 mod evidence;
 mod job;
+mod job_cleanup;
+mod job_policy;
+mod matching;
 mod namespace_defaults;
 pub(crate) mod operators;
 pub(super) mod placement;
@@ -36,6 +40,9 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     namespace_defaults::ROOT_CA_PUBLISHER,
     api_services::CRD_REGISTRATION,
     api_services::AVAILABILITY,
+    attachments::ATTACH_DETACH,
+    job_cleanup::TTL_AFTER_FINISHED,
+    job_cleanup::CRON_JOBS,
 ];
 
 /// All reconcilers, including the one for operators, which cannot be selected by name.

@@ -1,6 +1,6 @@
 //! Selectors, and the scheduling constraints that decide whether a pod can run on a node.
 
-use super::{pods, volumes};
+use super::{matching, pods, volumes};
 use crate::controllers::reconcile::{Sync, items, kinds::*, text};
 use crate::nodes::{names_for_comparison, tolerates};
 use crate::object::{
@@ -19,6 +19,11 @@ pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelect
     } else {
         &value["matchLabels"]
     };
+    label_selector(cx, value, labels)
+}
+
+/// The selector with the `matchExpressions` of `value` and these `labels`, unless it is empty or invalid.
+pub(super) fn label_selector(cx: &mut Sync<'_>, value: &Value, labels: &Value) -> Option<LabelSelector> {
     let labels = labels.as_object().into_iter().flatten();
     let labels = labels
         .map(|(key, value)| (cx.name(key), cx.name(text(value))))
@@ -72,29 +77,42 @@ pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Na
         tolerations(cx, spec)
     };
     let name = cx.text(node.meta.name);
-    let terms = items(
-        &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"],
-    );
-    let term_matches = |term: &Value| {
-        items(&term["matchExpressions"])
-            .iter()
-            .all(|one| satisfies(cx.label(node, text(&one["key"])), one))
-            && items(&term["matchFields"])
-                .iter()
-                .all(|one| satisfies(Some(name), one))
-    };
+    let required = &spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
     ["", name].contains(&text(&spec["nodeName"]))
         && spec["nodeSelector"]
             .as_object()
             .into_iter()
             .flatten()
             .all(|(key, value)| cx.label(node, key) == value.as_str())
-        && (terms.is_empty() || terms.iter().any(term_matches))
+        && matches_terms(cx, required, node)
         && taints.iter().all(|taint| {
             tolerations
                 .iter()
                 .any(|one| tolerates(one, taint, names_for_comparison(cx.cluster)))
         })
+}
+
+/// Whether the node matches a `NodeSelector`. An absent one matches every node.
+pub(super) fn matches_terms(cx: &Sync<'_>, selector: &Value, node: &Object) -> bool {
+    let terms = items(&selector["nodeSelectorTerms"]);
+    let term_matches = |term: &Value| {
+        items(&term["matchExpressions"])
+            .iter()
+            .all(|one| satisfies(cx.label(node, text(&one["key"])), one))
+            && items(&term["matchFields"])
+                .iter()
+                .all(|one| satisfies(Some(cx.text(node.meta.name)), one))
+    };
+    terms.is_empty() || terms.iter().any(term_matches)
+}
+
+/// Whether the pod is on the node, or could be. A forecast cannot tell which node the scheduler chooses for a new pod.
+pub(super) fn may_run_on(cx: &mut Sync<'_>, pod: &Object, node: &Object) -> bool {
+    if cx.gaps.is_none() || cx.is_from_snapshot(pod) {
+        return pods::node(pod) == node.meta.name;
+    }
+    let fields = cx.fields(pod);
+    fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
 }
 
 /// Evaluates a `NodeSelectorRequirement`.
@@ -123,6 +141,9 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut Sync<'_>, pod: &Object) ->
     }
     if pods::node(pod) != Name::EMPTY {
         return true;
+    }
+    if matching::lacks_volume(cx, pod) {
+        return false;
     }
     let fields = cx.fields(pod);
     let claims = volumes::mounts(cx, pod);

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 /// The time from a node's removal until its pods are deleted: upstream's `quarantineTime` of 40 s plus its
 /// `gcCheckPeriod` of 20 s.
-const DELAY: Duration = Duration::from_secs(60);
+pub(super) const DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",

@@ -30,7 +30,7 @@ pub(super) const WORKLOAD: &[&str] = &[
     "spec.template.spec.tolerations",
     "spec.template.spec.volumes.name?",
     "spec.template.spec.volumes.persistentVolumeClaim.claimName",
-    "spec.template.spec.volumes.ephemeral.volumeClaimTemplate.spec.storageClassName",
+    "spec.template.spec.volumes.ephemeral.volumeClaimTemplate.spec",
     "status.replicas",
 ];
 
@@ -76,6 +76,11 @@ pub(super) fn phase(pod: &Object) -> PodPhase {
         Facts::Pod(facts) => facts.phase,
         _ => PodPhase::Unknown,
     }
+}
+
+/// Whether the pod's containers have stopped: it has finished, or its grace period is over.
+pub(super) fn has_stopped(pod: &Object) -> bool {
+    phase(pod).is_finished() || pod.meta.is_deleting() && pod.meta.grace_period_is_zero()
 }
 
 /// Running, not terminating, and not reported as unready.
@@ -124,10 +129,15 @@ pub(super) fn adopters(cx: &mut Sync<'_>, object: &Object, kind: GroupKind) -> V
 pub(super) fn managed<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<(&'a Object, Arc<Value>)> {
     let owner = cx.active(key).filter(|_| !cx.is_terminating(key.namespace))?;
     let fields = cx.fields(owner);
-    let incomplete = cx
-        .gaps
-        .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid));
-    (!incomplete && fields["spec"]["template"].is_object()).then_some((owner, fields))
+    is_complete(cx, owner, &fields).then_some((owner, fields))
+}
+
+/// Whether the workload's template and all its pods are known.
+pub(super) fn is_complete(cx: &Sync<'_>, owner: &Object, fields: &Value) -> bool {
+    fields["spec"]["template"].is_object()
+        && !cx
+            .gaps
+            .is_some_and(|gaps| gaps.incomplete.contains(&owner.meta.uid))
 }
 
 pub(super) fn is_controlled(object: &Object, owner: &Object) -> bool {

@@ -26,7 +26,7 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
                 "spec.podManagementPolicy",
                 "spec.updateStrategy",
                 "spec.volumeClaimTemplates.metadata.name",
-                "spec.volumeClaimTemplates.spec.storageClassName",
+                "spec.volumeClaimTemplates.spec",
                 "status.currentRevision",
                 "status.updateRevision",
             ],

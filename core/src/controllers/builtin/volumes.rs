@@ -4,7 +4,7 @@
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{Reconciler, Sync, items, text};
-use crate::model::{Patch, Rule};
+use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
 use alloc::format;
@@ -22,7 +22,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
             "spec.containers!",
             "spec.volumes.name?",
             "spec.volumes.persistentVolumeClaim.claimName",
-            "spec.volumes.ephemeral.volumeClaimTemplate.spec.storageClassName",
+            "spec.volumes.ephemeral.volumeClaimTemplate.spec",
         ],
     )],
     finalizers: &[CLAIM_FINALIZER],
@@ -126,24 +126,8 @@ pub(super) fn create_claim(cx: &mut Sync<'_>, key: ObjectKey, template: &Value, 
 /// Adds a missing protection finalizer. Returns the object if it is terminating.
 fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&'a Object> {
     let object = cx.get(key)?;
-    if !object.meta.is_deleting() && !cx.has_finalizer(object, finalizer) && !cx.is_from_snapshot(object) {
-        let finalizers = Some(
-            object
-                .meta
-                .finalizers
-                .iter()
-                .copied()
-                .chain([cx.name(finalizer)])
-                .collect(),
-        );
-        cx.patch(
-            Rule("CTL-13"),
-            object,
-            Patch {
-                finalizers,
-                ..Patch::default()
-            },
-        );
+    if !object.meta.is_deleting() && !cx.is_from_snapshot(object) {
+        cx.add_finalizer(Rule("CTL-13"), object, finalizer);
     }
     object.meta.is_deleting().then_some(object)
 }

@@ -17,5 +17,7 @@ pub const STATEFUL_SET: GroupKind = ("apps", "StatefulSet");
 pub const DAEMON_SET: GroupKind = ("apps", "DaemonSet");
 pub const REVISION: GroupKind = ("apps", "ControllerRevision");
 pub const JOB: GroupKind = ("batch", "Job");
+#[doc(hidden)]
+pub const ATTACHMENT: GroupKind = ("storage.k8s.io", "VolumeAttachment");
 pub const CRD: GroupKind = ("apiextensions.k8s.io", "CustomResourceDefinition");
 pub const API_SERVICE: GroupKind = ("apiregistration.k8s.io", "APIService");

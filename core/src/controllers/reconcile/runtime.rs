@@ -1,6 +1,7 @@
 use super::cache::{Cache, Entry, Gaps, Task};
 use super::kinds::{
-    CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE, STATEFUL_SET,
+    ATTACHMENT, CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
+    STATEFUL_SET,
 };
 use super::sync::Plan;
 use super::{Reconciler, Sync};
@@ -52,6 +53,7 @@ impl Reconcilers {
             DAEMON_SET,
             STATEFUL_SET,
             REPLICATION_CONTROLLER,
+            ATTACHMENT,
         ];
         let frequent = frequent
             .into_iter()
@@ -109,6 +111,7 @@ impl Reconcilers {
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
             parsed: &mut self.parsed,
+            running: &self.running,
             reconciler,
         }
     }
@@ -117,9 +120,8 @@ impl Reconcilers {
     /// `keys` function otherwise.
     fn tasks(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
-        let running = core::mem::take(&mut self.running);
         let mut view = self.view(0, cx);
-        for (position, (reconciler, _)) in running.iter().enumerate() {
+        for (position, (reconciler, _)) in view.running.iter().enumerate() {
             let map = if fan_out {
                 reconciler.fan_out
             } else {
@@ -130,7 +132,6 @@ impl Reconcilers {
                 tasks.push((position, key));
             }
         }
-        self.running = running;
         tasks
     }
 

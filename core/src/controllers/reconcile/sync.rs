@@ -1,5 +1,6 @@
-use super::cache::{Cache, Gaps};
-use super::kinds::{GroupKind, NAMESPACE};
+use super::Reconciler;
+use super::cache::{Cache, Gaps, Task};
+use super::kinds::{GroupKind, NAMESPACE, POD};
 use crate::model::{Cluster, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
@@ -23,6 +24,7 @@ pub(crate) struct Sync<'a> {
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
     /// The parsed form of each interned JSON string that was read.
     pub(super) parsed: &'a mut Map<Name, Arc<Value>>,
+    pub(super) running: &'a [(&'static Reconciler, Name)],
     /// The index of the reconciler among the running ones.
     pub(super) reconciler: usize,
 }
@@ -216,17 +218,34 @@ impl<'a> Sync<'a> {
 
     /// The existing objects that this reconciler maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.indexed(key, false)
+        self.indexed((self.reconciler, key), false)
     }
 
     /// Like [`Sync::related`], including deleted objects.
     pub(crate) fn related_ever(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.indexed(key, false).chain(self.indexed(key, true))
+        self.related(key)
+            .chain(self.indexed((self.reconciler, key), true))
     }
 
-    fn indexed(&self, key: ObjectKey, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
+    /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
+    /// run, these are all pods in the key's namespace.
+    pub(crate) fn pods_related_by(
+        &self,
+        reconciler: &str,
+        key: ObjectKey,
+    ) -> Box<dyn Iterator<Item = &'a Object> + 'a> {
+        match self.running.iter().position(|(one, _)| one.name == reconciler) {
+            Some(position) => Box::new(
+                self.indexed((position, key), false)
+                    .filter(|one| matches!(one.facts, Facts::Pod(_))),
+            ),
+            None => Box::new(self.list(POD, Some(key.namespace))),
+        }
+    }
+
+    fn indexed(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let keys = cache.related[usize::from(deleted)].get(&(self.reconciler, key));
+        let keys = cache.related[usize::from(deleted)].get(&task);
         keys.into_iter()
             .flat_map(Set::iter)
             .map(|key| &*cache.entries[key].object)
@@ -343,6 +362,22 @@ impl Sync<'_> {
 
     pub(crate) fn patch(&mut self, rule: Rule, object: &Object, patch: Patch) {
         self.request(rule, object.key(), Verb::Patch(Box::new(patch)), None);
+    }
+
+    /// Adds the finalizer, if it is missing.
+    pub(crate) fn add_finalizer(&mut self, rule: Rule, object: &Object, finalizer: &str) {
+        if !self.has_finalizer(object, finalizer) {
+            let added = [self.name(finalizer)];
+            let finalizers = Some(object.meta.finalizers.iter().copied().chain(added).collect());
+            self.patch(
+                rule,
+                object,
+                Patch {
+                    finalizers,
+                    ..Patch::default()
+                },
+            );
+        }
     }
 
     /// Removes the finalizers that match, if there are any.

@@ -335,6 +335,7 @@ impl Fields for Section<'_> {
         };
         let json = self.parts.section.read(key, filter, map)?;
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
+            || key == "nodeName" && class.may_be(KindClass::Pod)
             || key == "tolerations" && context.keep_nodes
             || key == "template" && class.may_be(KindClass::Template))
         {

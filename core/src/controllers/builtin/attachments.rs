@@ -1,0 +1,182 @@
+//! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the work of a
+//! CSI driver's external-attacher. A driver is known to need attachments only if the cluster has had one for it.
+
+use super::{placement, pod_gc, pods, volumes};
+use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::model::Rule;
+use crate::object::{Duration, Name, Object, ObjectKey};
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+/// The prefix of the finalizer that an external-attacher adds to attachments and their volumes.
+pub(super) const ATTACHER: &str = "external-attacher/";
+/// How long the controller waits for a lost node to unmount a volume (`ReconcilerMaxWaitForUnmountDuration`).
+const UNMOUNT_TIMEOUT: Duration = Duration::from_secs(360);
+
+pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
+    name: "attachdetach",
+    reads: &[
+        (
+            ATTACHMENT,
+            &[
+                "spec.attacher",
+                "spec.nodeName",
+                "spec.source.persistentVolumeName",
+            ],
+        ),
+        (VOLUME, &["spec.csi.driver"]),
+    ],
+    finalizers: &[ATTACHER],
+    keys: |cx, object| {
+        if !cx.is(object.kind, ATTACHMENT) {
+            return Vec::new();
+        }
+        let fields = cx.fields(object);
+        let volume = fields["spec"]["source"]["persistentVolumeName"].as_str();
+        let volume = volume.and_then(|name| cx.named(VOLUME, Name::EMPTY, name));
+        volume
+            .into_iter()
+            .chain(driver_key(cx, &fields["spec"]["attacher"]))
+            .collect()
+    },
+    fan_out,
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+/// The key under which the attachments of a driver are indexed.
+fn driver_key(cx: &mut Sync<'_>, driver: &Value) -> Option<ObjectKey> {
+    cx.named(ATTACHMENT, Name::EMPTY, driver.as_str()?)
+}
+
+/// Maps a scheduled pod or a new claim to its volumes. Pods are not indexed, so that loading them costs nothing.
+fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+    let is_relevant =
+        pods::node(object) != Name::EMPTY || cx.is(object.kind, CLAIM) && !cx.is_from_snapshot(object);
+    if !is_relevant || cx.list_ever(ATTACHMENT, None).next().is_none() {
+        return Vec::new();
+    }
+    let claims = volumes::claim_keys(cx, object);
+    let volume = |claim| {
+        let fields = cx.fields(cx.last_known(claim)?);
+        cx.named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)
+    };
+    claims.into_iter().filter_map(volume).collect()
+}
+
+/// The pods that need the volume with this `spec` on their node, or `None` if the snapshot does not show them all.
+fn users<'a>(cx: &mut Sync<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a Object>> {
+    let claim = cx.referenced(CLAIM, &spec["claimRef"])?;
+    let pods_of = |cx: &Sync<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
+    let fields = cx.fields(cx.last_known(claim)?);
+    if cx
+        .gaps
+        .is_some_and(|gaps| gaps.missing_pods.contains(&claim.namespace))
+        || pods_of(
+            cx,
+            ObjectKey {
+                name: Name::EMPTY,
+                ..claim
+            },
+        )
+        .any(|pod| volumes::is_opaque(cx, pod))
+    {
+        return None;
+    }
+    let is_bound = fields["spec"]["volumeName"] == cx.text(key.name);
+    let candidates = pods_of(cx, claim);
+    let uses = |pod: &&Object| {
+        is_bound
+            && pods::node(pod) != Name::EMPTY
+            && !pods::has_stopped(pod)
+            && volumes::mounts(cx, pod).iter().any(|mount| mount.claim == claim)
+    };
+    Some(candidates.filter(uses).collect())
+}
+
+/// Whether the pod is on this node. In a forecast, a new pod is taken to be on any node that fits it.
+fn is_on(cx: &mut Sync<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
+    node.is_some_and(|node| match cx.get(node) {
+        Some(node) => placement::may_run_on(cx, pod, node),
+        None => pods::node(pod) == node.name,
+    })
+}
+
+fn node_of(cx: &mut Sync<'_>, attachment: &Object) -> Option<ObjectKey> {
+    let fields = cx.fields(attachment);
+    cx.named(NODE, Name::EMPTY, text(&fields["spec"]["nodeName"]))
+}
+
+/// Syncs the attachments of one volume.
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    if !cx.is(key.kind, VOLUME) {
+        return None;
+    }
+    for attachment in cx.related(key).filter(|one| one.meta.is_deleting()) {
+        cx.remove_finalizers(Rule("CTL-32"), attachment, |one| one.starts_with(ATTACHER));
+    }
+    let fields = cx.fields(cx.last_known(key)?);
+    let spec = &fields["spec"];
+    // A migrated in-tree volume names no driver, so prefer that of its attachments.
+    let sample = cx.related_ever(key).next().or_else(|| {
+        let driver = driver_key(cx, &spec["csi"]["driver"])?;
+        cx.related_ever(driver).next()
+    })?;
+    let users = users(cx, key, spec)?;
+    let mut waiting = users.clone();
+    for attachment in cx.related(key) {
+        let node = node_of(cx, attachment);
+        waiting.retain(|pod| !is_on(cx, pod, node));
+        if users.iter().any(|pod| is_on(cx, pod, node)) {
+            continue;
+        }
+        let lost = node
+            .filter(|node| cx.last_known(*node).is_some())
+            .and_then(|node| cx.gone(node));
+        if lost.is_none_or(|lost| cx.wait_until(lost + pod_gc::DELAY + UNMOUNT_TIMEOUT).is_some()) {
+            cx.delete(Rule("CTL-32"), attachment);
+        }
+    }
+    let is_shared = items(&spec["accessModes"])
+        .iter()
+        .any(|mode| text(mode).ends_with("Many"));
+    if !is_shared && cx.related(key).next().is_some() {
+        return None;
+    }
+    // A snapshot may omit the attachments of its pods.
+    let was_detached = cx.related_ever(key).any(|one| cx.get(one.key()).is_none());
+    let pod = waiting
+        .into_iter()
+        .find(|pod| was_detached || !cx.is_from_snapshot(pod))?;
+    let driver = cx.fields(sample);
+    attach(cx, cx.get(key)?, pod, text(&driver["spec"]["attacher"]))
+}
+
+fn attach(cx: &mut Sync<'_>, volume: &Object, pod: &Object, driver: &str) -> Option<()> {
+    let assigned = cx.key(NODE, Name::EMPTY, pods::node(pod));
+    let mut nodes = assigned.into_iter().chain(cx.list(NODE, None).map(Object::key));
+    let node = nodes.find(|node| is_on(cx, pod, Some(*node)))?;
+    // The name of an attachment is a hash of its volume and node, so an earlier name is used again.
+    let earlier = cx
+        .related_ever(volume.key())
+        .find(|one| node_of(cx, one) == Some(node));
+    let key = earlier
+        .map(Object::key)
+        .or_else(|| cx.named(ATTACHMENT, Name::EMPTY, "csi-"))?;
+    let finalizer = format!("{ATTACHER}{}", driver.replace('.', "-"));
+    let fields = json!({
+        "metadata": { "finalizers": [finalizer] },
+        "spec": {
+            "attacher": driver,
+            "nodeName": cx.text(node.name),
+            "source": { "persistentVolumeName": cx.text(volume.meta.name) },
+        },
+    });
+    let attachment = cx.object(key, &fields);
+    cx.create(Rule("CTL-31"), attachment, &fields);
+    if !volume.meta.is_deleting() {
+        cx.add_finalizer(Rule("CTL-31"), volume, &finalizer);
+    }
+    Some(())
+}

@@ -1,0 +1,160 @@
+//! How a Job judges a failed pod: `podFailurePolicy` and `backoffLimitPerIndex` (upstream: `matchPodFailurePolicy`,
+//! `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
+
+use super::pods;
+use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::model::Rule;
+use crate::object::{Facts, Name, Object, PodPhase};
+use alloc::format;
+use alloc::string::ToString;
+use alloc::vec::Vec;
+use serde_json::{Value, json};
+
+/// The label with the index of a pod.
+pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
+/// The annotation with the number of earlier failures of a pod's index.
+pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
+/// The exit code of a container that uses its whole grace period, as all simulated ones do.
+const KILLED: i64 = 137;
+
+/// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.
+fn action<'v>(cx: &mut Sync<'_>, pod: &Object, spec: &'v Value) -> &'v str {
+    let rules = items(&spec["podFailurePolicy"]["rules"]);
+    let (Facts::Pod(facts), false) = (&pod.facts, rules.is_empty()) else {
+        return "";
+    };
+    let was_running = facts.node != Name::EMPTY && !facts.phase.is_finished();
+    // Pod GC adds `DisruptionTarget` to the pods of a removed Node. No kubelet reports their exit codes.
+    let node = cx.key(NODE, Name::EMPTY, facts.node);
+    let orphaned =
+        was_running && node.is_some_and(|node| cx.get(node).is_none() && cx.last_known(node).is_some());
+    let evicted = facts
+        .detail
+        .as_ref()
+        .is_some_and(|detail| detail.condition(Name::DISRUPTION_TARGET).is_some());
+    let fields = cx.fields(pod);
+    let has_condition = |pattern: &Value| {
+        let status = pattern["status"].as_str().unwrap_or("True");
+        (orphaned || evicted) && pattern["type"] == "DisruptionTarget" && status == "True"
+            || items(&fields["status"]["conditions"])
+                .iter()
+                .any(|one| one["type"] == pattern["type"] && one["status"] == status)
+    };
+    let matches = |rule: &&Value| match &rule["onExitCodes"] {
+        Value::Null => items(&rule["onPodConditions"]).iter().any(has_condition),
+        codes => {
+            let listed = items(&codes["values"]).iter().any(|code| *code == KILLED);
+            was_running && !orphaned && listed == (codes["operator"] == "In")
+        }
+    };
+    rules
+        .iter()
+        .find(matches)
+        .map_or("", |rule| text(&rule["action"]))
+}
+
+pub(super) fn has_index_limit(spec: &Value) -> bool {
+    spec["backoffLimitPerIndex"].is_number()
+}
+
+fn index(cx: &Sync<'_>, pod: &Object) -> Option<usize> {
+    cx.label(pod, INDEX)?.parse().ok()
+}
+
+/// Parses a list of indexes such as `1,3-5` into inclusive ranges.
+fn ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
+    text(list).split(',').filter_map(|range| {
+        let (first, last) = range.split_once('-').unwrap_or((range, range));
+        Some((
+            first.parse::<u32>().ok()? as usize,
+            last.parse::<u32>().ok()? as usize,
+        ))
+    })
+}
+
+/// The changes to a Job's status that count a pod that has ended.
+///
+/// `backoff` and `failedAt` model the controller's in-memory record of failures since the last success. `retries` has
+/// that record for each index, which upstream keeps in the annotations of the failed pod.
+pub(super) fn count(cx: &mut Sync<'_>, pod: &Object, job: &Value) -> Value {
+    let (spec, old) = (&job["spec"], &job["status"]);
+    let next = |counter: &Value| pods::count(counter, 0) + 1;
+    let index = index(cx, pod).filter(|_| has_index_limit(spec));
+    let append = |status: &mut Value, list: &str, index: usize| {
+        status[list] = format!("{},{index}", text(&old[list]))
+            .trim_start_matches(',')
+            .into();
+    };
+    if pods::phase(pod) == PodPhase::Succeeded {
+        let mut status = json!({ "succeeded": next(&old["succeeded"]), "backoff": 0 });
+        if let Some(index) = index {
+            append(&mut status, "completedIndexes", index);
+        }
+        return status;
+    }
+    let action = action(cx, pod, spec);
+    let counts = action != "Ignore";
+    let mut status = json!({ "backoff": next(&old["backoff"]), "failedAt": cx.now.0 });
+    if counts {
+        status["failed"] = next(&old["failed"]).into();
+    }
+    if action == "FailJob" {
+        status["failedByPolicy"] = true.into();
+    }
+    if let Some(index) = index {
+        let earlier = text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES]).parse::<u32>();
+        let (earlier, key) = (earlier.unwrap_or(0) as usize, index.to_string());
+        if action == "FailIndex" || counts && earlier >= pods::count(&spec["backoffLimitPerIndex"], 0) {
+            append(&mut status, "failedIndexes", index);
+        } else {
+            let backoff = pods::count(&old["retries"][&key]["backoff"], earlier).saturating_add(1);
+            let failures = earlier.saturating_add(counts.into()).to_string();
+            status["retries"][&key] =
+                json!({ "failures": failures, "backoff": backoff, "failedAt": cx.now.0 });
+        }
+    }
+    status
+}
+
+/// The rule by which the Job fails, if it does.
+pub(super) fn failure(job: &Value) -> Option<Rule> {
+    let (spec, status) = (&job["spec"], &job["status"]);
+    let default_limit = if has_index_limit(spec) { usize::MAX } else { 6 };
+    let failed_indexes = ranges(&status["failedIndexes"]).fold(0, |sum: usize, (first, last)| {
+        sum.saturating_add(last.saturating_sub(first)).saturating_add(1)
+    });
+    let ended = failed_indexes.saturating_add(pods::count(&status["succeeded"], 0));
+    if status["failedByPolicy"] == true {
+        Some(Rule("CTL-27"))
+    } else if pods::count(&status["failed"], 0) > pods::count(&spec["backoffLimit"], default_limit) {
+        Some(Rule("CTL-8"))
+    } else if failed_indexes > pods::count(&spec["maxFailedIndexes"], usize::MAX)
+        || failed_indexes > 0 && ended >= pods::count(&spec["completions"], 1)
+    {
+        Some(Rule("CTL-28"))
+    } else {
+        None
+    }
+}
+
+/// The first `wanted` indexes that have not ended and have no active pod.
+pub(super) fn pending_indexes(cx: &Sync<'_>, job: &Value, active: &[&Object], wanted: usize) -> Vec<usize> {
+    let status = &job["status"];
+    let running = active.iter().filter_map(|pod| index(cx, pod));
+    let mut taken: Vec<(usize, usize)> = running.map(|index| (index, index)).collect();
+    for list in ["completedIndexes", "failedIndexes"] {
+        taken.extend(ranges(&status[list]));
+    }
+    let (mut pending, mut index) = (Vec::new(), 0);
+    while index < pods::count(&job["spec"]["completions"], 1) && pending.len() < wanted {
+        match taken
+            .iter()
+            .find(|(first, last)| (*first..=*last).contains(&index))
+        {
+            Some((_, last)) => index = *last,
+            None => pending.push(index),
+        }
+        index = index.saturating_add(1);
+    }
+    pending
+}

@@ -1,0 +1,210 @@
+//! Failure policies of Jobs, and the removal of finished Jobs. The unedited cases were recorded on a real cluster.
+
+use super::*;
+
+const POLICY: &str = "145-job-ignores-a-disruption";
+const TTL: &str = "146-failed-job-is-removed-by-its-ttl";
+const HISTORY: &str = "147-failed-job-pushes-out-cronjob-history";
+const INDEXED: &str = "150-backoff-limit-per-index";
+
+const ON_DISRUPTION: &str = "onPodConditions:\n        - status: 'True'\n          type: DisruptionTarget";
+
+#[test]
+fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
+    assert_eq!(
+        fates(&case(POLICY), "node/w3"),
+        ["created Pod", "deleted train-8v2lz", "deleted w3"]
+    );
+}
+
+#[test]
+fn deleting_a_pod_is_not_a_disruption() {
+    assert_eq!(
+        fates(&case(POLICY), "pod/shop/train-8v2lz"),
+        ["deleted train-8v2lz"]
+    );
+}
+
+#[test]
+fn exit_codes_match_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
+    for (codes, replaced) in [
+        ("In, values: [137]", true),
+        ("In, values: [1]", false),
+        ("NotIn, values: [1]", true),
+    ] {
+        let dump = case_with(
+            POLICY,
+            &[(ON_DISRUPTION, &format!("onExitCodes: {{ operator: {codes} }}"))],
+        );
+        assert_eq!(
+            fates(&dump, "pod/shop/train-8v2lz")[0] == "created Pod",
+            replaced,
+            "{codes}"
+        );
+        assert_eq!(
+            fates(&dump, "node/w3"),
+            ["deleted train-8v2lz", "deleted w3"],
+            "{codes}"
+        );
+    }
+}
+
+#[test]
+fn fail_job_overrides_the_backoff_limit() {
+    for (action, replaced) in [("action: FailJob", false), ("action: Count", true)] {
+        let dump = case_with(
+            POLICY,
+            &[("action: Ignore", action), ("backoffLimit: 0", "backoffLimit: 6")],
+        );
+        assert_eq!(fates(&dump, "node/w3")[0] == "created Pod", replaced, "{action}");
+    }
+}
+
+#[test]
+fn a_failed_job_is_deleted_by_its_ttl() {
+    assert_eq!(
+        fates(&case(TTL), "pod/shop/import-ttckt"),
+        ["deleted import", "deleted import-ttckt"]
+    );
+}
+
+#[test]
+fn the_ttl_starts_when_the_last_pod_has_stopped() {
+    let dump = case_with(TTL, &[("Finished: 0", "Finished: 604800")]);
+    let forecast = forecast(&dump, "pod/shop/import-ttckt");
+    assert_eq!(seconds(object_with(&forecast, "deleted", "Job")), 604_830);
+}
+
+#[test]
+fn a_job_stays_if_it_retries_or_its_ttl_outlasts_the_forecast() {
+    let retries = case_with(TTL, &[("backoffLimit: 0", "backoffLimit: 1")]);
+    assert_eq!(
+        fates(&retries, "pod/shop/import-ttckt"),
+        ["created Pod", "deleted import-ttckt"]
+    );
+    let long = case_with(TTL, &[("Finished: 0", "Finished: 2147483647")]);
+    assert_eq!(fates(&long, "pod/shop/import-ttckt"), ["deleted import-ttckt"]);
+}
+
+#[test]
+fn a_work_queue_completes_when_its_last_pod_is_deleted() {
+    let edits = [
+        ("backoffLimit: 0", "backoffLimit: 6"),
+        ("    completions: 1\n", ""),
+        ("active: 1", "active: 1\n    succeeded: 1"),
+    ];
+    assert_eq!(
+        fates(&case_with(TTL, &edits), "pod/shop/import-ttckt"),
+        ["deleted import", "deleted import-ttckt"]
+    );
+}
+
+#[test]
+fn the_ttl_of_a_job_that_had_already_finished_is_not_blamed_on_the_deletion() {
+    let dump = case_with(
+        HISTORY,
+        &[("    manualSelector: false", "    ttlSecondsAfterFinished: 3600")],
+    );
+    assert_eq!(fates(&dump, "pod/shop/sync-1-t2qcp"), ["deleted sync-1-t2qcp"]);
+}
+
+#[test]
+fn a_failed_job_pushes_the_oldest_out_of_the_history() {
+    let target = "pod/shop/sync-2-hgq8q";
+    assert_eq!(
+        fates(&case(HISTORY), target),
+        ["deleted sync-1", "deleted sync-1-t2qcp", "deleted sync-2-hgq8q"]
+    );
+    let roomy = case_with(
+        HISTORY,
+        &[("failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: 2")],
+    );
+    assert_eq!(fates(&roomy, target), ["deleted sync-2-hgq8q"]);
+    let older = case_with(
+        HISTORY,
+        &[(
+            "startTime: '2026-12-25T22:01:14Z'",
+            "startTime: '2026-12-25T22:01:00Z'",
+        )],
+    );
+    assert_eq!(fates(&older, target), ["deleted sync-2", "deleted sync-2-hgq8q"]);
+}
+
+#[test]
+fn a_failed_index_is_not_replaced() {
+    assert_eq!(
+        fates(&case(INDEXED), "pod/shop/render-0-gsv4f"),
+        ["deleted render-0-gsv4f"]
+    );
+}
+
+#[test]
+fn an_index_is_retried_until_its_limit() {
+    let limit = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 2");
+    let failures = |count| {
+        case_with(
+            INDEXED,
+            &[
+                limit,
+                ("failure-count: '0'", &format!("failure-count: '{count}'")),
+            ],
+        )
+    };
+    let forecast = forecast(&failures(1), "pod/shop/render-0-gsv4f");
+    assert_eq!(
+        seconds(object_with(&forecast, "created", "Pod shop/render-0-")),
+        20
+    );
+    assert_eq!(seconds(object_with(&forecast, "deleted", "Pod")), 30);
+    assert_eq!(
+        fates(&failures(2), "pod/shop/render-0-gsv4f"),
+        ["deleted render-0-gsv4f"]
+    );
+}
+
+#[test]
+fn the_next_pending_index_starts_without_a_back_off() {
+    let edits = [
+        ("completions: 2", "completions: 9"),
+        ("active: 2", "active: 2\n    completedIndexes: 2-4,6"),
+    ];
+    let forecast = forecast(&case_with(INDEXED, &edits), "pod/shop/render-0-gsv4f");
+    assert_eq!(
+        seconds(object_with(&forecast, "created", "Pod shop/render-5-")),
+        0
+    );
+}
+
+#[test]
+fn too_many_failed_indexes_fail_the_job() {
+    let dump = case_with(
+        INDEXED,
+        &[("completions: 2", "completions: 2\n    maxFailedIndexes: 0")],
+    );
+    assert_eq!(
+        fates(&dump, "pod/shop/render-0-gsv4f"),
+        ["deleted render-0-gsv4f", "deleted render-1-m46cz"]
+    );
+}
+
+/// Recorded on Kubernetes 1.34.3. The Job waits to replace the pods, and the namespace controller waits for the pods
+/// before it deletes the Job.
+#[test]
+fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
+    let retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");
+    assert_eq!(
+        fates(&case_with(INDEXED, &[retries]), "namespace/shop"),
+        ["stuck render-0-gsv4f", "stuck render-1-m46cz", "stuck shop"]
+    );
+    let deleted = [
+        "deleted render",
+        "deleted render-0-gsv4f",
+        "deleted render-1-m46cz",
+        "deleted shop",
+    ];
+    assert_eq!(fates(&case(INDEXED), "namespace/shop"), deleted);
+    assert_eq!(
+        fates(&case_with(INDEXED, &[retries]), "job/shop/render namespace/shop"),
+        deleted
+    );
+}

@@ -1,0 +1,147 @@
+//! VolumeAttachments and binding to Available volumes. The unedited cases were recorded on a real cluster.
+
+use super::*;
+
+const ATTACHED: &str = "144-volume-attachment-goes-with-the-pod";
+const ATTACHMENT: &str = "csi-a1f67f56e478a8987bb6cc033b3d82635e5e97309c0500480edc318cb829a3d1";
+const AVAILABLE: &str = "148-new-claim-takes-an-available-volume";
+const CACHE: &str = "pod/shop/cache-7759847c89-9nprb";
+
+#[test]
+fn an_attachment_is_deleted_with_the_pod_claim_and_volume() {
+    assert_eq!(
+        fates(&case(ATTACHED), "pod/shop/db pvc/shop/data"),
+        [
+            &format!("deleted {ATTACHMENT}"),
+            "deleted data",
+            "deleted db",
+            "deleted pvc-c7386dd0-60f2-4dd8-acf2-b5cb0bea9727"
+        ]
+    );
+}
+
+#[test]
+fn an_attachment_stays_while_its_pod_runs() {
+    assert_eq!(fates(&case(ATTACHED), "pvc/shop/data"), ["stuck data"]);
+}
+
+#[test]
+fn a_deleted_attachment_is_created_again_with_its_name() {
+    let forecast = forecast(&case(ATTACHED), &format!("volumeattachment/{ATTACHMENT}"));
+    for fate in ["deleted", "created"] {
+        assert_eq!(
+            with_fate(&forecast["objects"], fate),
+            [format!("VolumeAttachment {ATTACHMENT}")]
+        );
+    }
+}
+
+#[test]
+fn a_deleted_node_is_detached_six_minutes_after_its_pods_are_removed() {
+    let forecast = forecast(&case(ATTACHED), "node/w1");
+    assert_eq!(
+        seconds(object_with(&forecast, "deleted", "VolumeAttachment")),
+        420
+    );
+}
+
+#[test]
+fn an_attachment_that_has_been_terminating_for_long_stays_stuck() {
+    let edit = (
+        "    name: csi-",
+        "    deletionTimestamp: '2026-12-25T20:00:00Z'\n    name: csi-",
+    );
+    let forecast = forecast(
+        &case_with(ATTACHED, &[edit]),
+        &format!("volumeattachment/{ATTACHMENT}"),
+    );
+    assert_eq!(
+        with_fate(&forecast["objects"], "stuck"),
+        [format!("VolumeAttachment {ATTACHMENT}")]
+    );
+}
+
+#[test]
+fn a_new_claim_binds_to_an_available_volume() {
+    assert_eq!(
+        fates(&case(AVAILABLE), CACHE),
+        [
+            "changed nfs-1",
+            "changed nfs-2",
+            "created PersistentVolumeClaim",
+            "created Pod",
+            "deleted cache-7759847c89-9nprb",
+            "deleted cache-7759847c89-9nprb-scratch",
+        ]
+    );
+    let forecast = forecast(&case(AVAILABLE), CACHE);
+    assert_eq!(
+        object_with(&forecast, "changed", "PersistentVolume nfs-2")["why"][0]["rule"],
+        "CTL-33"
+    );
+    assert_eq!(
+        forecast["summary"]["volumesReleased"],
+        json!(["PersistentVolume nfs-1"])
+    );
+    assert_eq!(forecast["warnings"], json!([]));
+}
+
+/// The Available volume that the new claim takes, if the dump also has the volume `extra` with these changes.
+fn bound_with(changes: Value) -> String {
+    let mut volume = json!({
+        "apiVersion": "v1",
+        "kind": "PersistentVolume",
+        "metadata": { "name": "extra", "uid": "extra" },
+        "spec": { "accessModes": ["ReadWriteOnce"], "capacity": { "storage": "10Gi" }, "storageClassName": "nfs" },
+        "status": { "phase": "Available" },
+    });
+    kubeloupe_core::object::merge_fields(&mut volume, &json!({ "spec": changes }));
+    let edits = [
+        ("\nitems:\n", &*format!("\nitems:\n- {volume}\n")),
+        ("storage: 10Gi\n    nfs:", "storage: 20Gi\n    nfs:"),
+    ];
+    fates(&case_with(AVAILABLE, &edits), CACHE)
+        .iter()
+        .filter_map(|fate| fate.strip_prefix("changed "))
+        .filter(|name| *name != "nfs-1")
+        .collect()
+}
+
+#[test]
+fn the_smallest_matching_volume_is_taken() {
+    assert_eq!(bound_with(json!({})), "extra");
+    assert_eq!(bound_with(json!({ "capacity": { "storage": "21G" } })), "extra");
+    for mismatch in [
+        json!({ "capacity": { "storage": "22G" } }),
+        json!({ "capacity": { "storage": "1Mi" } }),
+        json!({ "storageClassName": "other" }),
+        json!({ "volumeMode": "Block" }),
+        json!({ "volumeAttributesClassName": "gold" }),
+        json!({ "accessModes": ["ReadOnlyMany"] }),
+        json!({ "accessModes": ["ReadWriteOnce", "ReadOnlyMany"] }),
+        json!({ "claimRef": { "namespace": "shop", "name": "other" } }),
+    ] {
+        assert_eq!(bound_with(mismatch.clone()), "nfs-2", "{mismatch}");
+    }
+}
+
+#[test]
+fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
+    let class = json!({
+        "apiVersion": "storage.k8s.io/v1",
+        "kind": "StorageClass",
+        "metadata": { "name": "nfs", "uid": "nfs" },
+        "provisioner": "kubernetes.io/no-provisioner",
+    });
+    let edits = [
+        ("\nitems:\n", &*format!("\nitems:\n- {class}\n")),
+        ("storage: 10Gi\n    nfs:", "storage: 1Mi\n    nfs:"),
+    ];
+    let dump = case_with(AVAILABLE, &edits);
+    let forecast = forecast(&dump, CACHE);
+    assert_eq!(
+        with_fate(&forecast["objects"], "changed"),
+        ["PersistentVolume nfs-1"]
+    );
+    assert_mentions(&forecast["warnings"], "Pod shop/cache-");
+}
