@@ -74,6 +74,12 @@ impl ForecastHandle {
         Ok(self.answer()?.loses_data())
     }
 
+    /// Whether something stops working under any of the policies.
+    #[wasm_bindgen(js_name = causesOutage)]
+    pub fn causes_outage(&self) -> Result<bool, JsValue> {
+        Ok(self.answer()?.causes_outage())
+    }
+
     /// Whether an object is left stuck under any of the policies.
     #[wasm_bindgen(js_name = leavesStuck)]
     pub fn leaves_stuck(&self) -> Result<bool, JsValue> {

@@ -123,6 +123,19 @@ impl Agents {
         }
     }
 
+    /// Retries the start of the pods that have a node but are not ready.
+    pub(crate) fn resume_bound_pods(&mut self, now: Time) {
+        let nodes = self.suspended.iter().filter(|(node, agents)| {
+            **node != Name::EMPTY
+                && agents
+                    .iter()
+                    .all(|(agent, _)| matches!(agent, Agent::PodStart(_)))
+        });
+        for node in nodes.map(|(node, _)| *node).collect::<Vec<Name>>() {
+            self.resume(node, now);
+        }
+    }
+
     /// The earliest timer and its agent.
     pub fn next(&self) -> Option<(Time, Agent)> {
         self.due.first_key_value().map(|(&(due, _), &agent)| (due, agent))

@@ -1,12 +1,15 @@
+use super::endangered_data::add_endangered_claims;
+use super::outages::outages;
 use super::{Cascade, Fate, Impact, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
-use crate::controllers::{Sync, operators, stateful_set, volumes};
+use crate::controllers::limits::{self, Changes};
+use crate::controllers::startup::{self, Obstacle};
+use crate::controllers::{Sync, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
-use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
+use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 /// A warning about a deletion, or an assumption about something that the snapshot does not show.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,6 +56,16 @@ pub enum Concern {
     VolumeNotReclaimed,
     /// The new pod cannot be scheduled.
     Unschedulable,
+    /// No node that fits the new pod can reach its volume.
+    VolumeUnreachable,
+    /// The new pod needs a ConfigMap or Secret that is deleted.
+    ConfigurationMissing,
+    /// The new pod is assumed not to become ready, like the other pods of its template.
+    TemplateStalled,
+    /// The claim's data is stored on a Node that is deleted.
+    VolumeStranded,
+    /// An operator's finalizer appears to delete the claim.
+    OperatorMayDeleteClaim,
 }
 
 impl Caveat {
@@ -62,10 +75,28 @@ impl Caveat {
             self,
             Caveat::OperatorRemoved { .. }
                 | Caveat::About(
-                    Concern::DiscoveryBroken | Concern::DataLossDeferred | Concern::Unschedulable,
+                    Concern::DiscoveryBroken
+                        | Concern::DataLossDeferred
+                        | Concern::VolumeStranded
+                        | Concern::OperatorMayDeleteClaim,
                     _
                 )
-        )
+        ) || self.unready_pod().is_some()
+    }
+
+    /// The new pod that does not become ready.
+    #[doc(hidden)]
+    pub fn unready_pod(&self) -> Option<ObjectKey> {
+        match *self {
+            Caveat::About(
+                Concern::Unschedulable
+                | Concern::VolumeUnreachable
+                | Concern::ConfigurationMissing
+                | Concern::TemplateStalled,
+                pod,
+            ) => Some(pod),
+            _ => None,
+        }
     }
 
     /// The claim whose data may be lost, although no volume is forecast to be destroyed.
@@ -75,6 +106,8 @@ impl Caveat {
                 Concern::DataLossDeferred
                 | Concern::ClaimUsersUnknown
                 | Concern::VolumeUnknown
+                | Concern::VolumeStranded
+                | Concern::OperatorMayDeleteClaim
                 | Concern::VolumeNotReclaimed,
                 claim,
             ) => Some(claim),
@@ -83,33 +116,56 @@ impl Caveat {
     }
 }
 
-/// The caveats of a finished run.
-pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
+/// Adds the caveats, outages and limits of a finished run to `impact`.
+pub(super) fn assess(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
     let (question, schedules) = (&impact.forecast.question, world.config().pod_start.is_some());
-    world.inspect(|cx| {
+    let controllers = world.config().selected().unwrap_or_default();
+    (impact.outages, impact.limits) = world.inspect(|cx| {
         for verdict in impact.caused() {
             let key = verdict.object.key();
-            let unbound = cx
-                .get(key)
-                .is_some_and(|now| matches!(&now.facts, Facts::Pod(pod) if pod.node == Name::EMPTY));
-            if schedules && unbound && verdict.fate == Fate::Created {
-                concerns.insert((Concern::Unschedulable, key));
+            if schedules && verdict.fate == Fate::Created {
+                concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
             }
             let orphans = question.cascade == Cascade::Orphan && question.delete.contains(&key);
             collect_concerns(cx, verdict, orphans, &mut concerns);
         }
+        let with_fate = |fates: &'static [Fate]| {
+            impact
+                .caused()
+                .filter(move |verdict| fates.contains(&verdict.fate))
+                .map(|verdict| &*verdict.object)
+        };
+        let (mut deleted, mut created) = (
+            with_fate(&[Fate::Deleted, Fate::Deleting, Fate::Stuck]),
+            with_fate(&[Fate::Created]),
+        );
+        let changes = Changes::new(cx, &question.delete, &mut deleted, &mut created);
+        add_endangered_claims(cx, &changes, &mut concerns);
+        (
+            outages(cx, &changes, controllers),
+            limits::affecting(cx, &changes),
+        )
     });
-    let selected = world
-        .config()
-        .selected()
-        .filter(|set| !set.is_wildcard())
-        .unwrap_or_default();
-    let ignored = selected.contains("nodelifecycle") || selected.contains("tainteviction");
+    let ignored = !controllers.is_wildcard()
+        && (controllers.contains("nodelifecycle") || controllers.contains("tainteviction"));
     let about = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
-    about
-        .chain(ignored.then_some(Caveat::NodeControllersIgnored))
-        .collect()
+    impact
+        .caveats
+        .extend(about.chain(ignored.then_some(Caveat::NodeControllersIgnored)));
+}
+
+/// Why a new pod is still pending at the end of the run.
+fn startup_concern(cx: &mut Sync<'_>, key: ObjectKey) -> Option<Concern> {
+    let pod = cx
+        .active(key)
+        .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
+    Some(match startup::obstacle(cx, pod) {
+        None | Some(Obstacle::Unschedulable) => Concern::Unschedulable,
+        Some(Obstacle::VolumeUnreachable) => Concern::VolumeUnreachable,
+        Some(Obstacle::ConfigurationMissing) => Concern::ConfigurationMissing,
+        Some(Obstacle::Stalled { .. }) => Concern::TemplateStalled,
+    })
 }
 
 /// Adds the concerns that one verdict raises. `orphans` means that its object is deleted with the Orphan policy. The

@@ -1,9 +1,9 @@
 //! The full impact of a deletion: the forecast, what happens after operators remove their finalizers, and caveats.
 
-use super::caveats::{Caveat, caveats};
+use super::caveats::{Caveat, assess};
 use super::object_id::ObjectId;
 use super::operators::{abandoned, removed_operators};
-use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
+use super::{Baseline, Fate, Forecast, ForecastRun, Outage, Verdict};
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
@@ -24,6 +24,12 @@ pub struct Impact {
     pub if_finalized: Vec<Verdict>,
     /// Warnings, and assumptions about what the snapshot does not show.
     pub caveats: Vec<Caveat>,
+    /// What stops working.
+    #[doc(hidden)]
+    pub outages: Vec<Outage>,
+    /// The id of each [limit](crate::controllers::LIMITS) that affects the result, with the objects involved.
+    #[doc(hidden)]
+    pub limits: Vec<(&'static str, Vec<ObjectKey>)>,
 }
 
 impl Impact {
@@ -34,6 +40,8 @@ impl Impact {
             forecast,
             if_finalized: Vec::new(),
             caveats: Vec::new(),
+            outages: Vec::new(),
+            limits: Vec::new(),
         }
     }
 
@@ -163,8 +171,7 @@ impl ImpactRun {
         };
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operators(self.run.view().start, &impact);
-            let further = caveats(self.run.resume(), &impact);
-            impact.caveats.extend(further);
+            assess(self.run.resume(), &mut impact);
             impact.cluster = self.run.initial_cluster();
         }
         impact

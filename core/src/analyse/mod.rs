@@ -4,11 +4,13 @@ mod assumptions;
 mod caveats;
 mod derive_verdicts;
 pub mod diagnosis;
+mod endangered_data;
 mod impact;
 mod net_effect;
 mod object_id;
 mod observer;
 mod operators;
+mod outages;
 mod ownership;
 mod run;
 mod run_log;
@@ -19,6 +21,7 @@ pub use assumptions::{assumed_owners, unconfirmed_pods};
 pub use caveats::{Caveat, Concern};
 pub use impact::{Impact, ImpactRun};
 pub use observer::Observer;
+pub use outages::Outage;
 pub use run::{Baseline, ForecastLimits, ForecastRun, baseline, delete_request, forecast, warm_up};
 pub use verdict::{
     Assumption, Cascade, ExplanationStep, Fate, Forecast, Question, Reason, Refusal, Verdict, WaitsFor,

@@ -4,15 +4,20 @@
 //! they are a `Reconciler` in `builtin/`, a pair of functions that the runtime in `reconcile/` schedules.
 
 mod builtin;
+pub(crate) mod limits;
 mod manager;
 mod reconcile;
 mod set;
 
 pub use crate::compat::{attach_fields, attach_patch_fields, detach_fields, reconciler_of};
 pub use builtin::operators::is_operator_finalizer;
+#[doc(hidden)]
+pub use builtin::pods::{have_same_template, is_healthy};
 pub use builtin::{annotations_read, fields_read, needs_body};
 pub(crate) use builtin::{is_removed_by, operators, reconciler_named, stateful_set, volumes};
+pub(crate) use builtin::{job, placement, pods, references, startup};
+pub use limits::{LIMITS, Limit, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
-pub(crate) use reconcile::{Reconcilers, Sync};
+pub(crate) use reconcile::{Reconcilers, Sync, items, select, text};
 pub use set::ControllerSet;

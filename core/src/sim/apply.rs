@@ -103,7 +103,9 @@ impl World {
 
     /// Sends a request to the API server and publishes the resulting watch events.
     pub(super) fn call(&mut self, by: Actor, request: Request, fx: &mut Effects) -> Response {
-        let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
+        let refusal = self.admission_refusal(by, &request, fx);
+        let response =
+            refusal.unwrap_or_else(|| self.api.handle(&mut self.cluster, self.now, by, &request, fx));
         self.publish();
         fx.push(|| {
             Effect::Call(Box::new(Call {
@@ -209,9 +211,11 @@ impl World {
             return Ok(());
         }
         let (controllers, mut cx) = self.split(fx);
-        if let Agent::PodStart(pod) = agent
-            && controllers.reconcilers.is_unschedulable(pod, &mut cx)
-        {
+        let obstacle = match agent {
+            Agent::PodStart(pod) => controllers.reconcilers.obstacle(pod, &mut cx),
+            _ => None,
+        };
+        if obstacle.is_some_and(|obstacle| !obstacle.allows_binding()) {
             // The pod has no node to wait for. It is resumed under the empty name when a PersistentVolumeClaim is
             // written.
             controllers.agents.suspend(agent, Name::EMPTY);
@@ -228,7 +232,8 @@ impl World {
         let cluster = self.cluster.clone();
         let mut written = Vec::new();
         let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
-        let is_silent = |node: Name| super::nodes::is_silent(nodes, config, node);
+        // A pod that cannot start is only bound, like one whose kubelet does not respond.
+        let is_silent = |node: Name| obstacle.is_some() || super::nodes::is_silent(nodes, config, node);
         agents.wake(&cluster, agent, self.now, &is_silent, &mut |request| {
             let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
             written.extend(self.api.take_log());

@@ -5,8 +5,10 @@ use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
 use crate::compat::detach_fields;
 use crate::controllers::{Gaps, Sync, kinds};
-use crate::model::{Request, Verb};
-use crate::object::{DiscoveryFailure, GroupError, GroupFailure, Name, Object, ObjectKey, merge_fields};
+use crate::model::{Body, Request, Response, Verb};
+use crate::object::{
+    DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason, merge_fields,
+};
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -69,7 +71,47 @@ impl World {
             merge_fields(&mut merged, &self.parse_fields(changes));
             fields = Some(crate::apiserver::intern(&mut self.cluster, &merged.to_string()));
         }
+        let created = match &request.verb {
+            Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
+                name: create.object.meta.name,
+                ..request.target.key()
+            }),
+            _ => None,
+        };
+        let restores = created.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
         self.call_with_fields(Actor::Client, request, fields, fx);
+        // The new object may be the one that refused or waiting pods lack.
+        if created.is_some() {
+            let (controllers, mut cx) = self.split(fx);
+            controllers.reconcilers.retry_refused(&mut cx);
+            if restores {
+                controllers.agents.resume_bound_pods(cx.now);
+            }
+        }
+    }
+
+    /// Refuses a controller's new pod if its ServiceAccount, PriorityClass or RuntimeClass is missing from a snapshot.
+    /// A scenario need not define these objects.
+    pub(super) fn admission_refusal(
+        &mut self,
+        by: Actor,
+        request: &Request,
+        fx: &mut Effects,
+    ) -> Option<Response> {
+        let Verb::Create(create) = &request.verb else {
+            return None;
+        };
+        if !self.config.is_snapshot() || by == Actor::Client || !matches!(create.object.facts, Facts::Pod(_))
+        {
+            return None;
+        }
+        let (controllers, mut cx) = self.split(fx);
+        let message = controllers.reconcilers.refusal(&create.object, &mut cx)?;
+        let mut response = Response::refused(Reason::Forbidden);
+        if let Body::Status(status) = &mut response.body {
+            status.message = message;
+        }
+        Some(response)
     }
 
     /// Sends a request. If it returns an object, stores `fields` (interned JSON) as that object's [`World::fields`].

@@ -5,7 +5,7 @@ use crate::json::write_text;
 use kubeloupe_core::controllers::{annotations_read, fields_read};
 use std::sync::LazyLock;
 
-/// The keys of large collections whose content no controller reads.
+/// The keys of large collections. Controllers read only a few fields in them, and only within a pod template.
 pub(super) const UNREAD_KEYS: &[&str] = &[
     "containers",
     "containerStatuses",
@@ -25,6 +25,10 @@ pub(super) struct Filter {
     presence_only: bool,
     /// This field alone does not cause the enclosing array element to be kept.
     incidental: bool,
+    /// The field is one of [`UNREAD_KEYS`] or lies within one. It is omitted unless it contains an allowed value.
+    sparse: bool,
+    /// The whole value is allowed, even if other paths name parts of it.
+    complete: bool,
 }
 
 struct Filters {
@@ -59,11 +63,7 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
                 filters.kinds.len() - 1
             });
         for root in [&mut filters.kinds[position].2, &mut filters.union] {
-            let leaf = path
-                .trim_end_matches(['!', '?'])
-                .split('.')
-                .fold(root, Filter::entry);
-            (leaf.presence_only, leaf.incidental) = (path.ends_with('!'), path.ends_with('?'));
+            root.allow(path);
         }
     }
     filters
@@ -94,6 +94,22 @@ impl Filter {
             .iter()
             .find(|(known, _)| *known == key)
             .map(|(_, child)| child)
+    }
+
+    /// Adds a path of [`fields_read`].
+    fn allow(&mut self, path: &'static str) {
+        let mut node = self;
+        for key in path.trim_end_matches(['!', '?']).split('.') {
+            let sparse = node.sparse || UNREAD_KEYS.contains(&key);
+            node = node.entry(key);
+            if node.complete {
+                return;
+            }
+            node.sparse = sparse;
+        }
+        (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
+        node.complete = !node.presence_only;
+        node.children.clear();
     }
 
     fn entry(&mut self, key: &'static str) -> &mut Filter {
@@ -201,9 +217,13 @@ impl Seed for Copy<'_> {
                 map.ignore()?;
                 continue;
             };
-            keep |= !child.incidental;
+            let start = json.len();
             write_key(json, &key);
-            map.read(Copy(child, json))?;
+            if map.read(Copy(child, json))? || !child.sparse {
+                keep |= !child.incidental;
+            } else {
+                json.truncate(start);
+            }
         }
         json.push('}');
         Ok(keep)
@@ -216,12 +236,15 @@ impl Seed for Copy<'_> {
             json.push_str("[]");
             return list.skip_rest().map(|()| whole);
         }
+        let mut keep = whole;
         json.push('[');
         loop {
             let start = json.len();
             separate(json);
             let element = list.read(Copy(filter, json))?;
-            if element != Some(true) {
+            if element == Some(true) {
+                keep |= filter.sparse;
+            } else {
                 json.truncate(start);
             }
             if element.is_none() {
@@ -229,7 +252,7 @@ impl Seed for Copy<'_> {
             }
         }
         json.push(']');
-        Ok(whole)
+        Ok(keep)
     }
 }
 
@@ -238,11 +261,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_controller_reads_inside_the_unread_keys() {
+    fn fields_inside_the_unread_keys_survive_pruning() {
         for (_, path) in fields_read() {
             // A key that ends with `!` is only tested for presence.
             let mut keys = path.split('.').map(|key| key.trim_end_matches('?'));
-            assert!(!keys.any(|key| UNREAD_KEYS.contains(&key)), "{path}");
+            let is_marked = crate::input::TEMPLATE_MARKERS
+                .iter()
+                .any(|marker| path.contains(marker));
+            assert!(
+                !keys.any(|key| UNREAD_KEYS.contains(&key)) || is_marked && path.contains(".template."),
+                "{path}"
+            );
         }
     }
 }

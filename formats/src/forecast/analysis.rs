@@ -61,6 +61,12 @@ impl DeletionAnalysis {
         self.impacts.iter().any(|impact| Summary::of(impact).loses_data())
     }
 
+    /// Whether something stops working under any of the policies: a workload is left without a ready pod, a Job fails,
+    /// or a workload still refers to a deleted object.
+    pub fn causes_outage(&self) -> bool {
+        self.impacts.iter().any(|impact| !impact.outages.is_empty())
+    }
+
     /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
     /// after operators remove their finalizers.
     pub fn leaves_stuck(&self) -> bool {

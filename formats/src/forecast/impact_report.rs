@@ -1,6 +1,7 @@
 //! The JSON of a forecast: a [`Report`] in which each policy also has a summary, and what follows once operators remove
 //! their finalizers.
 
+use super::outages::outages;
 use super::report::{ForecastReport, ObjectReport, Report, object_reports, policy_report};
 use super::summary::{Summary, assumptions, warnings};
 use crate::json::in_order;
@@ -40,7 +41,7 @@ pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
     summary: Summary,
     /// The objects whose fate is different once operators remove their finalizers.
     if_finalized: O,
-    /// Risks of the deletion, one sentence each.
+    /// What stops working, and other risks of the deletion.
     warnings: Vec<String>,
     /// What the forecast assumes, one sentence each.
     assumptions: Vec<String>,
@@ -62,7 +63,7 @@ impl<'a> ImpactReport<Objects<'a>> {
             forecast: policy_report(&impact.cluster, delete, &impact.forecast, objects),
             summary: Summary::of(impact),
             if_finalized: Objects(&impact.cluster, &impact.if_finalized),
-            warnings: warnings(impact, Lang::En),
+            warnings: [outages(impact, Lang::En), warnings(impact, Lang::En)].concat(),
             assumptions: assumptions(impact, Lang::En),
         }
     }

@@ -3,6 +3,7 @@
 use super::columns::Columns;
 use super::escape::{escape_markdown, sanitize};
 use super::mark::mark;
+use super::outages::{outage_title, outages, stopped_objects};
 use super::report::{cascade_id, refused};
 use super::summary::{Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings};
 use super::tree::{Row, rounded, rows};
@@ -52,7 +53,16 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             .iter()
             .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
-    writer.section(tr!(lang, forecast_warnings), all_warnings(delete, impacts, lang));
+    writer.section(
+        outage_title(lang),
+        by_policy(impacts, lang, &|impact| outages(impact, lang)),
+    );
+    let all_warnings =
+        |impact: &Impact| [request_problems(delete, impact, lang), warnings(impact, lang)].concat();
+    writer.section(
+        tr!(lang, forecast_warnings),
+        by_policy(impacts, lang, &all_warnings),
+    );
     if impacts.len() > 1 {
         writer.comparison(impacts);
     }
@@ -96,11 +106,15 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     writer.text
 }
 
-/// The warnings of every policy. One that does not hold for all policies names those for which it does.
-fn all_warnings(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> impl Iterator<Item = String> {
+/// The sentences of every policy. One that does not hold for all policies names those for which it does.
+fn by_policy(
+    impacts: &[Impact],
+    lang: Lang,
+    sentences: &dyn Fn(&Impact) -> Vec<String>,
+) -> impl Iterator<Item = String> {
     let mut policies: Map<String, Set<&str>> = Map::new();
     for impact in impacts {
-        for warning in [request_problems(delete, impact, lang), warnings(impact, lang)].concat() {
+        for warning in sentences(impact) {
             policies.entry(warning).or_default().insert(policy(impact));
         }
     }
@@ -261,6 +275,12 @@ impl ReportWriter {
             if cells.iter().any(|cell| cell != "0") {
                 add(label.text(self.lang), cells);
             }
+        }
+        if impacts.iter().any(|impact| !impact.outages.is_empty()) {
+            let cells = impacts
+                .iter()
+                .map(|impact| stopped_objects(impact).len().to_string());
+            add(tr!(self.lang, outage_headline), cells.collect());
         }
         add(
             tr!(self.lang, forecast_duration),

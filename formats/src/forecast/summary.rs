@@ -3,10 +3,13 @@
 //! A forecast has two stages: what the built-in controllers do, and what follows once operators remove their
 //! finalizers.
 
+use super::limits::{LimitReport, limit_headline, limit_reports, limit_warnings};
+use super::outages::{OutageReport, outage_headline, outage_reports};
 use crate::reference::{identity_reference, key_reference, reference};
 use crate::text::{Lang, assumption};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Fate, Impact, Verdict};
+use kubeloupe_core::object::ObjectKey;
 use serde::Serialize;
 
 /// The number of names that a line lists; the rest are counted.
@@ -101,16 +104,33 @@ pub struct Summary {
     pub if_finalized: Totals,
     /// Claims whose data may be lost later, or whose volume the dump does not show.
     pub claims_at_risk: Vec<String>,
+    /// The new pods that do not become ready.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    not_ready: Vec<String>,
+    /// What stops working.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    outages: Vec<OutageReport>,
+    /// What can change the outcome, but is not simulated.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    not_simulated: Vec<LimitReport>,
 }
 
 impl Summary {
     /// Summarises both stages.
     pub fn of(impact: &Impact) -> Self {
-        let claims = impact.caveats.iter().filter_map(Caveat::claim_at_risk);
+        let references = |subject: fn(&Caveat) -> Option<ObjectKey>| {
+            let keys: Set<ObjectKey> = impact.caveats.iter().filter_map(subject).collect();
+            keys.iter()
+                .map(|key| key_reference(&impact.cluster, *key))
+                .collect()
+        };
         Summary {
             built_in: Totals::of(impact, &impact.forecast.verdicts),
             if_finalized: Totals::of(impact, &impact.if_finalized),
-            claims_at_risk: claims.map(|key| key_reference(&impact.cluster, key)).collect(),
+            claims_at_risk: references(Caveat::claim_at_risk),
+            not_ready: references(Caveat::unready_pod),
+            outages: outage_reports(impact),
+            not_simulated: limit_reports(impact),
         }
     }
 
@@ -182,6 +202,12 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
                 later = later.to_string()
             ),
         };
+        let count = match summary.not_ready.len() {
+            pods @ 1.. if label == Total::ObjectsCreated => {
+                tr!(lang, outage_created_not_ready, count = count, pods = pods)
+            }
+            _ => count,
+        };
         let names = match label {
             Total::VolumesDestroyed => claims(Verdict::destroys_data),
             Total::VolumesReleased => claims(Verdict::releases_volume),
@@ -199,6 +225,8 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             ),
         );
     }
+    lines.extend(outage_headline(impact, lang));
+    lines.extend(limit_headline(impact, lang));
     lines
 }
 
@@ -218,6 +246,7 @@ pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
         .iter()
         .filter(|caveat| caveat.is_warning())
         .filter_map(|caveat| describe(impact, caveat, lang))
+        .chain(limit_warnings(impact, lang))
         .collect()
 }
 
@@ -280,6 +309,13 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                 Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_dumped, object = object),
                 Concern::VolumeNotReclaimed => tr!(lang, forecast_volume_not_reclaimed, object = object),
                 Concern::Unschedulable => tr!(lang, forecast_unschedulable, object = object),
+                Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),
+                Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
+                Concern::TemplateStalled => tr!(lang, outage_template_stalled, object = object),
+                Concern::VolumeStranded => tr!(lang, outage_volume_stranded, object = object),
+                Concern::OperatorMayDeleteClaim => {
+                    tr!(lang, outage_operator_may_delete_claim, object = object)
+                }
                 Concern::VolumeUnknown => tr!(lang, forecast_volume_unknown, object = object),
                 Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
                 _ => return None,

@@ -34,6 +34,8 @@ pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};
 pub(crate) use kubectl_message::KubectlMessage;
 pub use parser::{YamlParser, use_yaml_parser};
+#[cfg(test)]
+pub(crate) use prune::TEMPLATE_MARKERS;
 pub(crate) use scalar::{
     Bool, BoundedInteger, Excerpt, Integer, LooseBool, LooseInteger, LooseText, OwnedString, Text, Timestamp,
 };

@@ -1,6 +1,10 @@
 //! Empties large collections that are never read, before the YAML parser spends time on them.
 
-/// Replaces the block collection under each of `keys` with `[]` or `{}`. Line numbers stay the same.
+/// Within a pod template, a collection that contains one of these has a field that is read.
+pub(crate) const TEMPLATE_MARKERS: [&str; 4] = ["configMap", "secret", "hostPort", "privileged"];
+
+/// Replaces the block collection under each of `keys` with `[]` or `{}`, except as [`TEMPLATE_MARKERS`] says. Line
+/// numbers stay the same.
 pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut pruned = String::with_capacity(text.len());
     let mut lines = Lines::new(text);
@@ -8,6 +12,8 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut done = 0;
     // The column of the last key whose value starts on a later line.
     let mut parent = 0;
+    // The column of the enclosing `template` key.
+    let mut template = None;
     while let Some(line) = lines.next_if(|_| true) {
         let (column, content) = line.after_dashes();
         let Some(key) = content.strip_suffix(':').filter(|key| is_plain_key(key)) else {
@@ -21,6 +27,9 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
             continue;
         };
         parent = column;
+        template = template
+            .filter(|template| *template < column)
+            .or((key == "template").then_some(column));
         let is_child = |next: &Line<'_>| next.indent > column || next.indent == column && next.is_item();
         let Some(first) = lines.next.filter(|next| keys.contains(&key) && is_child(next)) else {
             continue;
@@ -34,8 +43,12 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         }
         // Stop pruning if a quote is still open. kubectl lets a quoted string continue at any indentation, so the
         // collection may not have ended.
-        if may_end_in_string(&text[line.end..last.end]) {
+        let collection = &text[line.end..last.end];
+        if may_end_in_string(collection) {
             break;
+        }
+        if template.is_some() && TEMPLATE_MARKERS.iter().any(|marker| collection.contains(marker)) {
+            continue;
         }
         pruned.push_str(&text[done..line.end]);
         pruned.push_str(if first.is_item() { " []" } else { " {}" });
@@ -171,6 +184,7 @@ mod tests {
             "a:\n  x:\n  - b: \"c\n  d: e\"\n",
             "a:\n  x:\n  - b: 'c\n  d: e'\n",
             "x:\n  text\n",
+            "template:\n  spec:\n    x:\n    - secretRef: {name: a}\n",
             "x:\ny: 1\n",
             "- x:\n- y\n",
         ] {

@@ -4,6 +4,7 @@ mod implied;
 pub(crate) mod nodes;
 pub(crate) mod obstacles;
 pub(crate) mod simulated_graph;
+mod stalled;
 pub(crate) mod view;
 mod webhooks;
 mod workloads;
@@ -101,6 +102,8 @@ impl Snapshot {
         let mut gaps = Gaps::default();
         if is_snapshot && (config.makes_pods() || config.runs_reconcilers()) {
             gaps = workloads::prepare(&mut cluster, &mut objects, listed, pace).await;
+            gaps.stalled = stalled::stalled_pods(&cluster, &objects);
+            pace.spend(objects.len()).await;
         }
         let mut world = World::new(config, cluster, seed);
         if is_snapshot {

@@ -5,8 +5,8 @@ use super::obstacles::{Obstacle, ObstacleKind, content_error};
 use super::view::{View, items, string};
 use crate::wire::selects;
 use kubeloupe_core::apiserver::HeldRequest;
-use kubeloupe_core::controllers::GroupKind;
 use kubeloupe_core::controllers::kinds::{NAMESPACE, POD, SERVICE};
+use kubeloupe_core::controllers::{GroupKind, rule_matches};
 use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::{Map, Set};
 use serde_json::{Value, json};
@@ -138,28 +138,8 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
 
 /// Whether the API server is certain to call the webhook. CEL match conditions are not evaluated.
 fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
-    let (names, kind) = (&view.cluster.names, view.cluster.kinds.get(object.kind));
-    let has = |list: &Value, expected: &str| {
-        items(list)
-            .iter()
-            .any(|item| ["*", "*/*", expected].contains(&string(item)))
-    };
-    let matches = |rule: &Value| {
-        let mut versions = kind
-            .versions
-            .iter()
-            .filter_map(|version| view.text(version.api_version).rsplit('/').next());
-        has(&rule["operations"], operation)
-            && has(&rule["apiGroups"], view.text(kind.group))
-            && has(&rule["resources"], view.text(kind.resource))
-            && versions.any(|version| has(&rule["apiVersions"], version))
-            && rule["scope"]
-                != if kind.is_namespaced() {
-                    "Cluster"
-                } else {
-                    "Namespaced"
-                }
-    };
+    let names = &view.cluster.names;
+    let matches = |rule: &Value| rule_matches(view.cluster, rule, operation, object.kind);
     let selects_namespace = |selector: &Value| {
         let namespace = if view.is(object, NAMESPACE) {
             object.meta.name
@@ -172,8 +152,7 @@ fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object
                 .named(NAMESPACE, "", view.text(namespace))
                 .is_some_and(|namespace| selects(names, selector, &namespace.meta.labels))
     };
-    view.text(kind.group) != GROUP
-        && items(&webhook["matchConditions"]).is_empty()
+    items(&webhook["matchConditions"]).is_empty()
         && items(&webhook["rules"]).iter().any(matches)
         && selects_namespace(&webhook["namespaceSelector"])
         && selects(names, &webhook["objectSelector"], &object.meta.labels)

@@ -4,7 +4,7 @@
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
-use super::view::{PARSING, fields};
+use super::view::{PARSING, fields, items};
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
@@ -74,10 +74,10 @@ pub(super) async fn prepare(
         // A ReplicaSet that lacks pods is blocked by something that is not simulated, such as a quota.
         let blocked = Some(object.kind) != stateful_set && present < desired.unwrap_or(0);
         let mut complete = !missing && !blocked && spec["template"].is_object();
-        if missing
-            && (spec["template"]["spec"]["volumes"][0].is_object()
-                || spec["volumeClaimTemplates"][0].is_object())
-        {
+        let mut volumes = items(&spec["template"]["spec"]["volumes"]).iter();
+        let is_claim =
+            |volume: &Value| volume["persistentVolumeClaim"].is_object() || volume["ephemeral"].is_object();
+        if missing && (volumes.any(is_claim) || spec["volumeClaimTemplates"][0].is_object()) {
             gaps.missing_pods.insert(object.meta.namespace);
         }
         if Some(object.kind) == replica_set {

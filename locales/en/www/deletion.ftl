@@ -14,6 +14,10 @@ policy_target_gone = { $count ->
 }
 policy_never_ends = never completes
 policy_rejected = rejected
+policy_outages = { $count ->
+    [one] { $count } stops working
+   *[other] { $count } stop working
+}
 policy_volumes_destroyed = { $count ->
     [one] destroys { $count } volume
    *[other] destroys { $count } volumes

@@ -1,7 +1,9 @@
 //! Forecasts and scenarios with all controllers.
 
 mod jobs;
+mod limits;
 mod operators;
+mod outages;
 mod partial_dumps;
 mod recorded;
 mod report;

@@ -61,7 +61,8 @@ for (const [line, code, message] of [
   ["sts/db/redis --fail-on stuck", 0],
   ["sts/db/redis --fail-on data-loss,stuck", 1, /--fail-on data-loss is met/],
   ["sts/db/redis --fail-on stuck --controllers garbagecollector,namespace,kubelet", 1, /--fail-on stuck is met/],
-  ["deploy/store/web --fail-on data-loss,stuck", 0],
+  ["deploy/store/web --fail-on data-loss,stuck,outage", 0],
+  ["cm/store/web-config --fail-on data-loss,outage", 1, /^kubeloupe: the condition --fail-on outage is met.$/m],
   ["sts/db/redis --fail-on dataloss", 2, /Valid values: data-loss, stuck/],
   ["sts/db/redis --controllers gc", 2, /invalid value `gc` for controllers; valid values: .*pvc-protection/],
 ]) {

@@ -70,7 +70,7 @@ pub(super) const JOBS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-fn is_finished(job: &Value) -> bool {
+pub(crate) fn is_finished(job: &Value) -> bool {
     items(&job["status"]["conditions"]).iter().any(|condition| {
         condition["status"] == "True"
             && matches!(
@@ -92,7 +92,7 @@ fn is_held(cx: &mut Sync<'_>, pod: &Object) -> bool {
 }
 
 /// Whether `spec.managedBy` assigns the Job to another controller.
-fn is_external(job: &Value) -> bool {
+pub(crate) fn is_external(job: &Value) -> bool {
     !matches!(
         text(&job["spec"]["managedBy"]),
         "" | "kubernetes.io/job-controller"

@@ -7,16 +7,18 @@ mod binder;
 mod daemon_set;
 mod endpoints;
 mod evidence;
-mod job;
+pub(crate) mod job;
 mod job_cleanup;
 mod job_policy;
 mod matching;
 mod namespace_defaults;
 pub(crate) mod operators;
-pub(super) mod placement;
+pub(crate) mod placement;
 mod pod_gc;
-mod pods;
+pub(crate) mod pods;
+pub(crate) mod references;
 mod replication_controller;
+pub(crate) mod startup;
 pub(crate) mod stateful_set;
 pub(crate) mod volumes;
 
@@ -65,7 +67,10 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     let reads = declarations()
         .flat_map(|one| one.reads)
         .chain(pods::READS)
-        .chain(evidence::READS);
+        .chain(evidence::READS)
+        .chain(references::READS)
+        .chain(startup::READS)
+        .chain(super::limits::READS);
     reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
 }
 
@@ -74,6 +79,7 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
     declarations()
         .flat_map(|one| one.annotations)
         .chain(pods::ANNOTATIONS)
+        .chain(&[super::limits::AUTO_UPDATE])
         .copied()
 }
 

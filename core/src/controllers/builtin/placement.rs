@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// `spec.selector` of a workload or Service, unless it is empty or invalid.
-pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelector> {
+pub(crate) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelector> {
     let fields = cx.fields(object);
     let value = &fields["spec"]["selector"];
     // Kinds of the core group have a plain map of labels.
@@ -23,7 +23,7 @@ pub(super) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelect
 }
 
 /// The selector with the `matchExpressions` of `value` and these `labels`, unless it is empty or invalid.
-pub(super) fn label_selector(cx: &mut Sync<'_>, value: &Value, labels: &Value) -> Option<LabelSelector> {
+pub(crate) fn label_selector(cx: &mut Sync<'_>, value: &Value, labels: &Value) -> Option<LabelSelector> {
     let labels = labels.as_object().into_iter().flatten();
     let labels = labels
         .map(|(key, value)| (cx.name(key), cx.name(text(value))))
@@ -93,7 +93,7 @@ pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Na
 }
 
 /// Whether the node matches a `NodeSelector`. An absent one matches every node.
-pub(super) fn matches_terms(cx: &Sync<'_>, selector: &Value, node: &Object) -> bool {
+pub(crate) fn matches_terms(cx: &Sync<'_>, selector: &Value, node: &Object) -> bool {
     let terms = items(&selector["nodeSelectorTerms"]);
     let term_matches = |term: &Value| {
         items(&term["matchExpressions"])

@@ -3,7 +3,7 @@
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
 use crate::controllers::reconcile::{Sync, text};
-use crate::model::{OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
+use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
 use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
 use alloc::format;
@@ -64,14 +64,14 @@ pub(super) const ANNOTATIONS: &[&str] = &[
     "controller.kubernetes.io/pod-deletion-cost",
 ];
 
-pub(super) fn node(pod: &Object) -> Name {
+pub(crate) fn node(pod: &Object) -> Name {
     match &pod.facts {
         Facts::Pod(facts) => facts.node,
         _ => Name::EMPTY,
     }
 }
 
-pub(super) fn phase(pod: &Object) -> PodPhase {
+pub(crate) fn phase(pod: &Object) -> PodPhase {
     match &pod.facts {
         Facts::Pod(facts) => facts.phase,
         _ => PodPhase::Unknown,
@@ -84,7 +84,7 @@ pub(super) fn has_stopped(pod: &Object) -> bool {
 }
 
 /// Running, not terminating, and not reported as unready.
-pub(super) fn is_healthy(pod: &Object) -> bool {
+pub fn is_healthy(pod: &Object) -> bool {
     let Facts::Pod(facts) = &pod.facts else {
         return false;
     };
@@ -95,6 +95,20 @@ pub(super) fn is_healthy(pod: &Object) -> bool {
     facts.phase == PodPhase::Running
         && !pod.meta.is_deleting()
         && ready.is_none_or(|ready| ready.status == ConditionStatus::True)
+}
+
+/// Whether two pods have controllers of the same kind and name, and the same revision.
+pub fn have_same_template(cluster: &Cluster, left: &Object, right: &Object) -> bool {
+    let template = |pod: &Object| {
+        let revision = pod
+            .meta
+            .labels
+            .iter()
+            .find(|(key, _)| cluster.names.is(*key, REVISION_LABEL));
+        let owner = controller_of(pod).map(|owner| (owner.kind, owner.name));
+        (pod.meta.namespace, owner, revision.copied())
+    };
+    template(left) == template(right)
 }
 
 /// Maps a workload to itself, a dependent to its controller, and an orphaned pod to a key with its namespace and an

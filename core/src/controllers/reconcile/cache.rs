@@ -15,6 +15,9 @@ pub struct Gaps {
     pub missing_pods: Set<Name>,
     /// The kinds of which the snapshot is known to hold every object.
     pub listed: Set<KindId>,
+    /// One pod of each template that has no ready pod for an unknown reason, by the name of its controller.
+    #[doc(hidden)]
+    pub stalled: Map<Name, Vec<Arc<Object>>>,
 }
 
 /// One unit of work: the index of a running reconciler, and the key that it syncs.

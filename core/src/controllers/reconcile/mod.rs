@@ -12,7 +12,7 @@ mod sync;
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub(crate) use sync::{Sync, items, text};
+pub(crate) use sync::{Sync, items, select, text};
 
 use crate::model::Actor;
 use crate::object::{Object, ObjectKey};

@@ -5,7 +5,7 @@ use super::kinds::{
 };
 use super::sync::Plan;
 use super::{Reconciler, Sync};
-use crate::controllers::builtin::{RECONCILERS, operators, placement};
+use crate::controllers::builtin::{RECONCILERS, operators, references, startup};
 use crate::interface::{Context, Controller};
 use crate::job::Pace;
 use crate::model::{Action, Actor, Change, Cluster, Config, Digester, DueReason, Item, WatchEvent};
@@ -38,6 +38,8 @@ pub(crate) struct Reconcilers {
     /// For each queued task, its key in `queue`.
     queued: Map<Task, (Time, u64)>,
     sequence: u64,
+    /// The workloads whose pods admission has refused.
+    refused: Set<ObjectKey>,
     /// Maps the UID of each object that a reconciler wrote to the object that it was syncing.
     pub(crate) causes: Map<Name, Arc<Object>>,
 }
@@ -257,11 +259,32 @@ impl Reconcilers {
         Some((self.running[task.0].0.actor, plan, subject))
     }
 
-    /// Whether the scheduler must leave this pod pending.
-    pub(crate) fn is_unschedulable(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> bool {
+    /// What keeps this pod from becoming ready.
+    pub(crate) fn obstacle(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> Option<startup::Obstacle> {
         let mut view = self.view(0, cx);
-        view.get(pod)
-            .is_some_and(|pod| !placement::is_schedulable(&mut view, pod))
+        let pod = view.get(pod)?;
+        startup::obstacle(&mut view, pod)
+    }
+
+    /// The message with which admission refuses a workload's new pod. A terminating namespace refuses it earlier (NS-4).
+    pub(crate) fn refusal(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
+        let mut view = self.view(0, cx);
+        let owner = view
+            .controller(pod)
+            .filter(|_| !view.is_terminating(pod.meta.namespace))?;
+        let missing = *references::missing_for_admission(&mut view, owner).first()?;
+        let (message, owner) = (references::admission_message(&mut view, missing), owner.key());
+        self.refused.insert(owner);
+        Some(message)
+    }
+
+    /// Syncs the workloads whose pods were refused again.
+    pub(crate) fn retry_refused(&mut self, cx: &mut Context<'_>) {
+        for key in core::mem::take(&mut self.refused).iter() {
+            if let Some(entry) = self.cache.entries.get(key).cloned() {
+                self.store(entry, true, cx);
+            }
+        }
     }
 
     pub(crate) async fn digest(&self, cluster: &Cluster, digester: &mut Digester, pace: &mut Pace) {

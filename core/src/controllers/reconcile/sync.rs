@@ -59,6 +59,25 @@ pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
+/// The values at a dotted path, which passes through arrays.
+pub(crate) fn select<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
+    let mut found = alloc::vec![value];
+    for key in path.split_terminator('.') {
+        for parent in core::mem::take(&mut found) {
+            let elements = parent
+                .as_array()
+                .map_or(core::slice::from_ref(parent), Vec::as_slice);
+            found.extend(
+                elements
+                    .iter()
+                    .filter_map(|element| element.get(key))
+                    .filter(|value| !value.is_null()),
+            );
+        }
+    }
+    found
+}
+
 /// Methods that read the cache.
 impl<'a> Sync<'a> {
     pub(crate) fn text(&self, name: Name) -> &str {
@@ -153,6 +172,23 @@ impl<'a> Sync<'a> {
             Some(entry) => entry.deleted,
             None => self.gaps.is_none().then_some(Time::START),
         }
+    }
+
+    /// Whether the object was deleted, or a snapshot lacks it although it has its kind in that namespace.
+    pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
+        let is_covered = |gaps: &Gaps| {
+            let lists = self.cache.lists.get(&key.kind);
+            let mut keys = lists
+                .and_then(|lists| lists.get(&key.namespace))
+                .into_iter()
+                .flatten();
+            gaps.listed.contains(&key.kind)
+                || keys.any(|key| {
+                    let entry = &self.cache.entries[key];
+                    entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
+                })
+        };
+        self.gone(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
     }
 
     /// Whether the object comes from a snapshot, so that the real controllers have already synced it.
@@ -264,6 +300,21 @@ impl<'a> Sync<'a> {
             .map(|entry| entry.fields)
             .or_else(|| names.fields_name(object.meta.uid))
             .unwrap_or_default();
+        self.parse(json)
+    }
+
+    /// The [`Sync::fields`] that the object had when it was loaded.
+    pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
+        self.parse(
+            self.cluster
+                .names
+                .fields_name(object.meta.uid)
+                .unwrap_or_default(),
+        )
+    }
+
+    fn parse(&mut self, json: Name) -> Arc<Value> {
+        let names = &self.cluster.names;
         let parse = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
         self.parsed.entry(json).or_insert_with(parse).clone()
     }

@@ -9,6 +9,13 @@ import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 import { readManifests, splitTargets } from "./targets.js";
 
+/** The values of `--fail-on`, and the methods of a forecast that test them. */
+const CONDITIONS = new Map<string, "losesData" | "leavesStuck" | "causesOutage">([
+  ["data-loss", "losesData"],
+  ["stuck", "leavesStuck"],
+  ["outage", "causesOutage"],
+]);
+
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({
   name: "forecast",
@@ -24,7 +31,7 @@ export const forecast = (source: SnapshotSource): Command => ({
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
     "all-namespaces": { short: "A", help: tr("option_all_namespaces") },
     cascade: { value: "NAME", choices: ["background", "foreground", "orphan", "default"], help: tr("option_cascade") },
-    "fail-on": { value: "data-loss,stuck", help: tr("option_fail_on") },
+    "fail-on": { value: "data-loss,stuck,outage", help: tr("option_fail_on") },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
     ...source.options,
@@ -42,10 +49,13 @@ export const forecast = (source: SnapshotSource): Command => ({
       throw new Failure(tr("cli_all_with_selector"), tr("cli_remove_all_or_selector"));
     }
     const conditions = given.items("fail-on");
-    const unknown = conditions.find((name) => name !== "data-loss" && name !== "stuck");
-    if (unknown !== undefined) {
-      throw invalidChoice("--fail-on", unknown, ["data-loss", "stuck"]);
-    }
+    const checks = conditions.map((condition) => {
+      const method = CONDITIONS.get(condition);
+      if (method === undefined) {
+        throw invalidChoice("--fail-on", condition, [...CONDITIONS.keys()]);
+      }
+      return { condition, method };
+    });
     const format = outputFormat(given);
     const manifests = files.length === 0 ? undefined : await readManifests(files);
     const { dump, namespace } = await source.open(dumps, given, terminal);
@@ -60,7 +70,7 @@ export const forecast = (source: SnapshotSource): Command => ({
     const { report, met } = await followed(terminal, (call) =>
       dump.withForecast({ ...question, ...call }, (handle) => ({
         report: format === "json" ? handle.jsonInPieces(terminal.jsonPiece) : handle[format](lang),
-        met: conditions.filter((name) => (name === "stuck" ? handle.leavesStuck() : handle.losesData())),
+        met: checks.filter(({ method }) => handle[method]()),
       })),
     ).catch((error: unknown) => {
       // The target may be missing because its resource could not be listed.
@@ -69,7 +79,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       }
       throw error;
     });
-    const failures = met.map((condition) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
+    const failures = met.map(({ condition }) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
     printReport(terminal, format, report, [...dump.remarks, ...failures]);
     return met.length > 0 ? 1 : 0;
   },

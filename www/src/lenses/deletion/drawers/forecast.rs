@@ -7,7 +7,9 @@ use crate::store::{use_forecast, use_stores};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
 use kubeloupe_core::analyse::{Cascade, Fate};
-use kubeloupe_formats::forecast::{Summary, assumptions, headline, warnings};
+use kubeloupe_formats::forecast::{
+    Summary, assumptions, headline, outage_title, outages, stopped_objects, warnings,
+};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -100,6 +102,9 @@ fn policy_card(lang: Lang, cascade: Cascade, outcomes: Option<&Outcomes>, cancel
                     if totals.volumes > 0 {
                         <strong>{tr!(lang, policy_volumes_destroyed, count = totals.volumes)}</strong>
                     }
+                    if !outcomes.impact.outages.is_empty() {
+                        <strong>{tr!(lang, policy_outages, count = stopped_objects(&outcomes.impact).len())}</strong>
+                    }
                     {counts(lang, &totals)}
                     <small>{ending(lang, outcomes, &totals)}</small>
                 </>
@@ -143,7 +148,7 @@ fn ending(lang: Lang, outcomes: &Outcomes, totals: &Totals) -> String {
 fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
     let (impact, catalog) = (&outcomes.impact, &props.source.catalog);
     let (warnings, unrelated) = (warnings(impact, lang), Totals::of(outcomes).unrelated);
-    let summary = Summary::of(impact);
+    let (summary, outages) = (Summary::of(impact), outages(impact, lang));
     let has_released = [&summary.built_in, &summary.if_finalized]
         .iter()
         .any(|totals| !totals.volumes_released.is_empty());
@@ -168,6 +173,13 @@ fn report(lang: Lang, props: &Props, outcomes: &Outcomes) -> Html {
         <>
             if let Some((label, value)) = released {
                 <p class="callout"><b>{label}</b>{" "}{value}<small>{tr!(lang, forecast_released)}</small></p>
+            }
+            if !outages.is_empty() {
+                <h3>{outage_title(lang)}</h3>
+                {limited_list(lang, "warnings outages", outages.len(), NAMED, &|index| html! { <p class="callout deleted">{&outages[index]}</p> })}
+                if !warnings.is_empty() {
+                    <h3>{tr!(lang, forecast_warnings)}</h3>
+                }
             }
             {limited_list(lang, "warnings", warnings.len(), NAMED, &|index| html! { <p class="callout stuck">{&warnings[index]}</p> })}
             <p class="hint">

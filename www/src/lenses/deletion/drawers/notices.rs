@@ -4,33 +4,40 @@ use crate::cluster::Outcomes;
 use crate::components::MissingInput;
 use crate::store::{use_cluster, use_forecast};
 use crate::ui::use_lang;
-use kubeloupe_formats::forecast::{Summary, headline, warnings};
+use kubeloupe_formats::forecast::{Summary, headline, limit_headline, outage_headline, warnings};
 use kubeloupe_formats::text::Lang;
 use yew::prelude::*;
 
 /// The row has room for more names than the headline lists.
 const NAMED_CLAIMS: usize = 6;
 
-/// Data loss, the forecast's warnings and incomplete input, which stay visible while the drawers are closed.
+/// Data loss, outages, the forecast's limits and warnings, and incomplete input, which stay visible while the drawers are closed.
 #[component]
 pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
     let (lang, cluster, forecast, spoiler) = (use_lang(), use_cluster(), use_forecast(), use_spoiler());
     let notices = use_memo((forecast.outcomes().cloned(), lang), |(outcomes, lang)| {
         outcomes
             .as_ref()
-            .map(|outcomes| (data_loss(outcomes, *lang), warnings(&outcomes.impact, *lang)))
+            .map(|outcomes| {
+                let (impact, mut harm) = (&outcomes.impact, data_loss(outcomes, *lang));
+                harm.extend(outage_headline(impact, *lang));
+                (harm, limit_headline(impact, *lang), warnings(impact, *lang))
+            })
             .unwrap_or_default()
     });
-    let (data_loss, warnings) = &*notices;
+    let (harm, limits, warnings) = &*notices;
     html! {
         <div class="notices">
-            if !data_loss.is_empty() {
+            if !harm.is_empty() {
                 <p class={classes!("data-loss", spoiler)} role="status">
-                    for (label, value) in data_loss { <span><b>{*label}</b>{" "}{value}</span> }
+                    for (label, value) in harm { <span><b>{*label}</b>{" "}{value}</span> }
                 </p>
             }
             if let Some(first) = warnings.first() {
                 <button type="button" class={classes!("forecast-warning", spoiler)} aria-haspopup="dialog" onclick={on_open.reform(|_| Some(DrawerKind::Forecast))}>
+                    if let Some((label, names)) = limits {
+                        <span class="limits"><b>{*label}</b>{" "}{names}</span>
+                    }
                     <b>{tr!(lang, forecast_warning_count, count = warnings.len())}</b>{" "}{first}
                 </button>
             }

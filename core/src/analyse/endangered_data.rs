@@ -1,0 +1,76 @@
+//! Finds the claims whose data may be lost although their volumes are not deleted.
+
+use super::Concern;
+use crate::Set;
+use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
+use crate::controllers::limits::Changes;
+use crate::controllers::operators::is_operator_finalizer;
+use crate::controllers::{Sync, placement, pods, select, startup, text, volumes};
+use crate::object::{Name, Object, ObjectKey};
+use alloc::vec::Vec;
+
+pub(super) fn add_endangered_claims(
+    cx: &mut Sync<'_>,
+    changes: &Changes<'_>,
+    concerns: &mut Set<(Concern, ObjectKey)>,
+) {
+    let nodes = changes
+        .removed
+        .iter()
+        .copied()
+        .filter(|object| cx.is(object.kind, NODE));
+    let nodes: Vec<&Object> = nodes.collect();
+    if !nodes.is_empty() {
+        for volume in cx.list(VOLUME, None) {
+            concerns.extend(stranded_claim(cx, volume, &nodes).map(|claim| (Concern::VolumeStranded, claim)));
+        }
+    }
+    // Some operators delete their claims in a finalizer instead of owning them, and name the finalizer after that.
+    let deletes_claims = |object: &&&Object| {
+        let mut finalizers = object.meta.finalizers.iter().map(|finalizer| cx.text(*finalizer));
+        cx.cluster.kinds.get(object.kind).custom
+            && finalizers.any(|finalizer| finalizer.contains("pvc") && is_operator_finalizer(finalizer))
+    };
+    let operated = changes.removed.iter().filter(deletes_claims);
+    let operated: Set<Name> = operated.map(|object| object.meta.namespace).collect();
+    if nodes.is_empty() && operated.is_empty() {
+        return;
+    }
+    for pod in &changes.deleted {
+        for mount in volumes::mounts(cx, pod) {
+            let Some(claim) = cx.active(mount.claim).filter(|claim| cx.is_from_snapshot(claim)) else {
+                continue;
+            };
+            let spec = startup::volume_of(cx, claim)
+                .map(|volume| cx.fields(volume))
+                .unwrap_or_default();
+            let spec = &spec["spec"];
+            if spec["hostPath"].is_object() && nodes.iter().any(|node| node.meta.name == pods::node(pod)) {
+                concerns.insert((Concern::VolumeStranded, mount.claim));
+            }
+            if operated.contains(&pod.meta.namespace) && spec["persistentVolumeReclaimPolicy"] != "Retain" {
+                concerns.insert((Concern::OperatorMayDeleteClaim, mount.claim));
+            }
+        }
+    }
+}
+
+/// The volume's claim, if its data is on one of the removed `nodes` and no other node can reach it. A volume that is
+/// tied only to a zone or region is network storage, which outlives its nodes.
+fn stranded_claim(cx: &mut Sync<'_>, volume: &Object, nodes: &[&Object]) -> Option<ObjectKey> {
+    let fields = cx.fields(volume);
+    let selector = startup::node_affinity(&fields);
+    let terms = selector.get("nodeSelectorTerms")?;
+    let is_zonal = |key: &&serde_json::Value| text(key).ends_with("zone") || text(key).ends_with("region");
+    let is_network_storage = !fields["spec"]["local"].is_object()
+        && select(terms, "matchFields").is_empty()
+        && select(terms, "matchExpressions.key").iter().all(is_zonal);
+    let matches = |node: &Object| placement::matches_terms(cx, selector, node);
+    let is_stranded = !is_network_storage
+        && nodes.iter().copied().any(matches)
+        && !cx
+            .list(NODE, None)
+            .any(|node| !node.meta.is_deleting() && matches(node));
+    cx.referenced(CLAIM, &fields["spec"]["claimRef"])
+        .filter(|_| is_stranded)
+}

@@ -1,0 +1,143 @@
+//! Finds what stops working after a deletion.
+
+use crate::Set;
+use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET};
+use crate::controllers::limits::{Changes, workload_of};
+use crate::controllers::references::{self, Need, WORKLOADS};
+use crate::controllers::{ControllerSet, Sync, items, job, pods, text};
+use crate::object::{Name, Object, ObjectKey};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+/// An object that a deletion leaves in place, but not working.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Outage {
+    /// A workload, or a claim that refers to a StorageClass.
+    pub object: ObjectKey,
+    /// What fails, in reports and messages.
+    pub reason: &'static str,
+    /// The object that it refers to, if that is the cause.
+    pub missing: Option<ObjectKey>,
+    /// Whether `missing` is deleted, as opposed to absent from the snapshot.
+    pub is_deleted: bool,
+}
+
+impl Outage {
+    fn new(object: ObjectKey, reason: &'static str) -> Self {
+        Outage {
+            object,
+            reason,
+            missing: None,
+            is_deleted: false,
+        }
+    }
+
+    fn of_reference(object: ObjectKey, need: Need, missing: ObjectKey, is_deleted: bool) -> Self {
+        let reason = match need {
+            Need::Admission => "pods-refused",
+            Need::Scheduling => "pods-unschedulable",
+            Need::Startup => "pods-cannot-start",
+            Need::ImagePull => "image-pull",
+            Need::Provisioning => "no-provisioning",
+            Need::Dns => "no-dns",
+        };
+        Outage {
+            object,
+            reason,
+            missing: Some(missing),
+            is_deleted,
+        }
+    }
+}
+
+/// The outages at the end of a run with these `controllers`.
+pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: ControllerSet) -> Vec<Outage> {
+    let mut outages = Vec::new();
+    // The namespaces whose pods were listed, and their workloads that have a ready pod.
+    let (mut listed, mut serving) = (Set::default(), Set::default());
+    for (&key, workload) in changes.disrupted.iter() {
+        if cx.is(key.kind, JOB) {
+            let (before, after) = (cx.initial_fields(workload.object), cx.fields(workload.object));
+            let loses_index = before["status"]["failedIndexes"] != after["status"]["failedIndexes"];
+            if loses_index || has_failed(&after) && !has_failed(&before) {
+                outages.push(Outage::new(key, "job-fails"));
+            }
+        } else if workload.loses_ready_pod && !workload.is_incomplete && is_simulated(cx, key, controllers) {
+            if listed.insert(key.namespace) {
+                let ready = cx
+                    .list(POD, Some(key.namespace))
+                    .filter(|pod| pods::is_healthy(pod));
+                serving.extend(ready.filter_map(|pod| workload_of(cx, pod)));
+            }
+            if !serving.contains(&key) && cx.fields(workload.object)["spec"]["replicas"] != 0 {
+                outages.push(Outage::new(key, "no-ready-pod"));
+            }
+        }
+        if makes_pods(cx, workload.object) {
+            let missing = references::missing_for_admission(cx, workload.object).into_iter();
+            let never_dumped = missing.filter(|missing| cx.last_known(*missing).is_none());
+            outages.extend(
+                never_dumped.map(|missing| Outage::of_reference(key, Need::Admission, missing, false)),
+            );
+        }
+    }
+    add_broken_references(cx, changes, &mut outages);
+    outages
+}
+
+fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut Vec<Outage>) {
+    let referable = changes
+        .removed
+        .iter()
+        .filter(|object| references::can_be_referenced(cx, object));
+    let removed: Set<ObjectKey> = referable.map(|object| object.key()).collect();
+    let mut namespaces: Set<Name> = removed.iter().map(|key| key.namespace).collect();
+    if namespaces.contains(&Name::EMPTY) {
+        namespaces.retain(|namespace| *namespace == Name::EMPTY);
+    }
+    for &namespace in namespaces.iter() {
+        for kind in WORKLOADS.into_iter().chain([CLAIM]) {
+            for object in cx.list(kind, Some(namespace).filter(|name| *name != Name::EMPTY)) {
+                if !makes_pods(cx, object) {
+                    continue;
+                }
+                let first = outages.len();
+                for (missing, need) in references::required(cx, object, None) {
+                    let outage = Outage::of_reference(object.key(), need, missing, true);
+                    if removed.contains(&missing) && !outages[first..].contains(&outage) {
+                        outages.push(outage);
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Whether the object's references are in use. Those of a Deployment's ReplicaSets count as the Deployment's.
+fn makes_pods(cx: &mut Sync<'_>, object: &Object) -> bool {
+    let deployment = cx
+        .self_or_controller(object, DEPLOYMENT)
+        .filter(|_| cx.is(object.kind, REPLICA_SET));
+    cx.active(object.key()).is_some()
+        && !cx.is_terminating(object.meta.namespace)
+        && deployment
+            .and_then(|key| cx.get(key))
+            .is_none_or(|owner| cx.fields(owner)["spec"].is_null())
+        && !(cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object)))
+}
+
+/// Whether the controllers that replace the workload's pods run. A controller is named after its kind.
+fn is_simulated(cx: &Sync<'_>, workload: ObjectKey, controllers: ControllerSet) -> bool {
+    let kind = cx.text(cx.cluster.kinds.get(workload.kind).kind);
+    controllers.names().any(|name| name.eq_ignore_ascii_case(kind))
+        && (!cx.is(workload.kind, DEPLOYMENT) || controllers.contains("replicaset"))
+        && controllers.contains("kubelet")
+}
+
+fn has_failed(job: &Value) -> bool {
+    items(&job["status"]["conditions"]).iter().any(|condition| {
+        condition["status"] == "True" && matches!(text(&condition["type"]), "Failed" | "FailureTarget")
+    })
+}

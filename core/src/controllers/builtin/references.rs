@@ -1,0 +1,169 @@
+//! The objects that a workload refers to by name, and what fails without them.
+
+use crate::controllers::reconcile::{Sync, kinds::*, select};
+use crate::object::{Name, Object, ObjectKey};
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+const CONFIG_MAP: GroupKind = ("", "ConfigMap");
+const SECRET: GroupKind = ("", "Secret");
+const CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
+pub(crate) const PRIORITY_CLASS: GroupKind = ("scheduling.k8s.io", "PriorityClass");
+
+/// The kinds that have a pod template.
+pub(crate) const WORKLOADS: [GroupKind; 7] = [
+    DEPLOYMENT,
+    REPLICA_SET,
+    STATEFUL_SET,
+    DAEMON_SET,
+    REPLICATION_CONTROLLER,
+    JOB,
+    ("batch", "CronJob"),
+];
+
+/// What a workload needs a referenced object for.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Need {
+    /// Upstream: `Admit` in the ServiceAccount, Priority and RuntimeClass admission plugins.
+    Admission,
+    /// Upstream: `PreFilter` in the scheduler's VolumeBinding and DynamicResources plugins.
+    Scheduling,
+    /// Upstream: `makeEnvironmentVariables` in the kubelet, and `SetUpAt` in its volume plugins.
+    Startup,
+    /// Upstream: `getPullSecretsForPod` in the kubelet, which tries the pull without a missing Secret.
+    ImagePull,
+    /// Upstream: `provisionClaim` in `volume/persistentvolume`, and the PersistentVolumeClaimResize admission plugin.
+    Provisioning,
+    /// The DNS names of a StatefulSet's pods.
+    Dns,
+}
+
+/// The referenced kind, what it is needed for, the path of the mapping that has the reference, and the key of the name.
+type Reference = (GroupKind, Need, &'static str, &'static str);
+
+/// Declares the references of a pod spec, and the fields that are read for them.
+macro_rules! pod_references {
+    ($($kind:expr, $need:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
+        const POD_REFERENCES: &[Reference] = &[$(($kind, Need::$need, $path, $name)),*];
+        const TEMPLATE: &[&str] = &[$(
+            concat!("spec.template.spec.", $path, $name),
+            $(concat!("spec.template.spec.", $path, $optional),)?
+        )*];
+        const JOB_TEMPLATE: &[&str] = &[$(
+            concat!("spec.jobTemplate.spec.template.spec.", $path, $name),
+            $(concat!("spec.jobTemplate.spec.template.spec.", $path, $optional),)?
+        )*];
+    };
+}
+
+pod_references! {
+    SERVICE_ACCOUNT, Admission, "", "serviceAccountName";
+    PRIORITY_CLASS, Admission, "", "priorityClassName";
+    ("node.k8s.io", "RuntimeClass"), Admission, "", "runtimeClassName";
+    CLAIM, Scheduling, "volumes.persistentVolumeClaim.", "claimName";
+    ("resource.k8s.io", "ResourceClaim"), Scheduling, "resourceClaims.", "resourceClaimName";
+    ("resource.k8s.io", "ResourceClaimTemplate"), Scheduling, "resourceClaims.", "resourceClaimTemplateName";
+    CONFIG_MAP, Startup, "volumes.configMap.", "name", "optional";
+    SECRET, Startup, "volumes.secret.", "secretName", "optional";
+    CONFIG_MAP, Startup, "volumes.projected.sources.configMap.", "name", "optional";
+    SECRET, Startup, "volumes.projected.sources.secret.", "name", "optional";
+    CONFIG_MAP, Startup, "containers.envFrom.configMapRef.", "name", "optional";
+    SECRET, Startup, "containers.envFrom.secretRef.", "name", "optional";
+    CONFIG_MAP, Startup, "containers.env.valueFrom.configMapKeyRef.", "name", "optional";
+    SECRET, Startup, "containers.env.valueFrom.secretKeyRef.", "name", "optional";
+    CONFIG_MAP, Startup, "initContainers.envFrom.configMapRef.", "name", "optional";
+    SECRET, Startup, "initContainers.envFrom.secretRef.", "name", "optional";
+    CONFIG_MAP, Startup, "initContainers.env.valueFrom.configMapKeyRef.", "name", "optional";
+    SECRET, Startup, "initContainers.env.valueFrom.secretKeyRef.", "name", "optional";
+    SECRET, ImagePull, "imagePullSecrets.", "name";
+    CLASS, Provisioning, "volumes.ephemeral.volumeClaimTemplate.spec.", "storageClassName";
+}
+
+/// The references in the spec of a StatefulSet or a claim.
+const SPEC_REFERENCES: &[Reference] = &[
+    (SERVICE, Need::Dns, "", "serviceName"),
+    (CLASS, Need::Provisioning, "", "storageClassName"),
+    (
+        CLASS,
+        Need::Provisioning,
+        "volumeClaimTemplates.spec.",
+        "storageClassName",
+    ),
+];
+
+pub(super) const READS: &[(GroupKind, &[&str])] = &[
+    (DEPLOYMENT, TEMPLATE),
+    (REPLICA_SET, TEMPLATE),
+    (STATEFUL_SET, TEMPLATE),
+    (STATEFUL_SET, &["spec.serviceName"]),
+    (DAEMON_SET, TEMPLATE),
+    (REPLICATION_CONTROLLER, TEMPLATE),
+    (JOB, TEMPLATE),
+    (("batch", "CronJob"), JOB_TEMPLATE),
+];
+
+/// Whether a workload can refer to an object of this kind.
+pub(crate) fn can_be_referenced(cx: &Sync<'_>, object: &Object) -> bool {
+    let mut references = POD_REFERENCES.iter().chain(SPEC_REFERENCES);
+    references.any(|(kind, ..)| cx.is(object.kind, *kind))
+}
+
+/// The objects that a workload, a new pod or a claim requires: all of them, or those for one need.
+pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -> Vec<(ObjectKey, Need)> {
+    let fields = cx.fields(object);
+    let spec = &fields["spec"];
+    let template = spec
+        .get("jobTemplate")
+        .map_or(spec, |job| &job["spec"])
+        .get("template");
+    let pod_spec = template.map_or(spec, |template| &template["spec"]);
+    let mut found = Vec::new();
+    for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
+        for &(kind, need, path, key) in references {
+            if only.is_some_and(|only| only != need) {
+                continue;
+            }
+            let holders = select(spec, path).into_iter();
+            for reference in holders.flat_map(|holder| {
+                holder
+                    .as_array()
+                    .map_or(core::slice::from_ref(holder), Vec::as_slice)
+            }) {
+                // The `default` ServiceAccount is re-created at once.
+                let name = reference.get(key).and_then(Value::as_str).filter(|name| {
+                    !name.is_empty()
+                        && reference["optional"] != true
+                        && (kind, *name) != (SERVICE_ACCOUNT, "default")
+                });
+                let key = name.and_then(|name| cx.named(kind, object.meta.namespace, name));
+                found.extend(key.map(|key| (key, need)));
+            }
+        }
+    }
+    found
+}
+
+/// The missing objects because of which the API server refuses the workload's new pods.
+pub(crate) fn missing_for_admission(cx: &mut Sync<'_>, workload: &Object) -> Vec<ObjectKey> {
+    let required = required(cx, workload, Some(Need::Admission)).into_iter();
+    let keys = required.map(|(key, _)| key);
+    // Every cluster has the system PriorityClasses, and no other class may have their prefix.
+    let is_built_in =
+        |key: &ObjectKey| cx.is(key.kind, PRIORITY_CLASS) && cx.text(key.name).starts_with("system-");
+    keys.filter(|key| cx.is_absent(*key) && !is_built_in(key))
+        .collect()
+}
+
+/// The API server's message for a pod that refers to this missing object.
+pub(crate) fn admission_message(cx: &mut Sync<'_>, missing: ObjectKey) -> Name {
+    let (namespace, name) = (cx.text(missing.namespace), cx.text(missing.name));
+    let cause = if cx.is(missing.kind, SERVICE_ACCOUNT) {
+        format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found")
+    } else if cx.is(missing.kind, PRIORITY_CLASS) {
+        format!("no PriorityClass with name {name} was found")
+    } else {
+        format!("pod rejected: RuntimeClass \"{name}\" not found")
+    };
+    cx.name(&format!("pods is forbidden: {cause}"))
+}

@@ -1,0 +1,211 @@
+//! Checks for admission control that may refuse a deletion or a replacement pod.
+
+use super::{Changes, Disruption};
+use crate::controllers::reconcile::{Sync, items, kinds::*, select, text};
+use crate::controllers::{placement, pods};
+use crate::hash::Quantity;
+use crate::model::Cluster;
+use crate::object::{KindId, Name, Object};
+use serde_json::Value;
+
+const GROUP: &str = "admissionregistration.k8s.io";
+const VALIDATING: GroupKind = (GROUP, "ValidatingWebhookConfiguration");
+const MUTATING: GroupKind = (GROUP, "MutatingWebhookConfiguration");
+pub(super) const WEBHOOK_KINDS: &[GroupKind] = &[VALIDATING, MUTATING];
+pub(super) const KINDS_WITH_BACKEND: &[GroupKind] = &[VALIDATING, MUTATING, CRD];
+pub(super) const POLICY: GroupKind = (GROUP, "ValidatingAdmissionPolicy");
+pub(super) const BINDING: GroupKind = (GROUP, "ValidatingAdmissionPolicyBinding");
+pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
+
+/// Whether a rule of a webhook or an admission policy matches an operation on a kind.
+#[doc(hidden)]
+pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: KindId) -> bool {
+    let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
+    let has = |list: &str, expected: &str| {
+        let mut values = items(&rule[list]).iter();
+        values.any(|value| ["*", "*/*", expected].contains(&text(value)))
+    };
+    let versions = kind.versions.iter();
+    let mut versions = versions.filter_map(|version| names.text(version.api_version).rsplit('/').next());
+    has("operations", operation)
+        && has("apiGroups", names.text(kind.group))
+        && has("resources", names.text(kind.resource))
+        && versions.any(|version| has("apiVersions", version))
+        && rule["scope"]
+            != if kind.is_namespaced() {
+                "Cluster"
+            } else {
+                "Namespaced"
+            }
+        && names.text(kind.group) != GROUP
+}
+
+/// Whether a webhook is asked about a deletion, fails the removal of a finalizer, or may refuse a new pod.
+pub(super) fn webhook_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, configuration: &Object) -> bool {
+    let fields = cx.fields(configuration);
+    let validates = cx.is(configuration.kind, VALIDATING);
+    items(&fields["webhooks"]).iter().any(|webhook| {
+        let rules = &webhook["rules"];
+        let intercepts = |cx: &mut Sync<'_>, operation, object: &Object| {
+            any_rule_matches(cx, rules, operation, object) && selects(cx, webhook, object)
+        };
+        // Look at the backend last, because that lists the pods of its namespace.
+        let mut failure = None;
+        let mut fails = |cx: &mut Sync<'_>| {
+            *failure.get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_down(cx, webhook))
+        };
+        changes.deleted.iter().any(|object| {
+            intercepts(cx, "DELETE", object)
+                || !object.meta.finalizers.is_empty() && intercepts(cx, "UPDATE", object) && fails(cx)
+        }) || changes.disrupted.values().any(|workload| {
+            workload
+                .replacement
+                .is_some_and(|pod| intercepts(cx, "CREATE", pod))
+                && (validates && workload.predates(configuration) || fails(cx))
+        })
+    })
+}
+
+/// Whether the deletion removes the Service, or the last ready pod, of an admission or conversion webhook.
+pub(super) fn loses_backend(cx: &mut Sync<'_>, changes: &Changes<'_>, object: &Object) -> bool {
+    let fields = cx.fields(object);
+    let mut webhooks = items(&fields["webhooks"])
+        .iter()
+        .chain(fields["spec"]["conversion"].get("webhook"));
+    webhooks.any(|webhook| {
+        let key = cx.referenced(SERVICE, &webhook["clientConfig"]["service"]);
+        let Some(service) = key.and_then(|key| cx.last_known(key)) else {
+            return false;
+        };
+        let selector = placement::selector(cx, service);
+        let serves = |object: &&Object| {
+            object.key() == service.key()
+                || object.meta.namespace == service.meta.namespace
+                    && pods::is_healthy(object)
+                    && selector
+                        .as_ref()
+                        .is_some_and(|selector| selector.matches(&object.meta.labels))
+        };
+        webhook["failurePolicy"] != "Ignore" && changes.deleted.iter().any(serves) && is_down(cx, webhook)
+    })
+}
+
+/// Whether a binding denies requests, and its policy matches a deletion or is newer than a replaced pod.
+pub(super) fn policy_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, binding: &Object) -> bool {
+    let spec = &cx.fields(binding)["spec"];
+    let policy = cx.named(POLICY, Name::EMPTY, text(&spec["policyName"]));
+    let denies = items(&spec["validationActions"])
+        .iter()
+        .any(|action| action == "Deny");
+    let Some(policy) = policy.and_then(|key| cx.get(key)).filter(|_| denies) else {
+        return false;
+    };
+    let (constraints, resources) = (
+        &cx.fields(policy)["spec"]["matchConstraints"],
+        &spec["matchResources"],
+    );
+    let mut matches = |operation, object: &Object| {
+        [constraints, resources].iter().all(|matcher| {
+            let rules = &matcher["resourceRules"];
+            (items(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
+                && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
+                && selects(cx, matcher, object)
+        })
+    };
+    changes.deleted.iter().any(|object| matches("DELETE", object))
+        || changes.disrupted.values().any(|workload| {
+            workload.predates(binding) && workload.replacement.is_some_and(|pod| matches("CREATE", pod))
+        })
+}
+
+/// Whether a quota on pods or claims is used up, or newer than a replaced pod.
+pub(super) fn quota_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
+    changes.replacing_in(quota.meta.namespace).any(|workload| {
+        let status = &cx.fields(quota)["status"];
+        let quantity = |value: &Value| Quantity::parse(text(value)).ok();
+        let mut limits = status["hard"].as_object().into_iter().flatten();
+        limits.any(|(resource, hard)| {
+            let parts = [
+                "pods",
+                "cpu",
+                "memory",
+                "storage",
+                "requests.",
+                "persistentvolumeclaims",
+            ];
+            let amounts = quantity(&status["used"][resource]).zip(quantity(hard));
+            parts.iter().any(|part| resource.contains(part))
+                && (workload.predates(quota)
+                    || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
+        })
+    })
+}
+
+/// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
+/// Pods that existed before the label was set keep running.
+pub(super) fn may_violate_pod_security(cx: &mut Sync<'_>, workload: &Disruption<'_>) -> bool {
+    let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
+    let has = |path| select(spec, path).into_iter().any(|value| value != false);
+    let privileges = [
+        "hostIPC",
+        "hostNetwork",
+        "hostPID",
+        "volumes.hostPath",
+        "containers.ports.hostPort",
+        "containers.securityContext.privileged",
+    ];
+    let namespace = namespace_of(cx, workload.object);
+    match namespace.and_then(|namespace| cx.label(namespace, "pod-security.kubernetes.io/enforce")) {
+        Some("restricted") if !has("securityContext.runAsNonRoot") => true,
+        Some("restricted" | "baseline") => privileges.into_iter().any(has),
+        _ => false,
+    }
+}
+
+fn any_rule_matches(cx: &Sync<'_>, rules: &Value, operation: &str, object: &Object) -> bool {
+    items(rules).iter().any(|rule| {
+        let names = items(&rule["resourceNames"]);
+        rule_matches(cx.cluster, rule, operation, object.kind)
+            && (names.is_empty() || names.iter().any(|name| name == cx.text(object.meta.name)))
+    })
+}
+
+/// Evaluates the `namespaceSelector` and `objectSelector` of `matcher`. A Namespace that is not in the snapshot matches.
+fn selects(cx: &mut Sync<'_>, matcher: &Value, object: &Object) -> bool {
+    let subjects = [
+        ("namespaceSelector", namespace_of(cx, object)),
+        ("objectSelector", Some(object)),
+    ];
+    subjects.into_iter().all(|(key, subject)| {
+        let selector = placement::label_selector(cx, &matcher[key], &matcher[key]["matchLabels"]);
+        subject
+            .zip(selector)
+            .is_none_or(|(subject, selector)| selector.matches(&subject.meta.labels))
+    })
+}
+
+/// The Namespace of an object, or the object if it is one.
+fn namespace_of<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
+    let name = if cx.is(object.kind, NAMESPACE) {
+        object.meta.name
+    } else {
+        object.meta.namespace
+    };
+    let namespace = cx.last_known(cx.key(NAMESPACE, Name::EMPTY, name)?)?;
+    (!cx.gaps?.assumed.contains(&namespace.meta.uid)).then_some(namespace)
+}
+
+/// Whether the snapshot shows that a webhook's Service is gone or has no ready pod.
+fn is_down(cx: &mut Sync<'_>, webhook: &Value) -> bool {
+    let Some(key) = cx.referenced(SERVICE, &webhook["clientConfig"]["service"]) else {
+        return false;
+    };
+    let Some(service) = cx.get(key) else {
+        return cx.is_absent(key);
+    };
+    placement::selector(cx, service).is_some_and(|selector| {
+        let mut pods = cx.list(POD, Some(key.namespace));
+        cx.list_ever(POD, Some(key.namespace)).next().is_some()
+            && !pods.any(|pod| pods::is_healthy(pod) && selector.matches(&pod.meta.labels))
+    })
+}

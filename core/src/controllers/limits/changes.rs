@@ -1,0 +1,119 @@
+//! Indexes what a deletion did, so that checks look only at the objects that it touched.
+
+use crate::controllers::pods;
+use crate::controllers::reconcile::{Sync, kinds::*};
+use crate::object::{Facts, Name, Object, ObjectKey};
+use crate::{Map, Set};
+use alloc::vec::Vec;
+
+/// The objects that a deletion touched.
+#[derive(Default)]
+pub(crate) struct Changes<'a> {
+    pub(crate) targets: &'a [ObjectKey],
+    /// The initial state of each object that is deleted or terminating.
+    pub(crate) deleted: Vec<&'a Object>,
+    /// Those of `deleted` that are not re-created under the same name.
+    pub(crate) removed: Vec<&'a Object>,
+    /// The workloads that remain and lose a pod.
+    pub(crate) disrupted: Map<ObjectKey, Disruption<'a>>,
+}
+
+/// A workload that remains and loses pods.
+pub(crate) struct Disruption<'a> {
+    pub(crate) object: &'a Object,
+    /// The oldest of the lost pods.
+    pub(crate) oldest: &'a Object,
+    /// A lost pod whose node is gone.
+    pub(crate) displaced: Option<&'a Object>,
+    /// One of the new pods.
+    pub(crate) replacement: Option<&'a Object>,
+    pub(crate) loses_ready_pod: bool,
+    /// Whether the snapshot lacks what is needed to simulate its controller.
+    pub(crate) is_incomplete: bool,
+}
+
+impl<'a> Changes<'a> {
+    /// Indexes the objects that the deletion of `targets` deletes and creates. `cx` has the final state.
+    pub(crate) fn new<'s: 'a>(
+        cx: &Sync<'s>,
+        targets: &'a [ObjectKey],
+        deleted: &mut dyn Iterator<Item = &'a Object>,
+        created: &mut dyn Iterator<Item = &'a Object>,
+    ) -> Self {
+        let mut changes = Changes {
+            targets,
+            ..Changes::default()
+        };
+        let mut seen = Set::default();
+        for object in deleted.filter(|object| seen.insert(object.meta.uid)) {
+            changes.deleted.push(object);
+            changes
+                .removed
+                .extend(cx.active(object.key()).is_none().then_some(object));
+            changes.add_lost_pod(cx, object);
+        }
+        for pod in created {
+            if let Some(workload) = workload_of(cx, pod).and_then(|key| changes.disrupted.get_mut(&key)) {
+                workload.replacement = Some(pod);
+            }
+        }
+        changes
+    }
+
+    /// The workloads of a namespace that get a new pod, or would if they were simulated.
+    pub(super) fn replacing_in(&self, namespace: Name) -> impl Iterator<Item = &Disruption<'a>> {
+        self.disrupted.values().filter(move |workload| {
+            workload.object.meta.namespace == namespace
+                && (workload.replacement.is_some() || workload.is_incomplete)
+        })
+    }
+
+    fn add_lost_pod<'s: 'a>(&mut self, cx: &Sync<'s>, pod: &'a Object) -> Option<()> {
+        let key = workload_of(cx, pod).filter(|_| !pods::phase(pod).is_finished())?;
+        // A Job that fails can be deleted as a result, by its TTL or its CronJob.
+        let object = if cx.is(key.kind, JOB) {
+            cx.last_known(key)
+        } else {
+            cx.active(key)
+        };
+        let object = object.filter(|_| !cx.is_terminating(key.namespace))?;
+        let workload = self.disrupted.entry(key).or_insert(Disruption {
+            object,
+            oldest: pod,
+            displaced: None,
+            replacement: None,
+            loses_ready_pod: false,
+            is_incomplete: !object.meta.is_deleting()
+                && cx.get(key).is_some()
+                && cx.gaps?.incomplete.contains(&object.meta.uid),
+        });
+        if pod.meta.creation_timestamp < workload.oldest.meta.creation_timestamp {
+            workload.oldest = pod;
+        }
+        workload.loses_ready_pod |= pods::is_healthy(pod);
+        cx.gone(cx.key(NODE, Name::EMPTY, pods::node(pod))?)?;
+        workload.displaced = Some(pod);
+        Some(())
+    }
+}
+
+impl Disruption<'_> {
+    /// Whether a lost pod is older than `policy`, which therefore never admitted it.
+    pub(super) fn predates(&self, policy: &Object) -> bool {
+        let created = self.oldest.meta.creation_timestamp;
+        created.is_some() && created < policy.meta.creation_timestamp
+    }
+}
+
+/// The workload that controls a pod. For the pod of a Deployment's ReplicaSet, that is the Deployment.
+pub(crate) fn workload_of(cx: &Sync<'_>, pod: &Object) -> Option<ObjectKey> {
+    if !matches!(pod.facts, Facts::Pod(_)) {
+        return None;
+    }
+    let kinds = [REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB, REPLICATION_CONTROLLER];
+    let key = kinds.iter().find_map(|kind| cx.self_or_controller(pod, *kind))?;
+    let deployment = cx
+        .last_known(key)
+        .and_then(|set| cx.self_or_controller(set, DEPLOYMENT));
+    Some(deployment.unwrap_or(key))
+}

@@ -1,0 +1,363 @@
+//! The table of what can change the outcome of a deletion but is not simulated.
+//!
+//! Each limit has a check that finds the objects through which it affects one deletion. A check requires evidence in
+//! the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the table, with the messages in
+//! `locales/*/formats/limits.ftl`.
+
+mod admission;
+mod changes;
+mod recreation;
+
+pub use admission::rule_matches;
+pub(crate) use changes::{Changes, Disruption, workload_of};
+
+use super::reconcile::{Sync, kinds::*, select, text};
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+
+/// The annotation of the flow control objects that the API server maintains.
+pub(super) const AUTO_UPDATE: &str = "apf.kubernetes.io/autoupdate-spec";
+const RBAC: &str = "rbac.authorization.k8s.io";
+
+/// Something that can change the outcome of a deletion but is not simulated.
+#[doc(hidden)]
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Limit {
+    /// Identifies the limit in reports and messages.
+    pub id: &'static str,
+    /// The kinds and fields that the check looks at.
+    pub subjects: &'static str,
+    /// The code that acts on them, relative to kubernetes/kubernetes unless it is another project.
+    pub upstream: &'static str,
+    check: Check,
+}
+
+#[derive(Debug)]
+enum Check {
+    /// Tests each object that is deleted and not re-created.
+    Removed(fn(&mut Sync<'_>, &Object) -> bool),
+    /// Tests each workload that gets a new pod.
+    Replaced(fn(&mut Sync<'_>, &Disruption<'_>) -> bool),
+    /// Tests each object of these kinds that remains.
+    Remaining(
+        &'static [GroupKind],
+        fn(&mut Sync<'_>, &Changes<'_>, &Object) -> bool,
+    ),
+    /// Returns the affected objects.
+    Search(fn(&mut Sync<'_>, &Changes<'_>) -> Vec<ObjectKey>),
+}
+
+const fn limit(id: &'static str, subjects: &'static str, upstream: &'static str, check: Check) -> Limit {
+    Limit {
+        id,
+        subjects,
+        upstream,
+        check,
+    }
+}
+
+/// Every limit, in the order of reports.
+#[doc(hidden)]
+pub static LIMITS: &[Limit] = &[
+    limit(
+        "admission-webhook",
+        "ValidatingWebhookConfiguration, MutatingWebhookConfiguration",
+        "k8s.io/apiserver/pkg/admission/plugin/webhook",
+        Check::Remaining(admission::WEBHOOK_KINDS, admission::webhook_may_refuse),
+    ),
+    limit(
+        "webhook-backend",
+        "`webhooks.clientConfig.service`; a CRD's `spec.conversion.webhook`",
+        "k8s.io/apiserver/pkg/util/webhook",
+        Check::Remaining(admission::KINDS_WITH_BACKEND, admission::loses_backend),
+    ),
+    limit(
+        "admission-policy",
+        "ValidatingAdmissionPolicyBinding",
+        "k8s.io/apiserver/pkg/admission/plugin/policy",
+        Check::Remaining(&[admission::BINDING], admission::policy_may_refuse),
+    ),
+    limit(
+        "resource-quota",
+        "ResourceQuota",
+        "k8s.io/apiserver/pkg/admission/plugin/resourcequota",
+        Check::Remaining(&[admission::QUOTA], admission::quota_may_refuse),
+    ),
+    limit(
+        "limit-range",
+        "LimitRange",
+        "plugin/pkg/admission/limitranger",
+        Check::Remaining(&[("", "LimitRange")], |_, changes, range| {
+            changes
+                .replacing_in(range.meta.namespace)
+                .any(|workload| workload.predates(range))
+        }),
+    ),
+    limit(
+        "pod-security",
+        "The Namespace label `pod-security.kubernetes.io/enforce`",
+        "k8s.io/pod-security-admission",
+        Check::Replaced(admission::may_violate_pod_security),
+    ),
+    limit(
+        "system-priority-class",
+        "PriorityClass `system-*`",
+        "pkg/registry/scheduling/priorityclass",
+        Check::Removed(|cx, object| {
+            cx.is(object.kind, super::references::PRIORITY_CLASS)
+                && cx.text(object.meta.name).starts_with("system-")
+        }),
+    ),
+    limit(
+        "node-capacity",
+        "A pod's `status.qosClass`",
+        "pkg/scheduler/framework/plugins/noderesources",
+        Check::Replaced(|cx, workload| {
+            let class = workload.displaced.map(|pod| cx.initial_fields(pod));
+            class.is_some_and(|pod| matches!(text(&pod["status"]["qosClass"]), "Burstable" | "Guaranteed"))
+        }),
+    ),
+    limit(
+        "pod-placement",
+        "`podAffinity`, `podAntiAffinity`, `topologySpreadConstraints`, `hostPort`",
+        "pkg/scheduler/framework/plugins/{interpodaffinity,podtopologyspread,nodeports}",
+        Check::Replaced(|cx, workload| {
+            let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
+            let paths = [
+                "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+                "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+                "containers.ports.hostPort",
+            ];
+            let mut spread = select(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
+            workload.displaced.is_some()
+                && (paths.iter().any(|path| !select(spec, path).is_empty())
+                    || spread.any(|action| action == "DoNotSchedule"))
+        }),
+    ),
+    limit(
+        "custom-scheduling",
+        "`schedulerName`, `schedulingGates`",
+        "pkg/scheduler/framework/plugins/schedulinggates",
+        Check::Replaced(|cx, workload| {
+            let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
+            !matches!(text(&spec["schedulerName"]), "" | "default-scheduler")
+                || spec["schedulingGates"].is_array()
+        }),
+    ),
+    limit(
+        "device-claims",
+        "`resourceClaims`",
+        "pkg/controller/resourceclaim",
+        Check::Replaced(|cx, workload| {
+            cx.fields(workload.object)["spec"]["template"]["spec"]["resourceClaims"][0].is_object()
+        }),
+    ),
+    limit(
+        "job-deadline",
+        "A Job's `activeDeadlineSeconds`",
+        "pkg/controller/job",
+        Check::Replaced(|cx, workload| {
+            cx.fields(workload.object)["spec"]["activeDeadlineSeconds"].is_number()
+        }),
+    ),
+    limit(
+        "job-exit-code",
+        "A Job's `podFailurePolicy.rules.onExitCodes`",
+        "pkg/controller/job",
+        Check::Search(|cx, changes| {
+            let jobs = changes
+                .disrupted
+                .values()
+                .map(|workload| workload.object)
+                .filter(|job| {
+                    // The status changes if the Job counts a pod, which it does not while it is being deleted.
+                    let fields = cx.fields(job);
+                    !select(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
+                        && (cx.active(job.key()).is_some() || fields != cx.initial_fields(job))
+                });
+            jobs.map(Object::key).collect()
+        }),
+    ),
+    limit(
+        "cron-schedule",
+        "A CronJob's `concurrencyPolicy: Forbid`",
+        "pkg/controller/cronjob",
+        Check::Removed(recreation::unblocks_schedule),
+    ),
+    limit(
+        "incomplete-workload",
+        "A workload's `spec` and `status.replicas`",
+        "pkg/controller/{deployment,replicaset,statefulset,daemon,job}",
+        Check::Search(|_, changes| {
+            let incomplete = changes
+                .disrupted
+                .values()
+                .filter(|workload| workload.is_incomplete);
+            incomplete.map(|workload| workload.object.key()).collect()
+        }),
+    ),
+    limit(
+        "other-controller",
+        "`ownerReferences` with `controller: true`; a Job's `managedBy`",
+        "Operators; pkg/controller/endpointslicemirroring",
+        Check::Removed(recreation::has_other_controller),
+    ),
+    limit(
+        "gitops-sync",
+        "Flux's labels; an Argo CD Application's `selfHeal`",
+        "fluxcd/kustomize-controller; argoproj/argo-cd",
+        Check::Search(recreation::synced_targets),
+    ),
+    limit(
+        "kubelet-object",
+        "Mirror pods; Leases in `kube-node-lease`",
+        "pkg/kubelet/pod; k8s.io/component-helpers/apimachinery/lease",
+        Check::Removed(recreation::belongs_to_kubelet),
+    ),
+    limit(
+        "api-server-object",
+        "The `kubernetes` Service, IPAddresses, default RBAC and flow control objects, built-in APIServices",
+        "pkg/controlplane/controller; pkg/registry/{rbac,flowcontrol}",
+        Check::Removed(recreation::belongs_to_api_server),
+    ),
+    limit(
+        "protection-finalizer",
+        "The finalizers of ResourceClaims, VolumeAttributesClasses, ServiceCIDRs and PodGroups",
+        "pkg/controller/{resourceclaim,volume/vacprotection,servicecidrs,scheduling}",
+        Check::Removed(|cx, object| {
+            let finalizers = [
+                "resource.kubernetes.io/delete-protection",
+                "kubernetes.io/vac-protection",
+                "networking.k8s.io/service-cidr-finalizer",
+                "scheduling.k8s.io/podgroup-protection",
+            ];
+            finalizers
+                .iter()
+                .any(|finalizer| cx.has_finalizer(object, finalizer))
+        }),
+    ),
+    limit(
+        "load-balancer",
+        "The finalizer `service.kubernetes.io/load-balancer-cleanup`",
+        "k8s.io/cloud-provider/controllers/service",
+        Check::Removed(|cx, object| cx.has_finalizer(object, "service.kubernetes.io/load-balancer-cleanup")),
+    ),
+    limit(
+        "volume-snapshot",
+        "VolumeSnapshot, VolumeSnapshotContent",
+        "kubernetes-csi/external-snapshotter",
+        Check::Removed(|cx, object| {
+            let kinds = ["VolumeSnapshot", "VolumeSnapshotContent"];
+            kinds
+                .iter()
+                .any(|kind| cx.is(object.kind, ("snapshot.storage.k8s.io", kind)))
+        }),
+    ),
+    limit(
+        "storage-driver",
+        "CSIDriver",
+        "pkg/volume/csi",
+        Check::Removed(|cx, object| cx.is(object.kind, ("storage.k8s.io", "CSIDriver"))),
+    ),
+    limit(
+        "permissions",
+        "Role, ClusterRole, RoleBinding, ClusterRoleBinding",
+        "plugin/pkg/auth/authorizer/rbac",
+        Check::Search(|cx, changes| {
+            // Roles that go together with an account, a pod or a namespace are taken to be theirs.
+            let has_subject = |object: &&Object| {
+                [SERVICE_ACCOUNT, POD, NAMESPACE]
+                    .iter()
+                    .any(|kind| cx.is(object.kind, *kind))
+            };
+            let roles = changes
+                .removed
+                .iter()
+                .filter(|object| cx.text(cx.cluster.kinds.get(object.kind).group) == RBAC);
+            let roles: Vec<ObjectKey> = roles.map(|object| object.key()).collect();
+            if roles.is_empty() || changes.removed.iter().any(has_subject) {
+                Vec::new()
+            } else {
+                roles
+            }
+        }),
+    ),
+];
+
+/// The fields of a pod template that the checks read.
+const TEMPLATE: &[&str] = &[
+    "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
+    "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
+    "spec.template.spec.containers.ports.hostPort",
+    "spec.template.spec.containers.securityContext.privileged",
+    "spec.template.spec.hostIPC",
+    "spec.template.spec.hostNetwork",
+    "spec.template.spec.hostPID",
+    "spec.template.spec.schedulerName",
+    "spec.template.spec.schedulingGates!",
+    "spec.template.spec.securityContext.runAsNonRoot",
+    "spec.template.spec.topologySpreadConstraints.whenUnsatisfiable",
+    "spec.template.spec.volumes.hostPath!",
+];
+
+pub(super) const READS: &[(GroupKind, &[&str])] = &[
+    (DEPLOYMENT, TEMPLATE),
+    (REPLICA_SET, TEMPLATE),
+    (STATEFUL_SET, TEMPLATE),
+    (DAEMON_SET, TEMPLATE),
+    (REPLICATION_CONTROLLER, TEMPLATE),
+    (JOB, TEMPLATE),
+    (JOB, &["spec.activeDeadlineSeconds"]),
+    (POD, &["status.qosClass"]),
+    (("batch", "CronJob"), &["spec.concurrencyPolicy"]),
+    (admission::QUOTA, &["status.hard", "status.used"]),
+    (admission::POLICY, &["spec.matchConstraints"]),
+    (
+        admission::BINDING,
+        &["spec.matchResources", "spec.policyName", "spec.validationActions"],
+    ),
+    (
+        CRD,
+        &[
+            "spec.conversion.webhook.clientConfig.service.name",
+            "spec.conversion.webhook.clientConfig.service.namespace",
+        ],
+    ),
+    (recreation::APPLICATION, &["spec.syncPolicy.automated.selfHeal"]),
+];
+
+/// The id of each limit that affects the deletion, with the objects through which it does.
+pub(crate) fn affecting(cx: &mut Sync<'_>, changes: &Changes<'_>) -> Vec<(&'static str, Vec<ObjectKey>)> {
+    let mut found = Vec::new();
+    for limit in LIMITS {
+        let mut keys = Vec::new();
+        let mut add = |object: &Object, is_affected: bool| keys.extend(is_affected.then(|| object.key()));
+        match limit.check {
+            Check::Removed(test) => changes
+                .removed
+                .iter()
+                .for_each(|object| add(object, test(cx, object))),
+            Check::Replaced(test) => {
+                for workload in changes
+                    .disrupted
+                    .values()
+                    .filter(|workload| workload.replacement.is_some())
+                {
+                    add(workload.object, test(cx, workload));
+                }
+            }
+            Check::Remaining(kinds, test) => {
+                for kind in kinds {
+                    cx.list(*kind, None)
+                        .for_each(|object| add(object, test(cx, changes, object)));
+                }
+            }
+            Check::Search(search) => keys = search(cx, changes),
+        }
+        if !keys.is_empty() {
+            found.push((limit.id, keys));
+        }
+    }
+    found
+}

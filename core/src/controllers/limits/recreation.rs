@@ -1,0 +1,124 @@
+//! Checks for deleted objects that something outside the simulation creates again.
+
+use super::Changes;
+use crate::controllers::job;
+use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::object::{Facts, Name, Object, ObjectKey};
+use crate::workloads::controller_of;
+use alloc::vec::Vec;
+
+pub(super) const APPLICATION: GroupKind = ("argoproj.io", "Application");
+const KUSTOMIZATION: GroupKind = ("kustomize.toolkit.fluxcd.io", "Kustomization");
+
+/// The API server's own objects that have a fixed name: kind, namespace and name.
+const API_SERVER_OBJECTS: &[[&str; 3]] = &[
+    ["Service", "default", "kubernetes"],
+    ["Endpoints", "default", "kubernetes"],
+    ["EndpointSlice", "default", "kubernetes"],
+    ["ServiceCIDR", "", "kubernetes"],
+    ["Namespace", "", "kube-node-lease"],
+    ["ConfigMap", "kube-system", "extension-apiserver-authentication"],
+    [
+        "ConfigMap",
+        "kube-system",
+        "kube-apiserver-legacy-service-account-token-tracking",
+    ],
+];
+
+/// Whether the object is a running Job that keeps its CronJob from starting another.
+pub(super) fn unblocks_schedule(cx: &mut Sync<'_>, object: &Object) -> bool {
+    cx.is(object.kind, JOB)
+        && live_controller(cx, object)
+            .is_some_and(|owner| cx.fields(owner)["spec"]["concurrencyPolicy"] == "Forbid")
+        && !job::is_finished(&cx.initial_fields(object))
+}
+
+/// Whether the object's controller remains, and is not simulated.
+pub(super) fn has_other_controller(cx: &mut Sync<'_>, object: &Object) -> bool {
+    live_controller(cx, object).is_some_and(|owner| {
+        cx.cluster.kinds.get(owner.kind).custom
+            || cx.is(owner.kind, ("", "Endpoints"))
+            || cx.is(owner.kind, JOB) && job::is_external(&cx.fields(owner))
+    })
+}
+
+/// Whether the object is the mirror pod or the Lease of a Node that remains.
+pub(super) fn belongs_to_kubelet(cx: &mut Sync<'_>, object: &Object) -> bool {
+    if object.meta.namespace == Name::NODE_LEASE_NAMESPACE
+        && cx.is(object.kind, ("coordination.k8s.io", "Lease"))
+    {
+        return cx
+            .key(NODE, Name::EMPTY, object.meta.name)
+            .and_then(|node| cx.active(node))
+            .is_some();
+    }
+    matches!(object.facts, Facts::Pod(_))
+        && live_controller(cx, object).is_some_and(|owner| cx.is(owner.kind, NODE))
+}
+
+pub(super) fn belongs_to_api_server(cx: &mut Sync<'_>, object: &Object) -> bool {
+    if let Facts::IpAddress(address) = object.facts {
+        let service = cx.key(SERVICE, address.parent_namespace, address.parent_name);
+        return service.and_then(|service| cx.active(service)).is_some();
+    }
+    let kind = cx.cluster.kinds.get(object.kind);
+    let identity = [kind.kind, object.meta.namespace, object.meta.name].map(|name| cx.text(name));
+    API_SERVER_OBJECTS.contains(&identity)
+        || cx.label(object, "kubernetes.io/bootstrapping") == Some("rbac-defaults")
+        || cx.label(object, "kube-aggregator.kubernetes.io/automanaged") == Some("onstart")
+        || cx.text(kind.group) == "flowcontrol.apiserver.k8s.io"
+            && cx.fields(object)["metadata"]["annotations"][super::AUTO_UPDATE].is_string()
+}
+
+/// The targets that a Flux Kustomization or a self-healing Argo CD Application applies again.
+pub(super) fn synced_targets(cx: &mut Sync<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+    let mut healed = crate::Set::default();
+    for application in cx
+        .list(APPLICATION, None)
+        .filter(|application| !application.meta.is_deleting())
+    {
+        let fields = cx.fields(application);
+        if fields["spec"]["syncPolicy"]["automated"]["selfHeal"] == true {
+            for resource in items(&fields["status"]["resources"]) {
+                healed.extend(cx.referenced((text(&resource["group"]), text(&resource["kind"])), resource));
+            }
+        }
+    }
+    let is_synced = |key: &ObjectKey| {
+        cx.active(*key).is_none() && (healed.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
+    };
+    changes.targets.iter().copied().filter(is_synced).collect()
+}
+
+fn is_applied_by_flux(cx: &mut Sync<'_>, key: ObjectKey) -> Option<bool> {
+    let object = cx.last_known(key)?;
+    let label = |key| cx.cluster.names.find(cx.label(object, key)?);
+    let (namespace, name) = (
+        label("kustomize.toolkit.fluxcd.io/namespace")?,
+        label("kustomize.toolkit.fluxcd.io/name")?,
+    );
+    let Some(owner) = cx
+        .key(KUSTOMIZATION, namespace, name)
+        .and_then(|key| cx.last_known(key))
+    else {
+        return Some(true);
+    };
+    Some(cx.active(owner.key()).is_some() && cx.fields(owner)["spec"]["suspend"] != true)
+}
+
+/// The object's controller, in its namespace or cluster-scoped, unless it is being deleted or could create nothing.
+fn live_controller<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
+    let owner = controller_of(object)?;
+    let kind = cx.cluster.kinds.known(owner.api_version, owner.kind)?;
+    let namespace = if cx.cluster.kinds.get(kind).is_namespaced() {
+        object.meta.namespace
+    } else {
+        Name::EMPTY
+    };
+    cx.active(ObjectKey {
+        kind,
+        namespace,
+        name: owner.name,
+    })
+    .filter(|found| found.meta.uid == owner.uid && !cx.is_terminating(object.meta.namespace))
+}

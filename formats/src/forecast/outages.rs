@@ -1,0 +1,103 @@
+//! Reports what stops working after a deletion.
+
+use super::summary::abbreviated_list;
+use crate::reference::key_reference;
+use crate::text::Lang;
+use kubeloupe_core::analyse::{Impact, Outage};
+use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::{Map, Set};
+use serde::Serialize;
+
+/// An object that the deletion leaves in place, but not working.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastOutage"))]
+pub(super) struct OutageReport {
+    /// The workload, or the claim that refers to a StorageClass.
+    #[serde(rename = "ref")]
+    reference: String,
+    /// What fails.
+    #[cfg_attr(
+        test,
+        ts(
+            type = r#""no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns""#
+        )
+    )]
+    reason: &'static str,
+    /// The object that it still refers to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    missing: Option<String>,
+}
+
+pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
+    let report = |outage: &Outage| OutageReport {
+        reference: key_reference(&impact.cluster, outage.object),
+        reason: outage.reason,
+        missing: outage.missing.map(|key| key_reference(&impact.cluster, key)),
+    };
+    impact.outages.iter().map(report).collect()
+}
+
+/// The references of the objects that stop working.
+#[doc(hidden)]
+pub fn stopped_objects(impact: &Impact) -> Vec<String> {
+    let keys: Set<ObjectKey> = impact.outages.iter().map(|outage| outage.object).collect();
+    keys.iter()
+        .map(|key| key_reference(&impact.cluster, *key))
+        .collect()
+}
+
+/// The label and value of the headline's line about outages, if there are any.
+#[doc(hidden)]
+pub fn outage_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
+    let objects = Some(stopped_objects(impact)).filter(|objects| !objects.is_empty())?;
+    let (count, names) = (objects.len().to_string(), abbreviated_list(&objects, lang));
+    Some((
+        tr!(lang, outage_headline),
+        tr!(lang, forecast_count_with_names, count = count, names = names),
+    ))
+}
+
+/// The title of the section about outages.
+#[doc(hidden)]
+pub fn outage_title(lang: Lang) -> &'static str {
+    tr!(lang, outage_title)
+}
+
+/// What stops working. Objects that refer to the same missing object share one entry.
+#[doc(hidden)]
+pub fn outages(impact: &Impact, lang: Lang) -> Vec<String> {
+    let mut sentences = Vec::new();
+    // The objects for each missing one, keyed by the rest of their sentence.
+    let mut referrers: Map<(String, &str, bool), Vec<String>> = Map::new();
+    for outage in &impact.outages {
+        let object = key_reference(&impact.cluster, outage.object);
+        match outage.missing {
+            Some(missing) => {
+                let key = (
+                    key_reference(&impact.cluster, missing),
+                    outage.reason,
+                    outage.is_deleted,
+                );
+                referrers.entry(key).or_default().push(object);
+            }
+            None => sentences.push(tr!(
+                lang,
+                outage_of_workload,
+                reason = outage.reason,
+                object = object
+            )),
+        }
+    }
+    sentences.extend(referrers.iter().map(|((missing, reason, deleted), objects)| {
+        tr!(
+            lang,
+            outage_of_reference,
+            objects = abbreviated_list(objects, lang),
+            count = objects.len(),
+            missing = missing,
+            deleted = deleted,
+            reason = reason
+        )
+    }));
+    sentences
+}

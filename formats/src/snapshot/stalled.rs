@@ -1,0 +1,54 @@
+//! Finds the pod templates that do not run in a snapshot, such as that of a stalled rollout.
+
+use super::view::{fields, items};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::{have_same_template, is_healthy};
+use kubeloupe_core::object::{Facts, Name, Object};
+use kubeloupe_core::workloads::controller_of;
+use kubeloupe_core::{Map, Set};
+use std::sync::Arc;
+
+/// Returns one pod of each template that has unready pods and no ready one, by the name of its controller.
+///
+/// A pod counts only if a kubelet or the scheduler has reported on it, and its node has not failed.
+pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Name, Vec<Arc<Object>>> {
+    let has_failed = |object: &&Arc<Object>| {
+        matches!(&object.facts, Facts::Node(node) if node.taints.iter().any(|taint| {
+            [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key)
+        }))
+    };
+    let mut failed_nodes: Option<Set<Name>> = None;
+    let mut stalled: Map<Name, Vec<Arc<Object>>> = Map::default();
+    for pod in objects {
+        let Facts::Pod(facts) = &pod.facts else { continue };
+        if is_healthy(pod) || facts.phase.is_finished() || pod.meta.is_deleting() {
+            continue;
+        }
+        let failed_nodes = failed_nodes.get_or_insert_with(|| {
+            objects
+                .iter()
+                .filter(has_failed)
+                .map(|node| node.meta.name)
+                .collect()
+        });
+        let Some(owner) = controller_of(pod).filter(|_| !failed_nodes.contains(&facts.node)) else {
+            continue;
+        };
+        let known = stalled.entry(owner.name).or_default();
+        if !known.iter().any(|known| have_same_template(cluster, pod, known)) {
+            let status = &fields(&cluster.names, pod)["status"];
+            let has_reason = items(&status["conditions"])
+                .iter()
+                .any(|condition| condition["reason"].is_string());
+            known.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));
+        }
+    }
+    if !stalled.is_empty() {
+        for pod in objects.iter().filter(|pod| is_healthy(pod)) {
+            if let Some(known) = controller_of(pod).and_then(|owner| stalled.get_mut(&owner.name)) {
+                known.retain(|known| !have_same_template(cluster, pod, known));
+            }
+        }
+    }
+    stalled
+}

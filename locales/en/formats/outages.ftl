@@ -1,0 +1,37 @@
+### What stops working after a deletion.
+
+outage_title = What stops working
+outage_headline = Stops working
+outage_of_workload = { $reason ->
+    [job-fails] { $object } fails, because the loss of its pod counts as a failure.
+   *[no-ready-pod] { $object } is left without a ready pod.
+}
+outage_of_reference = { $objects } still { $count ->
+    [one] refers
+   *[other] refer
+} to { $missing }, which { $deleted ->
+    [yes] is deleted
+   *[no] is not in the input
+}. { $reason ->
+    [pods-refused] The API server refuses new pods.
+    [pods-unschedulable] New pods stay Pending.
+    [image-pull] New pods may fail to pull their images.
+    [no-provisioning] Volumes of that class can no longer be provisioned or expanded.
+    [no-dns] The pods lose their DNS names.
+   *[pods-cannot-start] Running pods continue, but new pods cannot start.
+}
+
+## New pods that do not become ready
+
+outage_created_not_ready = { $count } ({ $pods ->
+    [one] { $pods } pod does
+   *[other] { $pods } pods do
+} not become ready)
+outage_volume_unreachable = The new { $object } stays Pending: no remaining node that fits it matches the node affinity of its volume.
+outage_configuration_missing = The new { $object } does not start: a ConfigMap or Secret that it needs is deleted.
+outage_template_stalled = The new { $object } is assumed not to become ready, because no existing pod of the same template is ready.
+
+## Data at risk
+
+outage_volume_stranded = The data of { $object } is stored on a deleted Node. It is unreachable unless that Node returns, and lost if the machine is removed.
+outage_operator_may_delete_claim = An operator may delete { $object } and its data: a deleted object has a finalizer whose name mentions claims.

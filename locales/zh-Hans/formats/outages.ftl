@@ -1,0 +1,25 @@
+outage_title = 哪些会停止工作
+outage_headline = 停止工作
+outage_of_workload = { $reason ->
+    [job-fails] { $object } 将失败，因为失去 Pod 会被计为一次失败。
+   *[no-ready-pod] { $object } 将没有任何就绪的 Pod。
+}
+outage_of_reference = { $objects } 仍引用 { $missing }，{ $deleted ->
+    [yes] 而它将被删除
+   *[no] 而输入中没有该对象
+}。{ $reason ->
+    [pods-refused] API 服务器会拒绝新建的 Pod。
+    [pods-unschedulable] 新建的 Pod 将保持 Pending。
+    [image-pull] 新建的 Pod 可能无法拉取镜像。
+    [no-provisioning] 该类的卷将无法再制备或扩容。
+    [no-dns] 这些 Pod 将失去 DNS 名称。
+   *[pods-cannot-start] 运行中的 Pod 不受影响，但新建的 Pod 无法启动。
+}
+
+outage_created_not_ready = { $count }（{ $pods } 个 Pod 无法就绪）
+outage_volume_unreachable = 新建的 { $object } 将保持 Pending：剩余的合适节点都不满足其卷的节点亲和性。
+outage_configuration_missing = 新建的 { $object } 无法启动：它需要的 ConfigMap 或 Secret 将被删除。
+outage_template_stalled = 同一模板的现有 Pod 均未就绪，因此假设新建的 { $object } 也无法就绪。
+
+outage_volume_stranded = { $object } 的数据存放在被删除的节点上。除非该节点恢复，否则数据无法访问；若机器被移除，数据将丢失。
+outage_operator_may_delete_claim = Operator 可能删除 { $object } 及其数据：某个被删除的对象带有名称涉及申领的 finalizer。

@@ -1,0 +1,314 @@
+//! A limit of the simulation is reported if, and only if, it affects the deletion.
+
+use super::outages::changed;
+use super::*;
+use kubeloupe_core::Set;
+use kubeloupe_core::controllers::LIMITS;
+use kubeloupe_formats::text::Lang;
+
+const POD: &str = "pod/db-0";
+const NEWER: &str = "creationTimestamp: '2026-12-25T22:01:30Z'";
+const ADMISSION: &str = "apiVersion: admissionregistration.k8s.io/v1";
+const SERVICE: &str =
+    "{apiVersion: v1, kind: Service, metadata: {name: hook, namespace: shop}, spec: {selector: {app: db}}}";
+
+/// A StatefulSet `shop/db` with one pod on the Node `w2`, plus `objects`, one per line, and a field in its pod template.
+fn cluster(objects: &str, template_field: &str) -> Forecaster {
+    let items: String = objects.lines().map(|object| format!("- {object}\n")).collect();
+    let template =
+        "        restartPolicy: Always\n        terminationGracePeriodSeconds: 30\n    updateStrategy";
+    changed(
+        "142-local-volume-on-a-deleted-node",
+        &[
+            ("items:\n", &format!("items:\n{items}")),
+            (template, &format!("        {template_field}\n{template}")),
+        ],
+    )
+}
+
+fn object(kind: &str, metadata: &str, rest: &str) -> String {
+    let (api_version, kind) = kind.split_once(' ').expect("an apiVersion and a kind");
+    format!("{{apiVersion: {api_version}, kind: {kind}, metadata: {{{metadata}}}, {rest}}}")
+}
+
+fn rules(operation: &str) -> String {
+    format!("[{{operations: [{operation}], apiGroups: [''], apiVersions: [v1], resources: [pods]}}]")
+}
+
+fn webhook(metadata: &str, operation: &str, fields: &str) -> String {
+    let webhook = format!("{{name: a, rules: {}, {fields}}}", rules(operation));
+    format!(
+        "{{{ADMISSION}, kind: ValidatingWebhookConfiguration, metadata: {{name: a, {metadata}}}, webhooks: [{webhook}]}}"
+    )
+}
+
+fn policy(action: &str) -> String {
+    let constraints = format!("matchConstraints: {{resourceRules: {}}}", rules("DELETE"));
+    format!(
+        "{{{ADMISSION}, kind: ValidatingAdmissionPolicy, metadata: {{name: a}}, spec: {{{constraints}}}}}\n\
+         {{{ADMISSION}, kind: ValidatingAdmissionPolicyBinding, metadata: {{name: a}}, spec: {{policyName: a, validationActions: [{action}]}}}}"
+    )
+}
+
+fn limits(dump: &Forecaster, targets: &str) -> Vec<String> {
+    let forecast = forecast(dump, targets);
+    let limits = forecast["summary"]["notSimulated"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    limits.map(|limit| text(&limit["limit"]).to_owned()).collect()
+}
+
+#[test]
+fn each_limit_is_reported_only_with_evidence() {
+    let mut reported = Set::default();
+    let mut check = |dump: &Forecaster, targets: &str, expected: &'static str| {
+        assert_eq!(limits(dump, targets).join(" "), expected, "{targets}");
+        reported.insert(expected);
+    };
+    let local = |kind: &str, metadata: &str, rest: &str| {
+        object(kind, &format!("name: a, namespace: shop, {metadata}"), rest)
+    };
+    let quota = |used: &str| {
+        local(
+            "v1 ResourceQuota",
+            "",
+            &format!(
+                "status: {{hard: {{requests.cpu: '1', secrets: '1'}}, used: {{requests.cpu: {used}, secrets: '1'}}}}"
+            ),
+        )
+    };
+    let namespace = |level: &str| {
+        object(
+            "v1 Namespace",
+            &format!("name: shop, labels: {{pod-security.kubernetes.io/enforce: {level}}}"),
+            "",
+        )
+    };
+    let backend = "clientConfig: {service: {name: hook, namespace: shop}}";
+    let served = |fields: &str| {
+        format!(
+            "{SERVICE}\n{}",
+            webhook("", "CONNECT", &format!("{backend}, {fields}"))
+        )
+    };
+    let owned = |owner: &str, kind: &str| {
+        let (api_version, owner_kind) = owner.split_once(' ').expect("an apiVersion and a kind");
+        let reference = format!(
+            "ownerReferences: [{{apiVersion: {api_version}, kind: {owner_kind}, name: a, uid: o, controller: true}}]"
+        );
+        format!(
+            "{}\n{}",
+            local(owner, "uid: o", "spec: {concurrencyPolicy: Forbid}"),
+            local(kind, &reference, "status: {conditions: []}")
+        )
+    };
+    let flux = "labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: shop}";
+    let flux = |suspend: bool| {
+        let owner = local(
+            "kustomize.toolkit.fluxcd.io/v1 Kustomization",
+            "",
+            &format!("spec: {{suspend: {suspend}}}"),
+        );
+        format!("{owner}\n{}", local("v1 Secret", flux, ""))
+    };
+    let argo = |heals: bool| {
+        let fields = format!(
+            "spec: {{syncPolicy: {{automated: {{selfHeal: {heals}}}}}}}, status: {{resources: [{{group: apps, kind: StatefulSet, namespace: shop, name: db}}]}}"
+        );
+        local("argoproj.io/v1alpha1 Application", "", &fields)
+    };
+    let role = local("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
+    let spread = |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
+    let anti_affinity = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}}";
+    let none = String::new;
+    for (objects, field, targets, expected) in [
+        (webhook("", "DELETE", ""), "", POD, "admission-webhook"),
+        (webhook("", "DELETE", ""), "", "sts/db", "admission-webhook"),
+        (
+            webhook("", "DELETE", "objectSelector: {matchLabels: {app: web}}"),
+            "",
+            POD,
+            "",
+        ),
+        (webhook("", "CREATE", ""), "", POD, ""),
+        (webhook(NEWER, "CREATE", ""), "", POD, "admission-webhook"),
+        (served(""), "", "svc/hook", "webhook-backend"),
+        (served(""), "", "sts/db", "webhook-backend"),
+        (served(""), "", POD, ""),
+        (served("failurePolicy: Ignore"), "", "svc/hook", ""),
+        (policy("Deny"), "", POD, "admission-policy"),
+        (policy("Warn"), "", POD, ""),
+        (quota("1500m"), "", POD, "resource-quota"),
+        (quota("1500m"), "", "sts/db", ""),
+        (quota("500m"), "", POD, ""),
+        (local("v1 LimitRange", NEWER, ""), "", POD, "limit-range"),
+        (
+            local("v1 LimitRange", "creationTimestamp: '2026-12-25T22:00:00Z'", ""),
+            "",
+            POD,
+            "",
+        ),
+        (namespace("restricted"), "", POD, "pod-security"),
+        (
+            namespace("restricted"),
+            "securityContext: {runAsNonRoot: true}",
+            POD,
+            "",
+        ),
+        (namespace("baseline"), "hostPID: true", POD, "pod-security"),
+        (namespace("baseline"), "", POD, ""),
+        (
+            object(
+                "scheduling.k8s.io/v1 PriorityClass",
+                "name: system-node-critical",
+                "",
+            ),
+            "",
+            "priorityclass/system-node-critical",
+            "system-priority-class",
+        ),
+        (none(), anti_affinity, "node/w2", "pod-placement"),
+        (none(), anti_affinity, POD, ""),
+        (none(), &spread("DoNotSchedule"), "node/w2", "pod-placement"),
+        (none(), &spread("ScheduleAnyway"), "node/w2", ""),
+        (none(), "schedulerName: batch", POD, "custom-scheduling"),
+        (none(), "schedulerName: default-scheduler", POD, ""),
+        (
+            none(),
+            "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]",
+            POD,
+            "device-claims",
+        ),
+        (
+            owned("batch/v1 CronJob", "batch/v1 Job"),
+            "",
+            "job/a",
+            "cron-schedule",
+        ),
+        (
+            owned("example.com/v1 Database", "v1 Secret"),
+            "",
+            "secret/a",
+            "other-controller",
+        ),
+        (
+            owned("example.com/v1 Database", "v1 Secret"),
+            "",
+            "database/a",
+            "",
+        ),
+        (flux(false), "", "secret/a", "gitops-sync"),
+        (flux(true), "", "secret/a", ""),
+        (argo(true), "", "sts/db", "gitops-sync"),
+        (argo(false), "", "sts/db", ""),
+        (
+            local(
+                "v1 Service",
+                "finalizers: [service.kubernetes.io/load-balancer-cleanup]",
+                "",
+            ),
+            "",
+            "svc/a",
+            "load-balancer",
+        ),
+        (
+            local("snapshot.storage.k8s.io/v1 VolumeSnapshot", "", ""),
+            "",
+            "volumesnapshot/a",
+            "volume-snapshot",
+        ),
+        (role.clone(), "", "rolebinding/a", "permissions"),
+        (role, "", "rolebinding/a sts/db", ""),
+    ] {
+        check(&cluster(&objects, field), targets, expected);
+    }
+
+    let full = edited(|object| {
+        match text(&object["metadata"]["name"]) {
+            "reindex" => object["spec"]["activeDeadlineSeconds"] = 3600.into(),
+            "web-67cd7f8d8f-rctnr" => object["status"]["qosClass"] = "Burstable".into(),
+            _ => {}
+        }
+        object["metadata"]["name"] != "legacy-4kq6t"
+    });
+    let driver = full.objects().find(|object| {
+        full.cluster()
+            .is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))
+    });
+    let driver = format!(
+        "csidriver/{}",
+        full.cluster().names.text(driver.expect("a CSIDriver").meta.name)
+    );
+    for (targets, expected) in [
+        ("pod/reindex-kt42k", "job-deadline"),
+        ("pod/web-67cd7f8d8f-rctnr", ""),
+        ("lease/worker-2", "kubelet-object"),
+        ("svc/default/kubernetes", "api-server-object"),
+        ("flowschema/catch-all", "api-server-object"),
+        ("servicecidr/kubernetes", "api-server-object protection-finalizer"),
+        (&driver, "storage-driver"),
+        ("node/worker-2", "node-capacity job-deadline"),
+    ] {
+        check(&full, targets, expected);
+    }
+    let partial = edited(|object| {
+        if object["metadata"]["name"] == "reindex" {
+            let rule = json!({ "action": "FailJob", "onExitCodes": { "operator": "In", "values": [42] } });
+            object["spec"]["podFailurePolicy"] = json!({ "rules": [rule] });
+        }
+        object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"
+    });
+    check(&partial, "pod/reindex-kt42k", "job-exit-code");
+    check(&partial, "pod/web-67cd7f8d8f-cs8ll", "incomplete-workload");
+
+    let reported: Set<&str> = reported.iter().flat_map(|ids| ids.split_whitespace()).collect();
+    for limit in LIMITS {
+        assert!(reported.contains(&limit.id), "no case has the limit {}", limit.id);
+    }
+}
+
+#[test]
+fn the_headline_names_the_limit_and_a_warning_names_the_object() {
+    let answer = answer(&cluster(&policy("Deny"), ""), POD, &Cascade::ALL);
+    for report in [answer.table(Lang::En), answer.markdown(Lang::En)] {
+        let (headline, rest) = report.split_once("Warnings").expect("a warning");
+        assert!(
+            headline.contains("Not simulated: admission policies\n"),
+            "{report}"
+        );
+        assert!(
+            rest.contains("ValidatingAdmissionPolicyBinding a: The bound policy may refuse"),
+            "{report}"
+        );
+    }
+}
+
+#[test]
+fn ordinary_deletions_report_no_limit_and_no_outage() {
+    let (dump, outcomes) = (edited(|_| true), full_cluster("outcomes"));
+    let targets: Set<&str> = json_list(&outcomes["deletions"])
+        .iter()
+        .map(|deletion| text(&deletion["delete"]))
+        .collect();
+    let mut notable = Vec::new();
+    for target in targets.iter() {
+        let summary = &forecast(&dump, target)["summary"];
+        let keys = ["notSimulated", "notReady", "outages"].into_iter();
+        notable.extend(
+            keys.filter(|key| !summary[key].is_null())
+                .map(|key| format!("{target} {key}")),
+        );
+    }
+    assert_eq!(
+        notable,
+        [
+            // The node has a pod with resource requests.
+            "Node/worker-2 notSimulated",
+            // A Certificate owns a Secret that a Deployment mounts.
+            "CustomResourceDefinition/certificates.certs.example.com outages",
+            "PersistentVolumeClaim/store/uploads outages",
+            "ConfigMap/store/web-config outages"
+        ]
+    );
+}

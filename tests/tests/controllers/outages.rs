@@ -1,0 +1,352 @@
+//! New pods that do not run, and what stops working. The numbered cases were recorded on Kubernetes 1.34.3.
+
+use super::*;
+use kubeloupe_formats::text::Lang;
+
+const BACKGROUND: &[Cascade] = &[Cascade::Background];
+const STALLED: &str = "140-stalled-rollout-is-forecast-to-finish";
+const LOCAL_VOLUME: &str = "142-local-volume-on-a-deleted-node";
+const ACCOUNT: &str = "143-replacement-needs-a-deleted-serviceaccount";
+const REFERENCED: &str = "149-deleted-object-is-still-referenced";
+const REFERRING_POD: &str = "pod/shop/api-cd775f489-cvj4q";
+
+/// Loads a case after replacing each `from` in its text with `to`.
+pub(super) fn changed(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
+    let mut text = String::from_utf8(read_data(&format!("forecasts/{name}.yaml"))).expect("UTF-8");
+    for (from, to) in replacements {
+        assert!(text.contains(from), "{from:?} is not in {name}");
+        text = text.replace(from, to);
+    }
+    read(text.as_bytes())
+}
+
+/// The reason, object and missing object of each outage.
+fn outages(forecast: &Value) -> Vec<String> {
+    let outages = forecast["summary"]["outages"].as_array().into_iter().flatten();
+    let line = |outage: &Value| {
+        ["reason", "ref", "missing"]
+            .map(|key| text(&outage[key]))
+            .join(" ")
+    };
+    outages.map(|outage| line(outage).trim_end().to_owned()).collect()
+}
+
+#[test]
+fn a_stalled_rollout_stays_stalled() {
+    let (dump, target) = (case(STALLED), "pod/shop/api-fb46c6786-8hpwq");
+    let forecast = forecast(&dump, target);
+    assert_eq!(forecast["counts"], json!({ "created": 1, "deleted": 1 }));
+    assert_mentions(&forecast["summary"]["notReady"], "Pod shop/api-fb46c6786-");
+    assert_mentions(
+        &forecast["warnings"],
+        "no existing pod of the same template is ready",
+    );
+    let answer = answer(&dump, target, BACKGROUND);
+    assert!(!answer.causes_outage());
+    assert!(
+        answer
+            .table(Lang::En)
+            .contains("Objects re-created: 1 (1 pod does not become ready)")
+    );
+}
+
+#[test]
+fn a_stalled_replica_set_is_re_created_stalled() {
+    let forecast = forecast(&case(STALLED), "rs/shop/api-fb46c6786");
+    assert_eq!(forecast["counts"], json!({ "created": 2, "deleted": 2 }));
+    assert_eq!(json_list(&forecast["summary"]["notReady"]).len(), 1);
+}
+
+#[test]
+fn pods_on_a_failed_node_do_not_show_a_stall() {
+    let taint = "  spec: {taints: [{key: node.kubernetes.io/unreachable, effect: PreferNoSchedule}]}";
+    let forecast = forecast(
+        &changed(STALLED, &[("  spec: {}", taint)]),
+        "pod/shop/api-fb46c6786-8hpwq",
+    );
+    assert_eq!(forecast["summary"]["notReady"], Value::Null);
+}
+
+#[test]
+fn losing_the_last_ready_pods_is_an_outage() {
+    let (dump, target) = (
+        case("141-last-ready-pods-go-without-a-warning"),
+        "rs/shop/api-748bfc54b5",
+    );
+    let forecast = forecast(&dump, target);
+    assert_eq!(forecast["counts"], json!({ "created": 1, "deleted": 3 }));
+    assert_eq!(outages(&forecast), ["no-ready-pod Deployment shop/api"]);
+    let answer = answer(&dump, target, &Cascade::ALL);
+    assert!(answer.causes_outage());
+    for report in [answer.table(Lang::En), answer.markdown(Lang::En)] {
+        for line in [
+            "Stops working: 1 (Deployment shop/api)",
+            "What stops working",
+            "With --cascade=background, foreground, default: Deployment shop/api is left without a ready pod.",
+        ] {
+            assert!(report.contains(line), "{report}");
+        }
+    }
+}
+
+#[test]
+fn a_local_volume_on_a_deleted_node_is_at_risk() {
+    let dump = case(LOCAL_VOLUME);
+    let forecast = forecast(&dump, "node/w2");
+    assert_eq!(
+        with_fate(&forecast["objects"], "deleted"),
+        ["Node w2", "Pod shop/db-0"]
+    );
+    assert_eq!(with_fate(&forecast["objects"], "created"), ["Pod shop/db-0"]);
+    assert_eq!(
+        forecast["summary"]["claimsAtRisk"],
+        json!(["PersistentVolumeClaim shop/data-db-0"])
+    );
+    assert_mentions(
+        &forecast["warnings"],
+        "The new Pod shop/db-0 stays Pending: no remaining node",
+    );
+    assert_eq!(outages(&forecast), ["no-ready-pod StatefulSet shop/db"]);
+    assert!(answer(&dump, "node/w2", BACKGROUND).loses_data());
+    for target in ["node/w1", "pod/shop/db-0"] {
+        let answer = answer(&dump, target, BACKGROUND);
+        assert!(!answer.loses_data() && !answer.causes_outage(), "{target}");
+    }
+}
+
+#[test]
+fn only_storage_on_the_node_itself_is_at_risk() {
+    let source = "    local:\n      path: /mnt/ssd-w2\n";
+    let csi = (source, "    csi: {driver: disk.example.com}\n");
+    let zonal = [
+        csi,
+        (
+            "- key: kubernetes.io/hostname",
+            "- key: topology.kubernetes.io/zone",
+        ),
+        ("            - w2", "            - a"),
+    ];
+    let host_path = [
+        (source, "    hostPath: {path: /data}\n"),
+        ("    nodeAffinity:", "    ignored:"),
+    ];
+    for (replacements, targets, loses_data, causes_outage) in [
+        (&[csi][..], "node/w2", true, true),
+        (&zonal, "node/w2", false, false),
+        (&zonal, "node/w1 node/w2", false, true),
+        (&host_path, "node/w2", true, false),
+        (&host_path, "node/w1", false, false),
+    ] {
+        let answer = answer(&changed(LOCAL_VOLUME, replacements), targets, BACKGROUND);
+        let found = (answer.loses_data(), answer.causes_outage());
+        assert_eq!(found, (loses_data, causes_outage), "{replacements:?} {targets}");
+    }
+}
+
+#[test]
+fn a_finalizer_that_names_claims_puts_them_at_risk() {
+    let owned = "    name: db\n    namespace: shop\n";
+    let owner = format!(
+        "{owned}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"
+    );
+    for (finalizer, loses_data) in [("example.com/delete-pvc", true), ("example.com/backup", false)] {
+        let cluster = format!(
+            "items:\n- {{apiVersion: db.example.com/v1, kind: Cluster, metadata: {{name: db, namespace: shop, uid: c, finalizers: [{finalizer}]}}}}\n"
+        );
+        let replacements = [
+            (owned, &*owner),
+            ("items:\n", &cluster),
+            ("Policy: Retain", "Policy: Delete"),
+        ];
+        let answer = answer(&changed(LOCAL_VOLUME, &replacements), "cluster/db", BACKGROUND);
+        assert_eq!(answer.loses_data(), loses_data, "{finalizer}");
+    }
+}
+
+#[test]
+fn a_pod_without_its_service_account_is_refused() {
+    let pod = "pod/shop/api-6779f7f687-9ftmj";
+    let expected = [
+        "no-ready-pod Deployment shop/api",
+        "pods-refused Deployment shop/api ServiceAccount shop/api",
+    ];
+    let deleted = forecast(&case(ACCOUNT), &format!("sa/shop/api {pod}"));
+    assert_eq!(deleted["counts"], json!({ "deleted": 2 }));
+    assert_eq!(outages(&deleted), expected);
+    assert_mentions(
+        &deleted["warnings"],
+        "which is deleted. The API server refuses new pods.",
+    );
+
+    let renamed = changed(ACCOUNT, &[("serviceAccountName: api", "serviceAccountName: old")]);
+    let missing = forecast(&renamed, pod);
+    assert_eq!(missing["counts"], json!({ "deleted": 1 }));
+    assert_mentions(
+        &missing["warnings"],
+        "ServiceAccount shop/old, which is not in the input",
+    );
+
+    let not_dumped = forecast(
+        &changed(ACCOUNT, &[("kind: ServiceAccount", "kind: Secret")]),
+        pod,
+    );
+    assert_eq!(not_dumped["counts"], json!({ "created": 1, "deleted": 1 }));
+    assert_eq!(not_dumped["warnings"], json!([]));
+}
+
+#[test]
+fn admission_refuses_the_pods_of_every_controller() {
+    let dump = edited(|object| {
+        if let Some(spec) = object.pointer_mut("/spec/template/spec") {
+            spec["priorityClassName"] = "gone".into();
+        }
+        true
+    });
+    for pod in ["postgres-0", "log-agent-bzqbp", "reindex-kt42k", "legacy-4kq6t"] {
+        let forecast = forecast(&dump, &format!("pod/{pod}"));
+        assert_eq!(forecast["counts"], json!({ "deleted": 1 }), "{pod}");
+        assert_mentions(&forecast["summary"]["outages"], "PriorityClass gone");
+    }
+}
+
+#[test]
+fn a_deleted_object_that_is_still_referenced_is_an_outage() {
+    let dump = case(REFERENCED);
+    for (target, outage, created) in [
+        (
+            "priorityclass/high",
+            "pods-refused Deployment shop/api PriorityClass high",
+            0,
+        ),
+        (
+            "sa/shop/api",
+            "pods-refused Deployment shop/api ServiceAccount shop/api",
+            0,
+        ),
+        (
+            "cm/shop/settings",
+            "pods-cannot-start Deployment shop/api ConfigMap shop/settings",
+            1,
+        ),
+    ] {
+        let alone = forecast(&dump, target);
+        assert_eq!(alone["counts"], json!({ "deleted": 1 }));
+        assert_eq!(outages(&alone), [outage]);
+        let with_pod = forecast(&dump, &format!("{target} {REFERRING_POD}"));
+        assert_eq!(with_pod["summary"]["created"], created, "{target}");
+        assert_eq!(outages(&with_pod), ["no-ready-pod Deployment shop/api", outage]);
+        assert!(!answer(&dump, &format!("{target} deploy/api"), BACKGROUND).causes_outage());
+    }
+}
+
+#[test]
+fn references_in_containers_are_found_unless_optional() {
+    let image = "        - image: example/api:1\n";
+    for (fields, is_outage) in [
+        (
+            "envFrom:\n          - configMapRef:\n              name: settings",
+            true,
+        ),
+        (
+            "env: [{name: A, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]",
+            true,
+        ),
+        (
+            "envFrom: [{configMapRef: {name: settings, optional: true}}]",
+            false,
+        ),
+        ("envFrom: [{secretRef: {name: settings}}]", false),
+        ("env: [{name: A, value: settings}]", false),
+    ] {
+        let container = format!("{image}          {fields}\n");
+        let dump = changed(REFERENCED, &[("- configMap:", "- other:"), (image, &container)]);
+        assert_eq!(
+            answer(&dump, "cm/settings", BACKGROUND).causes_outage(),
+            is_outage,
+            "{fields}"
+        );
+    }
+}
+
+#[test]
+fn environment_values_are_not_kept() {
+    let image = "        - image: example/api:1\n";
+    let env = "          env: [{name: A, value: hunter2}, {name: B, valueFrom: {secretKeyRef: {name: keys, key: b}}}]\n";
+    let dump = changed(REFERENCED, &[(image, &format!("{image}{env}"))]);
+    let mut kept = dump
+        .objects()
+        .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
+    let containers = r#""containers":[{"env":[{"valueFrom":{"secretKeyRef":{"name":"keys"}}}]}]"#;
+    assert!(kept.any(|fields| fields.contains(containers)));
+    assert!(
+        !dump
+            .cluster()
+            .names
+            .iter()
+            .any(|(_, text)| text.contains("hunter2"))
+    );
+}
+
+#[test]
+fn a_storage_class_in_use_is_an_outage() {
+    assert_eq!(
+        outages(&forecast(&case(LOCAL_VOLUME), "storageclass/local")),
+        [
+            "no-provisioning StatefulSet shop/db StorageClass local",
+            "no-provisioning PersistentVolumeClaim shop/data-db-0 StorageClass local"
+        ]
+    );
+}
+
+#[test]
+fn a_job_that_fails_is_an_outage() {
+    let dump = edited(|object| {
+        if let Some(limit) = object.pointer_mut("/spec/backoffLimit") {
+            *limit = 0.into();
+        }
+        true
+    });
+    assert_eq!(
+        outages(&forecast(&dump, "pod/reindex-kt42k")),
+        ["job-fails Job batch/reindex"]
+    );
+    for target in ["job/reindex", "pod/migrate-tn694", "ns/batch"] {
+        assert!(!answer(&dump, target, &Cascade::ALL).causes_outage(), "{target}");
+    }
+}
+
+#[test]
+fn a_job_that_fails_by_its_policies_is_an_outage() {
+    for (name, target, fails) in [
+        ("145-job-ignores-a-disruption", "node/w3", false),
+        (
+            "146-failed-job-is-removed-by-its-ttl",
+            "pod/shop/import-ttckt",
+            true,
+        ),
+        (
+            "147-failed-job-pushes-out-cronjob-history",
+            "pod/shop/sync-2-hgq8q",
+            true,
+        ),
+        ("150-backoff-limit-per-index", "pod/shop/render-0-gsv4f", true),
+    ] {
+        let outages = outages(&forecast(&case(name), target));
+        assert_eq!(
+            outages.iter().any(|outage| outage.starts_with("job-fails")),
+            fails,
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn a_controller_that_is_not_simulated_causes_no_outage() {
+    let controllers = ControllerSet::from_names(["garbagecollector", "kubelet"]).expect("known names");
+    let source = Source {
+        name: "dump",
+        bytes: &read_data(&format!("forecasts/{REFERENCED}.yaml")),
+    };
+    let dump = Forecaster::read(&[source], Config::for_snapshot(controllers), &Options::default());
+    assert!(!answer(&dump.expect("a valid dump"), REFERRING_POD, BACKGROUND).causes_outage());
+}
