@@ -58,7 +58,7 @@ impl SkippedInput {
         to_json(list)
     }
 
-    fn of_note(note: &Note, cluster: &Cluster) -> Option<Self> {
+    pub(crate) fn of_note(note: &Note, cluster: &Cluster) -> Option<Self> {
         let entry_at = |place: &crate::Place, reason, count| SkippedInput {
             source: place.source.clone(),
             document: place.document,

@@ -4,9 +4,11 @@ use crate::error::internal_error;
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
 use kubeloupe_formats::diagnosis::{DiagnosisRun, Findings, FullReport};
+use kubeloupe_formats::forecast::{Forecaster, with_skipped_input};
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -15,8 +17,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
-    /// The parts of the input that were skipped.
-    pub(crate) left_out: Vec<SkippedInput>,
+    pub(crate) input: Rc<Forecaster>,
     pub(crate) findings: Option<Findings>,
     pub(crate) provenance: Provenance,
 }
@@ -50,15 +51,13 @@ impl DiagnosisHandle {
     /// The report as plain text.
     pub fn text(&self, language: &str) -> Result<String, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(self.provenance.annotate_text(self.findings()?.text(lang), lang))
+        Ok(self.annotate(self.findings()?.text(lang), lang, false))
     }
 
     /// The report as Markdown.
     pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(self
-            .provenance
-            .annotate_text(self.findings()?.markdown(lang), lang))
+        Ok(self.annotate(self.findings()?.markdown(lang), lang, true))
     }
 
     /// Whether the diagnosis found a problem. A finding that cannot be verified does not count.
@@ -71,8 +70,13 @@ impl DiagnosisHandle {
 impl DiagnosisHandle {
     fn report(&self, language: &str) -> Result<FullReport, JsValue> {
         let mut report = self.findings()?.full_report(Lang::of_tag(language));
-        report.left_out.clone_from(&self.left_out);
+        report.left_out = SkippedInput::of_notes(self.input.notes(), self.input.cluster());
         Ok(report)
+    }
+
+    fn annotate(&self, report: String, lang: Lang, markdown: bool) -> String {
+        let report = with_skipped_input(report, self.input.notes(), self.input.cluster(), lang, markdown);
+        self.provenance.annotate_text(report, lang)
     }
 
     fn findings(&self) -> Result<&Findings, JsValue> {

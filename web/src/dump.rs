@@ -12,6 +12,7 @@ use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Job, Pace};
 use kubeloupe_core::sim::Config;
+use kubeloupe_formats::LoadError;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note};
 use kubeloupe_formats::forecast::{
@@ -21,7 +22,6 @@ use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::{Lang, describe_notes};
-use kubeloupe_formats::{LoadError, Source};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -210,40 +210,31 @@ impl DumpHandle {
         manifests: Sources,
         ignore_not_found: bool,
     ) -> Result<ForecastHandle, JsValue> {
-        let cascades = parse_cascade(cascade.as_deref()).ok_or_else(|| {
-            invalid_option(
-                "cascade",
-                &cascade.unwrap_or_default(),
-                &["background", "foreground", "orphan", "default"],
-                self.question.lang,
-            )
-        })?;
-        let forecaster = self.ready()?;
-        let manifests: Vec<Source<'_>> = manifests
-            .files()
-            .iter()
-            .map(|file| Source {
-                name: &file.name,
-                bytes: &file.bytes,
-            })
-            .collect();
+        let manifests = manifests.sources();
         let mut selection = Selection::default();
         selection.targets = &targets;
         selection.namespace = namespace.as_deref();
         selection.selector = selector.as_deref();
         selection.manifests = &manifests;
         selection.ignore_not_found = ignore_not_found;
-        let keys = selection
-            .resolve(forecaster)
-            .map_err(|error| selection_error(&error, self.question.lang))?;
-        let pending = DeletionAnalysisRun::of_keys(keys, &cascades);
-        Ok(ForecastHandle {
-            forecaster: forecaster.clone(),
-            pending: Some(pending),
-            answer: None,
-            version_notes: self.question.version.ineffective_settings(),
-            provenance: self.provenance.clone(),
-        })
+        self.start_forecast(selection, cascade)
+    }
+
+    /// Starts a forecast of `helm uninstall` for the release whose manifest is `manifests`.
+    pub fn uninstall(
+        &self,
+        namespace: Option<String>,
+        cascade: Option<String>,
+        manifests: Sources,
+        ignore_not_found: bool,
+    ) -> Result<ForecastHandle, JsValue> {
+        let manifests = manifests.sources();
+        let mut selection = Selection::default();
+        selection.namespace = namespace.as_deref();
+        selection.manifests = &manifests;
+        selection.helm_uninstall = true;
+        selection.ignore_not_found = ignore_not_found;
+        self.start_forecast(selection, cascade)
     }
 
     /// Starts a search for stuck objects, objects that will be deleted, and invalid owner references.
@@ -274,7 +265,7 @@ impl DumpHandle {
         }
         Ok(DiagnosisHandle {
             run: DiagnosisRun::new(forecaster.settled(), options),
-            left_out: SkippedInput::of_notes(forecaster.notes(), forecaster.cluster()),
+            input: forecaster.clone(),
             findings: None,
             provenance: self.provenance.clone(),
         })
@@ -312,6 +303,34 @@ impl DumpHandle {
             ))),
             question: question.clone(),
             provenance,
+        })
+    }
+
+    fn start_forecast<'a>(
+        &'a self,
+        mut selection: Selection<'a>,
+        cascade: Option<String>,
+    ) -> Result<ForecastHandle, JsValue> {
+        let cascades = parse_cascade(cascade.as_deref()).ok_or_else(|| {
+            invalid_option(
+                "cascade",
+                &cascade.unwrap_or_default(),
+                &["background", "foreground", "orphan", "default"],
+                self.question.lang,
+            )
+        })?;
+        let forecaster = self.ready()?;
+        selection.access = self.provenance.access.as_ref();
+        let (keys, caveats) = selection
+            .resolve_with_caveats(forecaster)
+            .map_err(|error| selection_error(&error, self.question.lang))?;
+        Ok(ForecastHandle {
+            forecaster: forecaster.clone(),
+            pending: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),
+            answer: None,
+            caveats,
+            version_notes: self.question.version.ineffective_settings(),
+            provenance: self.provenance.clone(),
         })
     }
 

@@ -3,6 +3,7 @@
 use crate::error::internal_error;
 use crate::memory::reserve_headroom;
 use crate::value::report_to_js;
+use kubeloupe_core::analyse::Caveat;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster};
 use kubeloupe_formats::provenance::Provenance;
@@ -19,6 +20,8 @@ pub struct ForecastHandle {
     pub(crate) pending: Option<DeletionAnalysisRun>,
     pub(crate) answer: Option<DeletionAnalysis>,
     pub(crate) provenance: Provenance,
+    /// Warnings about the selection of the targets.
+    pub(crate) caveats: Vec<Caveat>,
     /// Notes on switches and gates that do not affect the simulation.
     pub(crate) version_notes: Vec<Note>,
 }
@@ -30,7 +33,7 @@ impl ForecastHandle {
         reserve_headroom();
         if let Some(mut pending) = self.pending.take() {
             if pending.advance(&self.forecaster, u64::from(steps)) {
-                let answer = pending.finish(&self.forecaster);
+                let answer = pending.finish(&self.forecaster).with_caveats(&self.caveats);
                 self.answer = Some(answer.with_notes(self.version_notes.clone()));
             } else {
                 self.pending = Some(pending);

@@ -8,6 +8,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::DEFAULT_MAX_COLLISION_COUNT;
 use kubeloupe_core::hash::{safe_decode, safe_encode};
 use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::forecast::with_skipped_input;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::template::{
     CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
@@ -81,7 +82,14 @@ impl HashAnswer {
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        self.provenance.annotate_text(self.report.text(lang), lang)
+        let report = with_skipped_input(
+            self.report.text(lang),
+            &self.notes,
+            &Cluster::default(),
+            lang,
+            false,
+        );
+        self.provenance.annotate_text(report, lang)
     }
 
     /// The report as a plain object.
@@ -89,9 +97,11 @@ impl HashAnswer {
         report_to_js(&self.report, &self.provenance, || Ok(self.json()))
     }
 
-    /// Appends the inferred version, if there is one, to a report.
+    /// Appends the skipped input and the inferred version to a Markdown report.
     pub fn annotate(&self, report: String, language: &str) -> String {
-        self.provenance.annotate_text(report, Lang::of_tag(language))
+        let lang = Lang::of_tag(language);
+        let report = with_skipped_input(report, &self.notes, &Cluster::default(), lang, true);
+        self.provenance.annotate_text(report, lang)
     }
 
     /// Notes about the input and the report, one per line.
@@ -190,7 +200,14 @@ impl CollisionAnswer {
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        self.provenance.annotate_text(self.report.text(lang), lang)
+        let report = with_skipped_input(
+            self.report.text(lang),
+            &self.notes,
+            &Cluster::default(),
+            lang,
+            false,
+        );
+        self.provenance.annotate_text(report, lang)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The input files that JavaScript passes to the module.
 
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::{DumpReader, Epoch, FileSkipReason, Options};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::template::TemplateReader;
@@ -104,6 +105,14 @@ macro_rules! add_all {
 impl Sources {
     pub(crate) fn files(&self) -> &[File] {
         &self.files
+    }
+
+    pub(crate) fn sources(&self) -> Vec<Source<'_>> {
+        let sources = self.files.iter().map(|file| Source {
+            name: &file.name,
+            bytes: &file.bytes,
+        });
+        sources.collect()
     }
 
     pub(crate) fn into_reader(self, cluster: Cluster, epoch: Option<Epoch>) -> DumpReader<'static> {

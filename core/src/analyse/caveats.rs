@@ -5,11 +5,12 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
 use crate::controllers::startup::{self, Obstacle};
-use crate::controllers::{Sync, operators, pods, stateful_set, volumes};
+use crate::controllers::{Exemption, Sync, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 /// A warning about a deletion, or an assumption about something that the snapshot does not show.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,6 +25,9 @@ pub enum Caveat {
         /// The finalizer.
         finalizer: Name,
     },
+    /// Argo CD or Flux does not delete these objects when it finalizes the first one.
+    #[doc(hidden)]
+    Exempt(Exemption, ObjectKey, Vec<ObjectKey>),
     /// A fact about one object.
     About(Concern, ObjectKey),
     /// A node controller was selected by name, but node controllers do not run on snapshots.
@@ -48,6 +52,18 @@ pub enum Concern {
     VolumeUnknown,
     /// The snapshot lacks some of the resources that this Argo CD or Flux object manages.
     InventoryIncomplete,
+    /// The claim's data may be destroyed if Argo CD or Flux deletes what a warning names.
+    DataLossPossible,
+    /// The Application's ApplicationSet is assumed to keep it, as its policy says.
+    ApplicationReleased,
+    /// `kubectl delete -f` deletes the object, but `helm uninstall` would not.
+    HelmWouldKeep,
+    /// `helm uninstall` does not delete the object.
+    HelmKeeps,
+    /// The object has Helm's resource policy in the cluster, but not in the manifest.
+    HelmIgnoresPolicy,
+    /// Like [`Concern::VolumeUnknown`], because listing claims or volumes is forbidden.
+    VolumeForbidden,
     /// The snapshot may lack objects that are deleted with this workload or CRD.
     DependentsMissing,
     /// The Namespace is deleted, and the snapshot has no claims at all.
@@ -71,6 +87,14 @@ pub enum Concern {
 impl Caveat {
     /// Whether this is a warning rather than an assumption.
     pub fn is_warning(&self) -> bool {
+        match self {
+            Caveat::Exempt(Exemption::HelmPolicy | Exemption::ApplicationOption, ..) => return false,
+            Caveat::Exempt(..)
+            | Caveat::About(Concern::HelmWouldKeep | Concern::HelmKeeps | Concern::HelmIgnoresPolicy, _) => {
+                return true;
+            }
+            _ => {}
+        }
         matches!(
             self,
             Caveat::OperatorRemoved { .. }
@@ -104,6 +128,8 @@ impl Caveat {
         match *self {
             Caveat::About(
                 Concern::DataLossDeferred
+                | Concern::DataLossPossible
+                | Concern::VolumeForbidden
                 | Concern::ClaimUsersUnknown
                 | Concern::VolumeUnknown
                 | Concern::VolumeStranded
@@ -247,7 +273,7 @@ fn collect_concerns(
 }
 
 /// Returns the concern about the data of a claim that is deleted or terminating, if there is one.
-fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
+pub(super) fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
     let namespace = claim.meta.namespace;
     let remaining = cx.get(claim.key()).filter(|now| now.meta.uid == claim.meta.uid);
     if remaining.is_some_and(|now| cx.has_finalizer(now, volumes::CLAIM_FINALIZER))

@@ -136,8 +136,7 @@ impl FinalState<'_> {
             return (Fate::Untouched, None);
         };
         if entry.created.is_some() {
-            let at = entry.created_at.filter(|_| self.world.config().is_snapshot());
-            return (Fate::Created, at.or(entry.written_at));
+            return (Fate::Created, entry.created_at);
         }
         if let Some(at) = entry.kept_at {
             return (Fate::Kept, Some(at));

@@ -3,7 +3,7 @@
 use super::caveats::{Caveat, assess};
 use super::object_id::ObjectId;
 use super::operators::{abandoned, removed_operators};
-use super::{Baseline, Fate, Forecast, ForecastRun, Outage, Verdict};
+use super::{Baseline, Fate, Forecast, ForecastRun, Outage, Reason, Verdict};
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
@@ -97,6 +97,25 @@ impl Verdict {
         self.follows(Rule("CTL-14")) && !self.destroys_data()
     }
 
+    /// Whether the object is [`Fate::Orphaned`], but still has one of its owners.
+    #[doc(hidden)]
+    pub fn keeps_an_owner(&self) -> bool {
+        if self.fate != Fate::Orphaned {
+            return false;
+        }
+        let references = self.object.meta.owner_references.iter();
+        let mut owners: Vec<Name> = references.map(|owner| owner.uid).collect();
+        for step in self.why.iter().filter(|step| step.of.is_none()) {
+            let is_named = |uid: &Name| step.refs.iter().any(|owner| owner.uid == *uid);
+            match step.reason {
+                Reason::ReferencesStripped => owners.retain(is_named),
+                Reason::OrphanedByOwner | Reason::RECONCILED => owners.retain(|uid| !is_named(uid)),
+                _ => {}
+            }
+        }
+        !owners.is_empty() && owners.len() < self.object.meta.owner_references.len()
+    }
+
     /// Whether `rule` explains a step of the object itself, as opposed to a step of one of its owners.
     pub(super) fn follows(&self, rule: Rule) -> bool {
         self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
@@ -172,6 +191,8 @@ impl ImpactRun {
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operators(self.run.view().start, &impact);
             assess(self.run.resume(), &mut impact);
+            let exemptions = super::gitops::caveats(self.run.resume(), &impact);
+            impact.caveats.extend(exemptions);
             impact.cluster = self.run.initial_cluster();
         }
         impact

@@ -5,6 +5,7 @@ mod caveats;
 mod derive_verdicts;
 pub mod diagnosis;
 mod endangered_data;
+mod gitops;
 mod impact;
 mod net_effect;
 mod object_id;

@@ -1,4 +1,5 @@
 use super::derive_verdicts::verdicts;
+use super::object_id::ObjectId;
 use super::run::RunView;
 use super::run_log::RunLog;
 use super::{Baseline, Verdict};
@@ -45,6 +46,12 @@ impl Observer {
             quiescent,
         };
         complete(verdicts(&run, Time::START, baseline, &mut Pace::default()))
+    }
+
+    /// When the object was last written during the run.
+    #[doc(hidden)]
+    pub fn last_write(&self, object: &Object) -> Option<Time> {
+        self.log.get(ObjectId::of(object))?.written_at
     }
 
     /// Returns the objects that were stored when observation started.

@@ -5,13 +5,15 @@ use super::{
     Watcher,
 };
 use kubeloupe_core::apiserver::WatchEvent;
+use kubeloupe_core::controllers::kinds::{CLAIM, VOLUME};
 use kubeloupe_core::gc::{Identity, Node, NodeId};
-use kubeloupe_core::object::{Name, Time};
+use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_core::queue::{QueueKey, WorkQueue};
 use kubeloupe_core::sim::{self, Item};
 use kubeloupe_core::{informer, workloads};
 use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::workload_key;
+use serde_json::Value;
 
 impl Context<'_> {
     /// The actions that are possible now.
@@ -24,12 +26,38 @@ impl Context<'_> {
         self.world.api().objects().map(|object| object.to_view(self))
     }
 
-    /// The stored object named `Kind namespace/name`.
+    /// The stored object named `Kind namespace/name`. A pod, claim or volume also has the simulated part of its `spec`
+    /// and `status`.
     pub fn object(&self, reference: &str) -> Option<KubernetesObject> {
         let reference = ObjectRef::parse(reference)?;
         let mut stored = self.world.api().objects();
         let object = stored.find(|object| reference.matches(self.cluster, object))?;
-        Some(object.to_view(self))
+        let mut view: KubernetesObject = object.to_view(self);
+        let mut fields = self.world.fields(object);
+        if let Facts::Pod(pod) = &object.facts {
+            let node = self.cluster.names.text(pod.node);
+            let spec = [
+                ("nodeName", node.into()),
+                ("volumes", fields["spec"]["volumes"].take()),
+            ];
+            for (key, value) in spec
+                .into_iter()
+                .filter(|(_, value): &(_, Value)| !value.is_null() && value != "")
+            {
+                view.0["spec"][key] = value;
+            }
+            view.0["status"]["phase"] = format!("{:?}", pod.phase).into();
+        } else if [CLAIM, VOLUME]
+            .iter()
+            .any(|kind| self.cluster.is_kind(object.kind, *kind))
+        {
+            for key in ["spec", "status"] {
+                if let Some(value) = fields.get_mut(key) {
+                    view.0[key] = value.take();
+                }
+            }
+        }
+        Some(view)
     }
 
     /// The nodes of the garbage collector's graph.

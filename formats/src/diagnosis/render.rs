@@ -8,7 +8,7 @@ use crate::forecast::sanitize;
 use crate::reference::reference;
 use crate::text::{Lang, assumption, outcome};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::diagnosis::Outcome;
+use kubeloupe_core::analyse::diagnosis::{Outcome, Problem};
 use kubeloupe_core::object::{Duration, Time};
 
 // How many entries of each list are printed. The JSON report has all of them.
@@ -160,6 +160,10 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
             )
         }));
         details.extend(finding.at.map(|at| {
+            // The object may be in the input because the garbage collector is not working.
+            if matches!(finding.problem, Problem::Reference { .. }) {
+                return tr!(lang, diagnosis_if_collector_works).to_owned();
+            }
             tr!(
                 lang,
                 diagnosis_expected_in,

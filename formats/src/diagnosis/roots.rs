@@ -2,7 +2,7 @@
 
 use super::advice::eviction::Stranded;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
-use super::advice::{Context, backends, finalizers, namespaces, nodes, references, storage};
+use super::advice::{Context, backends, finalizers, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
 use super::graph::{WaitGraph, successor};
 use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age};
@@ -22,6 +22,10 @@ enum Root {
     Finalizer(Name),
     /// The deletion is recent, so this finalizer's controller is assumed to be working.
     Finalizing(Name),
+    /// The snapshot controller keeps this finalizer for a VolumeSnapshot that is not ready.
+    SnapshotNotReady(Name),
+    /// Argo CD keeps its finalizer on this object for a reason that the input shows.
+    ArgoCdWaits(Name, ObjectKey),
     SpecFinalizer(Name),
     Node(Name),
     /// The first pod that uses the claim.
@@ -149,7 +153,13 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
             {
                 return None;
             }
+            _ if operators::argo_cd_blocker(cx, finalizer, object).is_some() => {
+                Root::ArgoCdWaits(finalizer, object.key())
+            }
             _ if cx.is_finalizing(object) => Root::Finalizing(finalizer),
+            _ if !operators::unready_snapshots(cx, finalizer, object).is_empty() => {
+                Root::SnapshotNotReady(finalizer)
+            }
             _ => Root::Finalizer(finalizer),
         },
         Blocker::SpecFinalizer(finalizer) if cx.is_finalizing(object) => Root::Finalizing(finalizer),
@@ -199,6 +209,8 @@ fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) 
         }
         Root::Finalizer(finalizer) => finalizers::abandoned(cx, finalizer, &objects),
         Root::Finalizing(finalizer) => finalizers::finalizing(cx, finalizer, &objects),
+        Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready(cx, finalizer, &objects),
+        Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_waits(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer(cx, finalizer, &objects),
         Root::Node(node) => nodes::failed(cx, node, &objects, stranded),
         Root::ClaimInUse(pod) => storage::claim_in_use(

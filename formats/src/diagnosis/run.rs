@@ -195,6 +195,7 @@ async fn analyse(
         options: &options,
         obstacles: &obstacles,
         inventories: Default::default(),
+        operator_blockers: Default::default(),
     };
     let mut grouping = grouping::group(&cx, &mut diagnosis.findings, pace).await;
     pace.spend(count).await;

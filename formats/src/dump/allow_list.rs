@@ -46,6 +46,8 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         for key in annotations_read() {
             filter.entry("metadata").entry("annotations").entry(key);
         }
+        // `Metadata` has already reduced this field.
+        filter.entry("metadata").entry("managedFields");
         filter
     };
     let mut filters = Filters {

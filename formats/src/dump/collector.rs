@@ -6,6 +6,7 @@ use super::draft::{Draft, Origin};
 use super::note::{Note, Skipped};
 use super::pages::Page;
 use super::source_notes::SourceNotes;
+use super::template_sample::TemplateSample;
 use super::watch::{self, WatchEvent};
 use crate::dot;
 use crate::error::{LoadError, Place};
@@ -22,6 +23,7 @@ pub(crate) struct Collector {
     /// Whether objects that share a uid are merged or separated. A scenario can share uids on purpose.
     pub(crate) repairs_uids: bool,
     pub(super) graphs: Vec<Graph>,
+    pub(super) templates: TemplateSample,
     /// The current document, if it is being read field by field.
     pub(super) open: Option<PartialDocument>,
     /// The number of Nodes read. It is only counted if [`Options::nodes`](super::Options::nodes) is set.

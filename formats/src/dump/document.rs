@@ -15,6 +15,7 @@ use crate::input::{
     SeqReader, SourceDiagnostic, Text, Token,
 };
 use crate::limits::Limit;
+use kubeloupe_core::controllers::HELM_POLICY;
 use kubeloupe_core::object::Name;
 
 /// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].
@@ -43,9 +44,11 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.collector.report(line, diagnostic);
     }
 
-    fn unread_keys(&self) -> &'static [&'static str] {
-        // Skip nothing if the workload controllers run, because they hash whole pod templates.
-        if self.context.workloads { &[] } else { UNREAD_KEYS }
+    fn unread_keys(&self, item: &str) -> &'static [&'static str] {
+        // A template hash depends on the whole pod template, and Helm's resource policy on `managedFields`.
+        let reads_more =
+            self.context.workloads || item.contains(HELM_POLICY) || self.collector.templates.may_want(item);
+        if reads_more { &[] } else { UNREAD_KEYS }
     }
 
     fn checkpoint(&self) -> Checkpoint {
@@ -300,6 +303,18 @@ impl PartialDocument {
                     depth,
                 })?;
             }
+            "spec"
+                if self.parts.class == KindClass::Workload
+                    && collector.repairs_uids
+                    && !context.workloads
+                    && let Some(label) = collector
+                        .templates
+                        .wanted_label(context.names, &self.metadata.meta) =>
+            {
+                let spec = map.tree()?;
+                self.parts.capture(key, &spec);
+                collector.templates.add(&self.metadata.meta, label, &spec);
+            }
             "spec" => self.parts.read_spec(context, map)?,
             "status" => self.parts.read_status(context, map)?,
             "data" | "revision" => {
@@ -405,7 +420,10 @@ impl PartialDocument {
             return Ok(());
         }
         let Metadata {
-            meta, annotations, ..
+            meta,
+            annotations,
+            helm_policy_owners,
+            ..
         } = self.metadata;
         let grace_ns = meta
             .deletion_grace_period_s
@@ -426,9 +444,11 @@ impl PartialDocument {
         let mut parts = self.parts;
         let allowed =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
+        let owners =
+            helm_policy_owners.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
         parts.captured.push(
             "metadata",
-            allowed.map(|json| format!(r#"{{"annotations":{json}}}"#)),
+            allowed.map(|json| format!(r#"{{"annotations":{json}{owners}}}"#)),
         );
         let fields = parts.captured.take().map(|json| match parts.filter {
             Some(_) => DraftFields::Final(context.names.intern(&json)),

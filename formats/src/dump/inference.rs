@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::ops::RangeInclusive;
 
 /// How many of the newest ReplicaSets are examined. Each is hashed once for every version.
-const REPLICA_SETS_EXAMINED: usize = 3;
+pub(super) const REPLICA_SETS_EXAMINED: usize = 3;
 
 /// A Kubernetes version that was inferred from objects, which may be older than their control plane.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

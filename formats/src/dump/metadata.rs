@@ -5,6 +5,7 @@ use crate::input::{
     Seed, Text, Timestamp, Token,
 };
 use crate::limits::Limit;
+use kubeloupe_core::controllers::HELM_POLICY;
 use kubeloupe_core::object::{Name, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::sort_by;
 use serde::Deserializer;
@@ -15,6 +16,8 @@ pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
+    /// The entries of `managedFields` that own Helm's resource policy, as JSON.
+    pub(super) helm_policy_owners: Option<String>,
     /// For a list: whether it has a continue token, and its `remainingItemCount`.
     pub(super) continues: bool,
     pub(super) remaining: u64,
@@ -79,7 +82,12 @@ impl Fields for Metadata {
             "annotations" => {
                 map.read(Mapping::loose(context, &mut Annotations(&mut self.annotations)))?;
             }
-            "continue" => self.continues = !map.read(Excerpt)?.is_empty(),
+            // The API server and kubectl both write the annotations first.
+            "managedFields" if self.annotations.contains_key(HELM_POLICY) => {
+                self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.tree()?);
+            }
+            // The official JavaScript client renames this field.
+            "continue" | "_continue" => self.continues = !map.read(Excerpt)?.is_empty(),
             "remainingItemCount" => self.remaining = map.read(LooseInteger)?.unwrap_or(0).unsigned_abs(),
             _ => map.ignore()?,
         }

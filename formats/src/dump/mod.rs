@@ -14,6 +14,7 @@ mod dot_objects;
 mod draft;
 pub(crate) mod inference;
 mod leases;
+mod managed_fields;
 mod metadata;
 mod node_parts;
 mod node_status;
@@ -23,6 +24,7 @@ mod parts;
 mod reader;
 mod shared_uids;
 mod source_notes;
+mod template_sample;
 mod watch;
 
 pub use crate::compat::renamed::dump::*;

@@ -1,5 +1,6 @@
 //! What the status of Nodes reveals about a dump: its Kubernetes version and its time.
 
+use super::Collector;
 use super::draft::{Draft, DraftFields};
 use crate::dump::inference::InferredVersion;
 use crate::epoch::parse_timestamp;
@@ -27,11 +28,15 @@ fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
     })
 }
 
-/// Infers the Kubernetes version from the kubelet versions alone, because pod templates are not kept.
-pub(super) fn infer_version(names: &Names, drafts: &[Draft]) -> Option<InferredVersion> {
-    let minors = statuses(names, drafts)
+/// Infers the Kubernetes version from the kubelet versions and the sampled ReplicaSets.
+pub(super) fn infer_version(names: &Names, collector: &Collector) -> Option<InferredVersion> {
+    let minors = statuses(names, &collector.drafts)
         .filter_map(|status| parse_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));
-    InferredVersion::from_evidence(minors.max(), std::iter::empty(), SUPPORTED_MINORS)
+    InferredVersion::from_evidence(
+        minors.max(),
+        collector.templates.templates(names),
+        SUPPORTED_MINORS,
+    )
 }
 
 /// The newest time in a condition, in nanoseconds since 1970.

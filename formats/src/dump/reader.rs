@@ -144,11 +144,11 @@ impl<'a> DumpReader<'a> {
         })
     }
 
-    /// Infers the version from the Nodes read so far. If there is one, the cluster's minor and kinds are replaced with
+    /// Infers the version from the Nodes and ReplicaSets. If there is one, the cluster's minor and kinds become
     /// those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
         bundle::complete_kinds(&mut self.collector, &self.cluster.names, &self.cluster.kinds);
-        let version = super::node_status::infer_version(&self.cluster.names, &self.collector.drafts)?;
+        let version = super::node_status::infer_version(&self.cluster.names, &self.collector)?;
         self.cluster.minor = version.minor;
         self.cluster.kinds = Arc::new(builtin_kinds(
             Arc::make_mut(&mut self.cluster.names),

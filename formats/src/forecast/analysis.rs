@@ -1,11 +1,11 @@
 //! Forecasts a deletion under each requested cascading policy.
 
-use super::render::render;
+use super::render::{render, with_skipped_input};
 use super::report::{Report, cascade_id, report};
 use super::{Forecaster, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Cascade, Fate, Forecast, Impact, ImpactRun};
+use kubeloupe_core::analyse::{Cascade, Caveat, Fate, Forecast, Impact, ImpactRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, ObjectKey};
 use std::sync::{Arc, OnceLock};
@@ -103,6 +103,16 @@ impl DeletionAnalysis {
         self
     }
 
+    /// Adds caveats that hold under every policy.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_caveats(mut self, caveats: &[Caveat]) -> Self {
+        for impact in &mut self.impacts {
+            impact.caveats.extend_from_slice(caveats);
+        }
+        self
+    }
+
     /// What was assumed, generated or skipped while the input was read.
     pub fn notes(&self) -> &[Note] {
         &self.notes
@@ -115,12 +125,14 @@ impl DeletionAnalysis {
 
     /// The report as plain text.
     pub fn table(&self, lang: Lang) -> String {
-        render(&self.delete, &self.impacts, lang, false)
+        let report = render(&self.delete, &self.impacts, lang, false);
+        with_skipped_input(report, &self.notes, &self.cluster, lang, false)
     }
 
     /// The report as Markdown.
     pub fn markdown(&self, lang: Lang) -> String {
-        impact_markdown(&self.delete, &self.impacts, lang)
+        let report = impact_markdown(&self.delete, &self.impacts, lang);
+        with_skipped_input(report, &self.notes, &self.cluster, lang, true)
     }
 }
 
@@ -199,7 +211,10 @@ impl DeletionAnalysisRun {
     }
 
     /// Returns the forecasts of the policies that have been simulated.
-    pub fn finish(self, forecaster: &Forecaster) -> DeletionAnalysis {
+    pub fn finish(mut self, forecaster: &Forecaster) -> DeletionAnalysis {
+        for impact in &mut self.impacts {
+            super::unread::attribute_unknown_volumes(&mut impact.caveats, forecaster.notes());
+        }
         let stored = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         DeletionAnalysis {
             delete: self.keys.iter().filter_map(stored).collect(),

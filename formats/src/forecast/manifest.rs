@@ -7,13 +7,15 @@ use kubeloupe_core::object::Names;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// The identity and labels of one object in a manifest.
+/// The identity, labels and annotations of one object in a manifest.
+#[derive(Default)]
 pub(super) struct ManifestEntry {
     pub(super) group: String,
     pub(super) kind: String,
     pub(super) namespace: Option<String>,
     pub(super) name: String,
     pub(super) labels: Value,
+    pub(super) annotations: Value,
 }
 
 /// Returns the objects of `source` in file order.
@@ -59,6 +61,7 @@ impl ManifestReader<'_> {
             namespace: text(&object["metadata"]["namespace"]),
             name: text(&object["metadata"]["name"]).ok_or("metadata.name")?,
             labels: object["metadata"]["labels"].clone(),
+            annotations: object["metadata"]["annotations"].clone(),
         });
         Ok(())
     }

@@ -2,8 +2,10 @@
 
 mod analysis;
 mod columns;
+mod dry_run;
 mod escape;
 mod forecaster;
+mod gitops;
 mod impact_report;
 mod kind_lookup;
 mod limits;
@@ -18,6 +20,7 @@ mod short_names;
 mod summary;
 mod target;
 mod tree;
+mod unread;
 
 pub use crate::compat::renamed::forecast::*;
 pub use analysis::{
@@ -25,10 +28,12 @@ pub use analysis::{
 };
 pub use escape::sanitize;
 pub use forecaster::{Forecaster, Preparation, built_in};
+pub(crate) use gitops::describe as describe_gitops;
 pub use impact_report::impact_json;
 pub use kind_lookup::kinds_named;
 pub use limits::limit_headline;
 pub use outages::{outage_headline, outage_title, outages, stopped_objects};
+pub use render::with_skipped_input;
 pub use report::{ForecastReport, ObjectReport, Report, WhyReport, forecast_report};
 pub(crate) use report::{fate_id, why_report};
 pub use selection::{Selection, SelectionError};

@@ -7,9 +7,13 @@ use super::outages::{outage_title, outages, stopped_objects};
 use super::report::{cascade_id, refused};
 use super::summary::{Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings};
 use super::tree::{Row, rounded, rows};
+use crate::dump::Note;
+use crate::dump::note::NotListed;
 use crate::reference::reference;
-use crate::text::Lang;
+use crate::skipped_input::SkippedInput;
+use crate::text::{Lang, describe_notes};
 use kubeloupe_core::analyse::{Fate, Impact};
+use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
@@ -32,6 +36,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     };
     if delete.is_empty() {
         writer.paragraph("", tr!(lang, forecast_no_targets));
+        writer.section(tr!(lang, forecast_warnings), warnings(first, lang).into_iter());
         return writer.text;
     }
     let targets: Vec<String> = delete
@@ -103,6 +108,41 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     if unrelated > 0 {
         writer.paragraph("", &tr!(lang, forecast_unrelated, count = unrelated.to_string()));
     }
+    writer.text
+}
+
+/// Appends to a text or Markdown report the notes about input that was skipped. Forbidden resources are left to
+/// [`Provenance`](crate::provenance::Provenance).
+#[doc(hidden)]
+pub fn with_skipped_input(
+    report: String,
+    notes: &[Note],
+    cluster: &Cluster,
+    lang: Lang,
+    markdown: bool,
+) -> String {
+    let is_skipped = |note: &&Note| {
+        !matches!(
+            note,
+            Note::NotRead {
+                why: NotListed::Forbidden,
+                ..
+            }
+        ) && SkippedInput::of_note(note, cluster).is_some()
+    };
+    let skipped: Vec<Note> = notes.iter().filter(is_skipped).cloned().collect();
+    if skipped.is_empty() {
+        return report;
+    }
+    let mut writer = ReportWriter {
+        text: format!("{}\n", report.trim_end()),
+        lang,
+        markdown,
+    };
+    writer.section(
+        tr!(lang, forecast_skipped_input),
+        describe_notes(&skipped, cluster, lang).into_iter(),
+    );
     writer.text
 }
 

@@ -1,13 +1,18 @@
 //! Selects the objects to delete as `kubectl delete` does: by name, by label or by manifest.
 
-use super::manifest::read_manifest;
+use super::dry_run::read_pruned;
+use super::manifest::{ManifestEntry, read_manifest};
 use super::selector::Selector;
 use super::target::known_kinds;
 use super::{Forecaster, TargetError, describe_target_error};
 use crate::error::message::describe_error;
+use crate::live::Access;
+use crate::snapshot::view::fields;
 use crate::text::Lang;
 use crate::{LoadError, Source};
 use kubeloupe_core::Set;
+use kubeloupe_core::analyse::{Caveat, Concern};
+use kubeloupe_core::controllers::HELM_POLICY;
 use kubeloupe_core::object::{KindSource, Name, Object, ObjectKey};
 use kubeloupe_core::sorted::sort_by_key;
 
@@ -24,8 +29,13 @@ pub struct Selection<'a> {
     pub namespace: Option<&'a str>,
     /// A label selector, such as `app=web,tier in (a,b)`.
     pub selector: Option<&'a str>,
-    /// Manifests whose objects are deleted after `targets`.
+    /// Manifests whose objects are deleted after `targets`. Of the output of `kubectl apply --prune --dry-run`, the
+    /// pruned objects are deleted.
     pub manifests: &'a [Source<'a>],
+    /// Delete the objects of `manifests` as `helm uninstall` does, which keeps some of them.
+    pub helm_uninstall: bool,
+    /// For a live cluster, the resources that were not read. A target among them is an error.
+    pub access: Option<&'a Access>,
     /// Skip named objects that do not exist.
     pub ignore_not_found: bool,
 }
@@ -60,6 +70,17 @@ pub enum SelectionError {
         source: String,
         object: String,
     },
+    /// The output of `kubectl apply` has an error.
+    DryRunFailed {
+        /// The file name.
+        source: String,
+        /// The first line of the error.
+        message: String,
+    },
+    /// A target may exist, but listing this resource in its namespace is forbidden.
+    Forbidden(String),
+    /// A target may exist, but this resource was skipped or listing it failed.
+    NotListed(String),
     /// No object is selected.
     Empty,
 }
@@ -67,6 +88,15 @@ pub enum SelectionError {
 impl Selection<'_> {
     /// Returns the objects to delete, in order.
     pub fn resolve(&self, forecaster: &Forecaster) -> Result<Vec<ObjectKey>, SelectionError> {
+        Ok(self.resolve_with_caveats(forecaster)?.0)
+    }
+
+    /// Like [`Self::resolve`], and also returns the warnings about what Helm keeps.
+    #[doc(hidden)]
+    pub fn resolve_with_caveats(
+        &self,
+        forecaster: &Forecaster,
+    ) -> Result<(Vec<ObjectKey>, Vec<Caveat>), SelectionError> {
         let parse = |text| {
             Selector::parse(text).map_err(|column| SelectionError::Selector {
                 text: text.to_owned(),
@@ -74,28 +104,51 @@ impl Selection<'_> {
             })
         };
         let selector = self.selector.map(parse).transpose()?;
-        let mut keys = Vec::new();
+        let (mut keys, mut caveats) = (Vec::new(), Vec::new());
         for target in self.targets {
             if let Some(selector) = &selector {
                 self.add_matching(forecaster, target, selector, &mut keys)?;
                 continue;
             }
-            match forecaster.object(target, self.namespace) {
+            let found = forecaster.object(target, self.namespace);
+            if let Err(TargetError::NotFound { .. }) = found {
+                self.check_target_was_read(forecaster, target, self.namespace)?;
+            }
+            match found {
                 Err(TargetError::NotFound { .. }) if self.ignore_not_found => {}
                 found => keys.push(found.map_err(SelectionError::Target)?),
             }
         }
+        // A dry run that prunes nothing is an answer, not a mistake in the selection.
+        let mut may_be_empty = self.ignore_not_found;
         for &manifest in self.manifests {
-            self.add_manifest(forecaster, manifest, selector.as_ref(), &mut keys)?;
+            let pruned = read_pruned(manifest).transpose()?;
+            let is_dry_run = pruned.is_some();
+            may_be_empty |= is_dry_run;
+            for entry in pruned.map_or_else(|| read_manifest(manifest), Ok)? {
+                // kubectl applies the selector to the labels in the manifest, not to those in the cluster.
+                let mut selector = selector.iter().filter(|_| !is_dry_run);
+                // `helm template` prints hooks, but they are not part of the release.
+                if selector.any(|selector| !selector.matches(|key| entry.labels[key].as_str()))
+                    || self.helm_uninstall && entry.annotations["helm.sh/hook"].is_string()
+                {
+                    continue;
+                }
+                if let Some(key) = self.find(forecaster, manifest.name, &entry)? {
+                    let concern = self.helm_concern(forecaster, &entry, key).filter(|_| !is_dry_run);
+                    keys.extend((concern != Some(Concern::HelmKeeps)).then_some(key));
+                    caveats.extend(concern.map(|concern| Caveat::About(concern, key)));
+                }
+            }
         }
         if selector.is_some() || !self.manifests.is_empty() {
             let mut seen = Set::default();
             keys.retain(|key| seen.insert(*key));
-            if keys.is_empty() && !self.ignore_not_found {
+            if keys.is_empty() && caveats.is_empty() && !may_be_empty {
                 return Err(SelectionError::Empty);
             }
         }
-        Ok(keys)
+        Ok((keys, caveats))
     }
 
     fn add_matching(
@@ -122,6 +175,9 @@ impl Selection<'_> {
                 .iter()
                 .find(|id| cluster.kinds.get(**id).known_from == KindSource::BuiltIn);
             let kinds = built_in.map_or(&kinds[..], std::slice::from_ref);
+            if kind_list != CATEGORY_ALL {
+                self.check_was_read(forecaster, kinds, self.namespace, true)?;
+            }
             let selected = |object: &&Object| {
                 let meta = &object.meta;
                 let label = |key: &str| {
@@ -144,38 +200,53 @@ impl Selection<'_> {
         Ok(())
     }
 
-    fn add_manifest(
+    /// Finds the object of an entry in the file `source`. Returns `None` if it is missing and may be skipped.
+    fn find(
         &self,
         forecaster: &Forecaster,
-        manifest: Source<'_>,
-        selector: Option<&Selector<'_>>,
-        keys: &mut Vec<ObjectKey>,
-    ) -> Result<(), SelectionError> {
-        for entry in read_manifest(manifest)? {
-            // kubectl applies the selector to the labels in the manifest, not to those in the cluster.
-            if selector.is_some_and(|selector| !selector.matches(|key| entry.labels[key].as_str())) {
-                continue;
+        source: &str,
+        entry: &ManifestEntry,
+    ) -> Result<Option<ObjectKey>, SelectionError> {
+        let namespace = entry.namespace.as_deref().or(self.namespace);
+        let target = format!("{}.{}/{}", entry.kind, entry.group, entry.name);
+        let cluster = forecaster.cluster();
+        match forecaster.object(&target, namespace) {
+            // A target may abbreviate its group; a manifest may not.
+            Ok(key) if cluster.names.text(cluster.kinds.get(key.kind).group) == entry.group => {
+                return Ok(Some(key));
             }
-            let namespace = entry.namespace.as_deref().or(self.namespace);
-            let target = format!("{}.{}/{}", entry.kind, entry.group, entry.name);
-            let cluster = forecaster.cluster();
-            match forecaster.object(&target, namespace) {
-                // A target may abbreviate its group; a manifest may not.
-                Ok(key) if cluster.names.text(cluster.kinds.get(key.kind).group) == entry.group => {
-                    keys.push(key)
-                }
-                Err(error @ TargetError::Ambiguous { .. }) => return Err(SelectionError::Target(error)),
-                _ if self.ignore_not_found => {}
-                _ => {
-                    let prefix = namespace.map_or_else(String::new, |namespace| format!("{namespace}/"));
-                    return Err(SelectionError::NotFound {
-                        source: manifest.name.to_owned(),
-                        object: format!("{} {prefix}{}", entry.kind, entry.name),
-                    });
-                }
-            }
+            Err(error @ TargetError::Ambiguous { .. }) => return Err(SelectionError::Target(error)),
+            _ => self.check_target_was_read(forecaster, &target, namespace)?,
         }
-        Ok(())
+        if self.ignore_not_found {
+            return Ok(None);
+        }
+        let prefix = namespace.map_or_else(String::new, |namespace| format!("{namespace}/"));
+        Err(SelectionError::NotFound {
+            source: source.to_owned(),
+            object: format!("{} {prefix}{}", entry.kind, entry.name),
+        })
+    }
+
+    /// Helm deletes no object that has a resource policy in the manifest, whatever its value, and never reads the live
+    /// object (`filterManifestsToKeep`).
+    fn helm_concern(
+        &self,
+        forecaster: &Forecaster,
+        entry: &ManifestEntry,
+        key: ObjectKey,
+    ) -> Option<Concern> {
+        if entry.annotations[HELM_POLICY].is_string() {
+            return Some(if self.helm_uninstall {
+                Concern::HelmKeeps
+            } else {
+                Concern::HelmWouldKeep
+            });
+        }
+        let live = fields(&forecaster.cluster().names, forecaster.world().api().get(&key)?);
+        live["metadata"]["annotations"][HELM_POLICY]
+            .is_string()
+            .then_some(Concern::HelmIgnoresPolicy)
     }
 }
 
@@ -209,6 +280,11 @@ impl SelectionError {
                 file = source,
                 object = object
             ),
+            Self::DryRunFailed { source, message } => {
+                tr!(lang, target_dry_run_failed, file = source, message = message)
+            }
+            Self::Forbidden(resource) => tr!(lang, target_forbidden, resource = resource),
+            Self::NotListed(resource) => tr!(lang, target_not_listed, resource = resource),
             Self::Empty => tr!(lang, target_selection_empty).to_owned(),
         }
     }

@@ -31,6 +31,9 @@ pub struct Totals {
     pub created: usize,
     /// The number of objects that lose an owner.
     pub orphaned: usize,
+    /// How many of those keep another owner.
+    #[serde(skip)]
+    keeping_an_owner: usize,
     /// The number of objects that stay terminating.
     pub stuck: usize,
 }
@@ -43,6 +46,7 @@ pub(super) enum Total {
     ObjectsDeleted,
     ObjectsCreated,
     ObjectsOrphaned,
+    ObjectsKeepingAnOwner,
     ObjectsStuck,
 }
 
@@ -54,6 +58,7 @@ impl Total {
             Total::ObjectsDeleted => tr!(lang, forecast_objects_deleted),
             Total::ObjectsCreated => tr!(lang, forecast_objects_created),
             Total::ObjectsOrphaned => tr!(lang, forecast_objects_orphaned),
+            Total::ObjectsKeepingAnOwner => tr!(lang, forecast_objects_keeping_an_owner),
             Total::ObjectsStuck => tr!(lang, forecast_objects_stuck),
         }
     }
@@ -75,17 +80,22 @@ impl Totals {
             deleted: count(Fate::Deleted),
             created: count(Fate::Created),
             orphaned: count(Fate::Orphaned),
+            keeping_an_owner: caused().filter(|verdict| verdict.keeps_an_owner()).count(),
             stuck: count(Fate::Stuck),
         }
     }
 
-    pub(super) fn counts(&self) -> [(Total, usize); 6] {
+    pub(super) fn counts(&self) -> [(Total, usize); 7] {
         [
             (Total::VolumesDestroyed, self.volumes_destroyed.len()),
             (Total::VolumesReleased, self.volumes_released.len()),
             (Total::ObjectsDeleted, self.deleted),
             (Total::ObjectsCreated, self.created),
-            (Total::ObjectsOrphaned, self.orphaned),
+            (
+                Total::ObjectsOrphaned,
+                self.orphaned.saturating_sub(self.keeping_an_owner),
+            ),
+            (Total::ObjectsKeepingAnOwner, self.keeping_an_owner),
             (Total::ObjectsStuck, self.stuck),
         ]
     }
@@ -187,7 +197,14 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         .zip(summary.if_finalized.counts())
     {
         let count = match later {
-            0 if now == 0 && matches!(label, Total::VolumesReleased | Total::ObjectsOrphaned) => continue,
+            0 if now == 0
+                && matches!(
+                    label,
+                    Total::VolumesReleased | Total::ObjectsOrphaned | Total::ObjectsKeepingAnOwner
+                ) =>
+            {
+                continue;
+            }
             _ if label == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
                 lang,
                 forecast_count_stuck_later,
@@ -274,6 +291,8 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .filter(|caveat| !caveat.is_warning())
         .filter_map(|caveat| describe(impact, caveat, lang));
     caveats
+        .collect::<Set<String>>()
+        .into_iter()
         .chain(
             assumed
                 .iter()
@@ -284,6 +303,9 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
 
 fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
     let cluster = &impact.cluster;
+    if let Some(sentence) = super::gitops::describe(cluster, caveat, lang) {
+        return Some(sentence);
+    }
     Some(match caveat {
         Caveat::OperatorRemoved {
             operator,
@@ -317,6 +339,7 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                     tr!(lang, outage_operator_may_delete_claim, object = object)
                 }
                 Concern::VolumeUnknown => tr!(lang, forecast_volume_unknown, object = object),
+                Concern::VolumeForbidden => tr!(lang, forecast_volume_forbidden).to_owned(),
                 Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
                 _ => return None,
             }

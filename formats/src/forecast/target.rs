@@ -41,9 +41,9 @@ pub enum TargetError {
     },
 }
 
-struct Target<'t> {
-    kind: &'t str,
-    namespace: Option<&'t str>,
+pub(super) struct Target<'t> {
+    pub(super) kind: &'t str,
+    pub(super) namespace: Option<&'t str>,
     name: &'t str,
 }
 
@@ -111,7 +111,7 @@ pub(super) fn known_kinds(
 }
 
 impl<'t> Target<'t> {
-    fn parse(text: &'t str) -> Option<Self> {
+    pub(super) fn parse(text: &'t str) -> Option<Self> {
         let (kind, path) = text.split_once([' ', '/'])?;
         let (namespace, name) = match path.split_once('/') {
             Some((namespace, name)) => (Some(namespace), name),

@@ -134,7 +134,7 @@ fn fold(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
                 verdict.object.kind,
                 verdict.fate,
                 &verdict.waits_for,
-                verdict.destroys_data(),
+                verdict.destroys_data() || verdict.keeps_an_owner(),
             ))
             .or_default()
             .push(index);
@@ -161,7 +161,11 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
         }
         label = format!("{label}* ×{}", group.len());
     }
-    let fate_text = fate(first.fate, lang);
+    let fate_text = if first.keeps_an_owner() {
+        tr!(lang, forecast_keeps_an_owner)
+    } else {
+        fate(first.fate, lang)
+    };
     let outcome = match group
         .iter()
         .filter_map(|verdict| verdict.at)

@@ -78,8 +78,8 @@ pub(crate) trait Documents<'n> {
         true
     }
 
-    /// Keys, at any depth, whose collections are not read. In a long YAML list they are not even parsed.
-    fn unread_keys(&self) -> &'static [&'static str] {
+    /// Keys, at any depth, whose collections are not read in this item of a long YAML list. They are not even parsed.
+    fn unread_keys(&self, _item: &str) -> &'static [&'static str] {
         &[]
     }
 

@@ -202,7 +202,7 @@ impl YamlDocument {
                 self.items.clear();
                 break;
             }
-            let piece = prune(&piece, documents.unread_keys());
+            let piece = prune(&piece, documents.unread_keys(&piece));
             self.parsed = Some(self.read_piece(&piece, documents)?);
             if next == 0 {
                 documents.begin_items();

@@ -3,6 +3,7 @@ use crate::scenario::Expectation;
 use crate::text::{Lang, waits_for};
 use kubeloupe_core::analyse::{Fate, Observer, Verdict};
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::Time;
 use serde::Serialize;
 
 /// The result of one check under a scenario's `expect`.
@@ -38,8 +39,23 @@ pub(super) fn check_expectation(
             .iter()
             .any(|object| expectation.object.matches(cluster, object))
     };
-    let (ok, actual) = match named.iter().find(|verdict| holds(cluster, verdict, expectation)) {
-        Some(verdict) => (true, describe(cluster, verdict)),
+    // Format `v1` also accepts the time of a created object's last write, so that existing files keep their result.
+    let by_last_write = || {
+        let mut created = named.iter().filter(|verdict| verdict.fate == Fate::Created);
+        created.find_map(|verdict| {
+            let at = observer.last_write(&verdict.object)?;
+            let actual = || format!("{}, last changed at {at}", describe(cluster, verdict));
+            holds(cluster, verdict, Some(at), expectation).then(actual)
+        })
+    };
+    let matching = named
+        .iter()
+        .find(|verdict| holds(cluster, verdict, verdict.at, expectation));
+    let (ok, actual) = match matching
+        .map(|verdict| describe(cluster, verdict))
+        .or_else(by_last_write)
+    {
+        Some(actual) => (true, actual),
         None if !named.is_empty() => {
             let all: Vec<String> = named.iter().map(|verdict| describe(cluster, verdict)).collect();
             (false, all.join("; "))
@@ -60,11 +76,11 @@ pub(super) fn check_expectation(
     }
 }
 
-fn holds(cluster: &Cluster, verdict: &Verdict, expectation: &Expectation) -> bool {
+fn holds(cluster: &Cluster, verdict: &Verdict, at: Option<Time>, expectation: &Expectation) -> bool {
     let fate = expectation.fate.is_none_or(|fate| fate == verdict.fate);
     let at = expectation
         .at
-        .is_none_or(|expected| verdict.at.is_some_and(|at| expected.holds(at)));
+        .is_none_or(|expected| at.is_some_and(|at| expected.holds(at)));
     let waits = expectation.waits_for.iter().all(|expected| {
         verdict
             .waits_for

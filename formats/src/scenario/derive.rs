@@ -5,7 +5,7 @@
 //! serde lacks: typed problems with a field path, limits, and `null` as an empty collection.
 
 use crate::dump::Collector;
-use crate::error::{Expected, LoadError, Problem, Vocabulary, nearest};
+use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, nearest};
 use crate::input::{
     Context, Documents, Failed, Input, MapReader, PendingError, Seed, Segment, SeqReader, Source, Token,
     excerpt, read_source,
@@ -89,8 +89,32 @@ pub(super) fn read_document(
         objects,
         read,
     };
-    read_source(source, &mut reader)?;
-    Ok(reader.objects.collector)
+    let result = read_source(source, &mut reader);
+    if let Some(line) = no_break_space_after_key(source, result.as_ref().err()) {
+        let place = Place {
+            source: source.name.to_owned(),
+            line,
+            ..Place::default()
+        };
+        return Err(LoadError::of_document(place, Issue::NoBreakSpace.into()));
+    }
+    result.map(|()| reader.objects.collector)
+}
+
+/// The line on which a no-break space follows the colon of a key, so that YAML reads both as text. An indented line may
+/// be text on purpose, so it counts only if `error` is on it or on the next line.
+fn no_break_space_after_key(source: Source<'_>, error: Option<&LoadError>) -> Option<u64> {
+    memchr::memmem::find(source.bytes, ":\u{a0}".as_bytes())?;
+    let mut lines = str::from_utf8(source.bytes).ok()?.lines().zip(1..);
+    let (_, number) = lines.find(|(line, number)| {
+        let (prefix, _) = line.split_once(":\u{a0}").unwrap_or_default();
+        let key = prefix.trim_start_matches([' ', '-']);
+        let has_error = error.is_some_and(|error| (*number..=number + 1).contains(&error.place.line));
+        !key.is_empty()
+            && key.bytes().all(|byte| byte.is_ascii_alphanumeric())
+            && (key == prefix || has_error)
+    })?;
+    Some(number)
 }
 
 struct SingleDocument<'c, 'n> {

@@ -7,6 +7,7 @@ error_place_line_column = line { $line }, column { $column }
 ## Problems
 
 error_syntax = syntax error: { $detail }. Fix the syntax, or export the file again.
+error_unquoted_colon = syntax error: a colon is not allowed here. If it is part of a text, put the text in quotes. Otherwise check the indentation.
 error_truncated = unexpected end of input. The file may be truncated; export it again.
 error_wrong_type = expected { $expected }, found { $found }.
 error_unquoted = expected { $expected }, found { $found }. Put the value in quotes.
@@ -44,7 +45,7 @@ error_only_error = this is an error message, not Kubernetes objects: "{ $message
 error_no_resources = kubectl reported that it found no resources. Check the namespace, or run `kubectl get KIND -A -o json`.
 error_bundle_errors = this file lists requests that failed while the support bundle was collected. Resolve those errors, and collect the bundle again.
 error_empty_file = the file is empty. If its export failed, export it again.
-error_no_break_space = this line is indented with no-break spaces (U+00A0), as text from a web page or chat can be. Replace them with spaces, or save the output of kubectl to a file.
+error_no_break_space = this line has no-break spaces (U+00A0) in place of spaces, as text from a web page or chat can. Replace them with spaces, or save the output of kubectl to a file.
 error_colours = the text contains terminal colour codes. Export it without colours, for example with `jq -M` or `yq -M`.
 error_list_cut_off = the list seems to be truncated, because `kind: List` is missing after its items. Export it again, or add that line if the list is complete.
 error_repeated_key = the key `{ $key }` occurs twice in one mapping. Remove one of them.

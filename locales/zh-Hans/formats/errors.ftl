@@ -3,6 +3,7 @@ error_place_line = 第 { $line } 行
 error_place_line_column = 第 { $line } 行第 { $column } 列
 
 error_syntax = 语法错误：{ $detail }。请修正语法，或重新导出文件。
+error_unquoted_colon = 语法错误：此处不允许出现冒号。如果它是文本的一部分，请给文本加上引号；否则请检查缩进。
 error_truncated = 输入意外结束。文件可能被截断，请重新导出。
 error_wrong_type = 应为{ $expected }，实际为{ $found }。
 error_unquoted = 应为{ $expected }，实际为{ $found }。请为该值加上引号。
@@ -40,7 +41,7 @@ error_only_error = 这是一条错误消息，而不是 Kubernetes 对象：“{
 error_no_resources = kubectl 报告未找到任何资源。请检查命名空间，或运行 `kubectl get KIND -A -o json`。
 error_bundle_errors = 此文件列出了收集支持包时失败的请求。请解决这些错误后重新收集。
 error_empty_file = 文件为空。如果导出失败，请重新导出。
-error_no_break_space = 此行使用不换行空格（U+00A0）缩进，从网页或聊天中复制的文本常有此问题。请将其替换为普通空格，或将 kubectl 的输出直接保存到文件。
+error_no_break_space = 此行用不换行空格（U+00A0）代替了普通空格，从网页或聊天中复制的文本常有此问题。请将其替换为普通空格，或将 kubectl 的输出直接保存到文件。
 error_colours = 文本中含有终端颜色代码。请在导出时关闭颜色，例如使用 `jq -M` 或 `yq -M`。
 error_list_cut_off = 列表似乎被截断，因为其条目之后缺少 `kind: List`。请重新导出；如果列表是完整的，请补上这一行。
 error_repeated_key = 键 `{ $key }` 在同一个映射中出现了两次。请删除其中一个。

@@ -1,5 +1,5 @@
 target_malformed = 对象名称 `{ $text }` 无效：请使用 KIND/NAME 或 KIND/NAMESPACE/NAME，例如 deploy/shop/web
-target_unknown_kind = 未知的资源类型 `{ $kind }`；请检查拼写，或将其 CRD 加入转储
+target_unknown_kind = 未知的资源类型 `{ $kind }`；请检查拼写，并确认输入中有其 CRD
 target_similar_kind = 未知的资源类型 `{ $kind }`；是否指 { $suggestions }？
 target_cluster_scoped = { $kind } 是集群作用域的：请去掉 `{ $namespace }/`
 target_not_found = 找不到 { $object }，也没有读取到该类型的其他对象
@@ -11,3 +11,6 @@ target_selector_with_name = `{ $text }` 指定了一个对象，但标签选择�
 target_selection_empty = 没有匹配的对象：请检查类型、选择算符、清单和命名空间
 target_manifest_missing_field = { $file }，第 { $document } 个文档：缺少 { $field }；每个对象都需要 apiVersion、kind 和 metadata.name
 target_manifest_object_not_found = { $file }：找不到 { $object }；请检查命名空间，或使用 --ignore-not-found 跳过它
+target_dry_run_failed = { $file }：试运行失败，无法得知哪些对象会被清理；请解决此错误后重新运行：{ $message }
+target_forbidden = 列出 { $resource } 的操作被禁止，因此无法读取目标；请用 `kubectl auth can-i list { $resource }` 检查权限，并用 -n 指定目标的命名空间
+target_not_listed = { $resource } 被跳过或无法列出，因此无法读取目标；请用 `kubectl get { $resource }` 检查

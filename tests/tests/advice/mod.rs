@@ -3,6 +3,7 @@
 mod causes;
 mod false_alarms;
 mod nodes;
+mod operators;
 mod partial_dumps;
 mod random;
 mod rules;

@@ -55,7 +55,11 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     cause.outcome != "cannot verify" && step.risk.is_some() && step.effects.is_some(),
                     "{text}"
                 );
-                assert!(!command.contains("-protection"), "{command}");
+                let protections = ["kubernetes.io/pvc-protection", "kubernetes.io/pv-protection"];
+                assert!(
+                    !protections.iter().any(|name| command.contains(name)),
+                    "{command}"
+                );
                 assert!(
                     command.starts_with("kubectl delete ")
                         || command.contains(r#"-p '[{"op":"test","path":"/metadata/uid""#),

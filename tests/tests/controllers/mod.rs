@@ -1,7 +1,10 @@
 //! Forecasts and scenarios with all controllers.
 
+mod gitops;
+mod inferred_version;
 mod jobs;
 mod limits;
+mod manifests;
 mod operators;
 mod outages;
 mod partial_dumps;

@@ -109,7 +109,7 @@ fn objects_imply_their_namespace() {
             "Service shop/web"
         ]
     );
-    assert_mentions(&forecast["assumptions"], "Namespace shop is not in the dump");
+    assert_mentions(&forecast["assumptions"], "Namespace shop is not in the input");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod parsing;
 mod rate_limit;
+mod reporting;
 mod running;
 
 use crate::support::data_path;

@@ -4,7 +4,7 @@ use super::Stores;
 use crate::browser::download;
 use crate::state::{LensSource, Sheet, Workspace, mermaid, scenario};
 use crate::ui::paint;
-use kubeloupe_formats::forecast::impact_markdown;
+use kubeloupe_formats::forecast::{impact_markdown, with_skipped_input};
 use serde_json::{Value, json};
 use wasm_bindgen_futures::spawn_local;
 
@@ -66,7 +66,20 @@ impl Stores {
             .flatten()
             .map(|outcomes| outcomes.impact.clone())
             .collect();
-        impact_markdown(&targets, &impacts, self.shell.language())
+        self.with_skipped_input(impact_markdown(&targets, &impacts, self.shell.language()))
+    }
+
+    fn with_skipped_input(&self, report: String) -> String {
+        match self.cluster.source() {
+            Some(source) => with_skipped_input(
+                report,
+                &source.notes,
+                &source.cluster,
+                self.shell.language(),
+                true,
+            ),
+            None => report,
+        }
     }
 
     /// The findings as Markdown. If the user has acted, those actions and the remaining findings follow.
@@ -74,7 +87,7 @@ impl Stores {
         let (forecast, lang) = (self.forecast.state(), self.shell.language());
         let original = forecast.original_findings.as_ref();
         let original = original
-            .map(|indexed| indexed.findings.markdown(lang))
+            .map(|indexed| self.with_skipped_input(indexed.findings.markdown(lang)))
             .unwrap_or_default();
         let Some(revised) = &forecast.revised else {
             return original;

@@ -27,6 +27,10 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     ),
     (("coordination.k8s.io", "Lease"), &["spec.renewTime"]),
     (
+        ("snapshot.storage.k8s.io", "VolumeSnapshot"),
+        &["spec.source.persistentVolumeClaimName", "status.readyToUse"],
+    ),
+    (
         ("admissionregistration.k8s.io", "MutatingWebhookConfiguration"),
         WEBHOOKS,
     ),

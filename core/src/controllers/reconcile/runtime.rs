@@ -26,6 +26,8 @@ pub(crate) struct Reconcilers {
     pub(crate) gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects that operators do not finalize.
     abandoned: Set<Name>,
+    /// See [`Sync::tracked`].
+    tracked: Option<Map<Name, Vec<ObjectKey>>>,
     /// The ids of the kinds that are looked up for every write of a pod.
     frequent_kinds: Vec<(GroupKind, KindId)>,
     cache: Arc<Cache>,
@@ -109,6 +111,7 @@ impl Reconcilers {
             now: cx.now,
             gaps: self.gaps.as_deref(),
             abandoned: &self.abandoned,
+            tracked: &mut self.tracked,
             plan: Plan::default(),
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,

@@ -19,6 +19,8 @@ pub(crate) struct Sync<'a> {
     pub(crate) gaps: Option<&'a Gaps>,
     /// Uids of the objects that operators do not finalize.
     pub(crate) abandoned: &'a Set<Name>,
+    /// The objects that name each Argo CD Application in their tracking id. It is built on first use.
+    pub(crate) tracked: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],

@@ -5,6 +5,7 @@ pub(super) mod eviction;
 pub(super) mod finalizers;
 pub(super) mod namespaces;
 pub(super) mod nodes;
+pub(super) mod operators;
 pub(super) mod references;
 pub(super) mod storage;
 
@@ -14,8 +15,8 @@ use super::command::object_args;
 use crate::reference::reference;
 use crate::snapshot::obstacles::{Obstacle, age, conditions};
 use crate::snapshot::view::View;
-use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::Edit;
+use kubeloupe_core::analyse::{Caveat, ForecastRun};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Duration, Name, Object, ObjectKey};
 use kubeloupe_core::{Map, Set};
@@ -38,6 +39,8 @@ pub(super) struct Context<'a> {
     /// Caches [`ForecastRun::inventories`]: for each terminating Argo CD or Flux object, the deletions that its
     /// operator will make, and whether that list is complete.
     pub(super) inventories: OnceLock<Map<ObjectKey, (Vec<Edit>, bool)>>,
+    /// Caches [`ForecastRun::blocked_by_operators`].
+    pub(super) operator_blockers: OnceLock<Vec<Caveat>>,
 }
 
 impl Context<'_> {

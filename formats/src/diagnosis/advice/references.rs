@@ -109,10 +109,14 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
         outcome: first.outcome,
         ..RootCause::stuck(id, title, message!(advice_confirm_references), checks)
     };
+    let is_collected = first.outcome == Outcome::WillBeDeleted;
+    let cause = cause.with_evidence(is_collected.then(|| message!(advice_evidence_collector)));
     match id {
-        // Offer no remedy: owners are also absent during any background deletion, and in any dump that was filtered by
+        // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
-        "owner-absent" => cause,
+        "owner-absent" => {
+            cause.then(is_collected.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new())))
+        }
         "ownership-cycle" => cause.then(remedy(
             FixGoal::Repairs,
             message!(advice_fix_break_cycle),

@@ -184,6 +184,13 @@ impl Parts {
             )
     }
 
+    /// Keeps the allow-listed part of a top-level field that is already parsed.
+    pub(super) fn capture(&mut self, key: &str, value: &Value) {
+        let json = self.allowed(key).map(|filter| filter.apply(value));
+        self.captured
+            .push(key, json.filter(|json| json != "{}" && json != "null"));
+    }
+
     /// Stores the next value as JSON. For a pod, this also extracts the node, grace period and phase.
     fn keep_whole<'de>(
         &mut self,
@@ -192,12 +199,7 @@ impl Parts {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let value = map.tree()?;
-        self.captured.push(
-            key,
-            self.allowed(key)
-                .map(|filter| filter.apply(&value))
-                .filter(|json| json != "{}" && json != "null"),
-        );
+        self.capture(key, &value);
         if self.class == KindClass::Pod {
             let mut name = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
             if key == "spec" {

@@ -1,0 +1,115 @@
+//! Reports what Argo CD and Flux leave in place, and which data is lost if they delete it after all.
+
+use super::caveats::{Caveat, Concern, claim_concern};
+use super::ownership::owner_of;
+use super::{Fate, ForecastRun, Impact};
+use crate::Set;
+use crate::controllers::kinds::{CLAIM, NAMESPACE};
+use crate::controllers::{Exemption, Sync, operators};
+use crate::model::Rule;
+use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
+use crate::sim::World;
+use alloc::vec::Vec;
+
+/// The caveats of the Argo CD and Flux objects that a finished run has deleted.
+pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
+    let (mut caveats, mut seen, mut doubtful) = (Vec::new(), Set::default(), Vec::new());
+    world.inspect(|cx| {
+        for verdict in impact.caused() {
+            let (object, key) = (&verdict.object, verdict.object.key());
+            if verdict.follows(Rule("CTL-34")) && verdict.fate == Fate::Orphaned {
+                caveats.push(Caveat::About(Concern::ApplicationReleased, key));
+            }
+            if object.meta.finalizers.is_empty()
+                || !matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck)
+                || !seen.insert(key)
+            {
+                continue;
+            }
+            for caveat in exemptions(cx, object) {
+                if let Caveat::Exempt(exemption, _, objects) = &caveat
+                    && exemption.is_doubtful()
+                {
+                    doubtful.extend_from_slice(objects);
+                }
+                caveats.push(caveat);
+            }
+        }
+    });
+    if !doubtful.is_empty() {
+        let claims = claims_deleted_with(world, doubtful).into_iter();
+        caveats.extend(claims.map(|claim| Caveat::About(Concern::DataLossPossible, claim)));
+    }
+    caveats
+}
+
+impl ForecastRun {
+    /// A [`Caveat::Exempt`] for each terminating object that Argo CD refuses to finalize.
+    #[doc(hidden)]
+    pub fn blocked_by_operators(&self) -> Vec<Caveat> {
+        self.world().clone().inspect(|cx| {
+            let terminating = cx.objects().filter(|object| object.meta.is_deleting());
+            let mut caveats: Vec<Caveat> = terminating.flat_map(|object| exemptions(cx, object)).collect();
+            caveats.retain(|caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks()));
+            caveats
+        })
+    }
+}
+
+/// The exemptions of `owner` that still have an effect at the end of the run.
+fn exemptions(cx: &mut Sync<'_>, owner: &Object) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+    let inventory = operators::inventory(cx, owner);
+    for (exemption, objects) in inventory.into_iter().flat_map(|inventory| inventory.exemptions) {
+        let remaining = objects.iter().filter(|object| !object.meta.is_deleting());
+        let remaining: Vec<ObjectKey> = remaining.map(|object| object.key()).collect();
+        let applies = match exemption {
+            Exemption::ApplicationSetPolicy => false,
+            Exemption::ApprovalRequired | Exemption::ProjectMissing => cx.get(owner.key()).is_some(),
+            _ => !remaining.is_empty(),
+        };
+        if applies {
+            caveats.push(Caveat::Exempt(exemption, owner.key(), remaining));
+        }
+    }
+    caveats
+}
+
+/// The claims whose data may be destroyed if `deleted` are deleted.
+fn claims_deleted_with(world: &mut World, mut deleted: Vec<ObjectKey>) -> Vec<ObjectKey> {
+    let (mut keys, mut namespaces, mut kinds) = (Set::default(), Set::<Name>::default(), Vec::new());
+    let mut claims = world.inspect(|cx| {
+        while let Some(key) = deleted.pop() {
+            let Some(object) = cx.get(key).filter(|_| keys.insert(key)) else {
+                continue;
+            };
+            if cx.is(key.kind, NAMESPACE) {
+                namespaces.insert(key.name);
+            }
+            if let Facts::Crd(CrdFacts { defines }) = object.facts {
+                kinds.extend(defines);
+            }
+            if let Some(nested) = operators::inventory(cx, object) {
+                deleted.extend(nested.objects.into_iter().map(Object::key));
+            }
+        }
+        let claims = cx.list(CLAIM, None).filter(|claim| !claim.meta.is_deleting());
+        let destructible = claims.filter(|claim| claim_concern(cx, claim).is_some());
+        destructible.map(Object::key).collect::<Vec<_>>()
+    });
+    let (api, known) = (world.api(), &world.cluster().kinds);
+    claims.retain(|&claim| {
+        let (mut ancestors, mut seen) = (alloc::vec![claim], Set::default());
+        while let Some(key) = ancestors.pop() {
+            if keys.contains(&key) || namespaces.contains(&key.namespace) || kinds.contains(&key.kind) {
+                return true;
+            }
+            let object = api.get(&key).filter(|_| seen.insert(key));
+            for reference in object.into_iter().flat_map(|one| &one.meta.owner_references) {
+                ancestors.extend(owner_of(known, api, reference, key.namespace).map(|owner| owner.key()));
+            }
+        }
+        false
+    });
+    claims
+}

@@ -1,0 +1,218 @@
+//! How Argo CD 3.4 finalizes an Application (`finalizeApplicationDeletion`, `shouldBeDeleted`), an AppProject
+//! (`finalizeProjectDeletion`) and an ApplicationSet (`removeOwnerReferencesOnDeleteAppSet`).
+
+use super::{Exemption, HELM_POLICY, Inventory};
+use crate::Map;
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Sync, items, text};
+use crate::model::{OwnerPatch, Patch, Policy, Rule};
+use crate::object::{List, Name, Object, ObjectKey, Time};
+use crate::workloads::controller_of;
+use alloc::format;
+use alloc::vec::Vec;
+use serde_json::Value;
+
+pub(super) const APPLICATION: GroupKind = ("argoproj.io", "Application");
+pub(super) const APPLICATION_SET: GroupKind = ("argoproj.io", "ApplicationSet");
+const PROJECT: GroupKind = ("argoproj.io", "AppProject");
+pub(super) const SYNC_OPTIONS: &str = "argocd.argoproj.io/sync-options";
+pub(super) const TRACKING_ID: &str = "argocd.argoproj.io/tracking-id";
+pub(super) const DELETION_APPROVED: &str = "argocd.argoproj.io/deletion-approved";
+const FINALIZER: &str = "resources-finalizer.argocd.argoproj.io";
+
+pub(super) const READS: &[&str] = &[
+    "spec.destination.name",
+    "spec.destination.server",
+    "spec.project",
+    "spec.syncPolicy.syncOptions",
+    "status.controllerNamespace",
+    "status.resources.group",
+    "status.resources.kind",
+    "status.resources.name",
+    "status.resources.namespace",
+    "status.resources.requiresDeletionConfirmation",
+];
+
+/// The objects whose removal can let Argo CD finish deleting `object`.
+pub(super) fn awaited(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+    let objects = inventory(cx, object).map(|inventory| {
+        let exempt = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
+        exempt.chain(inventory.objects).map(Object::key).collect()
+    });
+    objects.unwrap_or_default()
+}
+
+pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+    let mut finalizers = object.meta.finalizers.iter();
+    let policy = match finalizers.find_map(|one| cx.text(*one).strip_prefix(FINALIZER))? {
+        "/background" => Policy::Background,
+        _ => Policy::Foreground,
+    };
+    if cx.is(object.kind, APPLICATION) {
+        return Some(resources(cx, object, policy));
+    }
+    let mut inventory = Inventory::empty(policy, false);
+    inventory.objects.extend(cx.list(APPLICATION, None));
+    let fields = cx.fields(object);
+    if cx.is(object.kind, PROJECT) {
+        inventory.exempt(Exemption::ProjectInUse, &mut |application| {
+            cx.fields(application)["spec"]["project"] == cx.text(object.meta.name)
+        });
+    } else if let "create-only" | "create-update" = text(&fields["spec"]["syncPolicy"]["applicationsSync"]) {
+        inventory.exempt(Exemption::ApplicationSetPolicy, &mut |application| {
+            controller_of(application).is_some_and(|owner| owner.uid == object.meta.uid)
+        });
+    }
+    inventory.objects.clear();
+    Some(inventory)
+}
+
+/// Removes all owner references of an ApplicationSet's Applications.
+pub(super) fn release(cx: &mut Sync<'_>, applications: &[&Object]) {
+    for application in applications {
+        let patch = Patch {
+            owner_references: Some(OwnerPatch::Replace(List::EMPTY)),
+            ..Patch::default()
+        };
+        cx.patch(Rule("CTL-34"), application, patch);
+    }
+}
+
+fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inventory<'a> {
+    let fields = cx.fields(application);
+    let spec = &fields["spec"];
+    let is_local = match text(&spec["destination"]["server"]) {
+        "" => matches!(text(&spec["destination"]["name"]), "" | "in-cluster"),
+        server => server.starts_with("https://kubernetes.default.svc"),
+    };
+    let mut inventory = if is_local {
+        managed(cx, application, &fields, policy)
+    } else {
+        Inventory::empty(policy, true)
+    };
+
+    let options = items(&spec["syncPolicy"]["syncOptions"]).iter().map(text);
+    let mut default = delete_option(options);
+    let reads_default = default.and_then(|_| has_application_options(cx));
+    default = default.filter(|_| reads_default != Some(false));
+    let mut needs_approval = false;
+    let mut by_default = Vec::new();
+    inventory.objects.retain(|&object| {
+        let annotations = &cx.fields(object)["metadata"]["annotations"];
+        let own = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
+        let mut policies = text(&annotations[HELM_POLICY]).split(',');
+        if own == Some("false") || cx.is(object.kind, CRD) || policies.any(|one| one.trim() == "keep") {
+            return false;
+        }
+        let option = own.or(default);
+        needs_approval |= option == Some("confirm") && !object.meta.is_deleting();
+        by_default.extend((option == Some("false")).then_some(object));
+        option != Some("false")
+    });
+    if reads_default.is_none() && !by_default.is_empty() {
+        inventory
+            .exemptions
+            .push((Exemption::ApplicationOption, by_default));
+    }
+
+    for resource in items(&fields["status"]["resources"]) {
+        if resource["requiresDeletionConfirmation"] == true {
+            let key = key_of(cx, resource);
+            needs_approval |= !is_local || inventory.objects.iter().any(|one| Some(one.key()) == key);
+        }
+    }
+    // An approval counts only if it is newer than the deletion, so none covers a deletion that is still to come.
+    let deleted_at = application.meta.deletion_timestamp;
+    let is_approved = fields["metadata"]["annotations"][DELETION_APPROVED].is_string()
+        && deleted_at.is_some_and(|at| at < Time::START);
+    let blocker = if is_project_missing(cx, text(&spec["project"])) {
+        Some(Exemption::ProjectMissing)
+    } else {
+        (needs_approval && !is_approved).then_some(Exemption::ApprovalRequired)
+    };
+    inventory
+        .exemptions
+        .extend(blocker.map(|blocker| (blocker, inventory.objects.clone())));
+    inventory
+}
+
+/// The objects without owners that Argo CD tracks for the Application (`GetManagedLiveObjs`). `status.resources` stands
+/// in for tracking by label.
+fn managed<'a>(cx: &mut Sync<'a>, application: &Object, fields: &Value, policy: Policy) -> Inventory<'a> {
+    let resources = items(&fields["status"]["resources"]).iter();
+    let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
+    let is_unlisted = entries.is_empty();
+
+    // A tracking id has the Application's namespace only if that is not the namespace of Argo CD.
+    let (namespace, name) = (application.meta.namespace, application.meta.name);
+    let qualified = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
+    let is_elsewhere = fields["status"]["controllerNamespace"]
+        .as_str()
+        .is_some_and(|own| own != cx.text(namespace));
+    let ids = &[qualified, name][..2 - usize::from(is_elsewhere)];
+    let listed: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
+    for id in ids {
+        let tracked = tracked_objects(cx).get(id).into_iter().flatten();
+        entries.extend(tracked.filter(|key| !listed.contains(*key)).map(|key| Some(*key)));
+    }
+
+    let mut inventory = Inventory::of(cx, application, policy, &entries);
+    inventory.incomplete |= is_unlisted;
+    inventory.objects.retain(|object| {
+        object.meta.owner_references.is_empty() && tracked_by(cx, object).is_none_or(|id| ids.contains(&id))
+    });
+    inventory
+}
+
+/// The Application that the object's tracking id names.
+fn tracked_by(cx: &mut Sync<'_>, object: &Object) -> Option<Name> {
+    // Most objects have no tracking id, and need not be parsed.
+    let json = cx.cluster.names.fields(object.meta.uid)?;
+    json.contains(TRACKING_ID).then_some(())?;
+    let fields = cx.fields(object);
+    let (application, _) = text(&fields["metadata"]["annotations"][TRACKING_ID]).split_once(':')?;
+    Some(cx.name(application))
+}
+
+fn tracked_objects<'s>(cx: &'s mut Sync<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
+    if cx.tracked.is_none() {
+        let mut tracked: Map<Name, Vec<ObjectKey>> = Map::default();
+        for object in cx.objects() {
+            if let Some(application) = tracked_by(cx, object) {
+                tracked.entry(application).or_default().push(object.key());
+            }
+        }
+        *cx.tracked = Some(tracked);
+    }
+    cx.tracked.get_or_insert_default()
+}
+
+fn key_of(cx: &mut Sync<'_>, resource: &Value) -> Option<ObjectKey> {
+    cx.referenced((text(&resource["group"]), text(&resource["kind"])), resource)
+}
+
+fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t str> {
+    options.find_map(|option| option.trim().strip_prefix("Delete="))
+}
+
+/// Whether Argo CD reads `Delete` from an Application's sync options, as it does from 3.4. `None` if its controller has
+/// no version label.
+fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
+    let workloads = cx
+        .list_ever(STATEFUL_SET, None)
+        .chain(cx.list_ever(DEPLOYMENT, None));
+    let mut controllers = workloads
+        .filter(|one| cx.label(one, "app.kubernetes.io/name") == Some("argocd-application-controller"));
+    let version = cx.label(controllers.next()?, "app.kubernetes.io/version")?;
+    let mut numbers = version.trim_start_matches('v').split('.').map(str::parse::<u32>);
+    Some((numbers.next()?.ok()?, numbers.next()?.ok()?) >= (3, 4))
+}
+
+/// Whether the AppProject is known not to exist: the input has others, or it was deleted.
+fn is_project_missing(cx: &Sync<'_>, project: &str) -> bool {
+    !project.is_empty()
+        && cx.list_ever(PROJECT, None).next().is_some()
+        && !cx
+            .list(PROJECT, None)
+            .any(|one| cx.text(one.meta.name) == project)
+}

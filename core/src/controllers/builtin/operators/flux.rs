@@ -1,0 +1,152 @@
+//! How Flux finalizes a Kustomization (`finalize` in kustomize-controller) and a HelmRelease
+//! (`reconcileReleaseDeletion` in helm-controller, and Helm's `deleteRelease`).
+
+use super::{Exemption, HELM_POLICY, Inventory};
+use crate::controllers::reconcile::kinds::*;
+use crate::controllers::reconcile::{Sync, items, text};
+use crate::model::Policy;
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+use serde_json::Value;
+
+pub(super) const KUSTOMIZATION: GroupKind = ("kustomize.toolkit.fluxcd.io", "Kustomization");
+pub(super) const HELM_RELEASE: GroupKind = ("helm.toolkit.fluxcd.io", "HelmRelease");
+
+/// The labels or annotations that keep a Kustomization from pruning an object.
+pub(super) const EXCLUSIONS: [(&str, &str); 3] = [
+    ("kustomize.toolkit.fluxcd.io/prune", "disabled"),
+    ("kustomize.toolkit.fluxcd.io/reconcile", "disabled"),
+    ("kustomize.toolkit.fluxcd.io/ssa", "ignore"),
+];
+
+pub(super) const READS: &[&str] = &[
+    "spec.suspend",
+    "spec.kubeConfig!",
+    "spec.serviceAccountName",
+    "status.inventory.entries.id",
+];
+
+pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+    if !cx.has_finalizer(object, "finalizers.fluxcd.io") {
+        return None;
+    }
+    let fields = cx.fields(object);
+    let spec = &fields["spec"];
+    let policy = policy(cx, object, spec)?;
+    if spec["kubeConfig"].is_object() {
+        return Some(Inventory::empty(policy, true));
+    }
+    let entries = items(&fields["status"]["inventory"]["entries"]).iter();
+    let entries: Vec<_> = entries.map(|entry| key_of(cx, text(&entry["id"]))).collect();
+    let mut inventory = Inventory::of(cx, object, policy, &entries);
+    if cx.is(object.kind, HELM_RELEASE) {
+        if entries.is_empty() {
+            // Without an inventory, the labels that helm-controller adds identify the release's objects.
+            inventory.objects.extend(cx.objects().filter(|one| {
+                one.meta.owner_references.is_empty()
+                    && is_labelled(cx, one, object) == Some(true)
+                    && cx.is_from_snapshot(one)
+            }));
+        }
+        exempt_from_uninstall(cx, &mut inventory);
+    } else {
+        inventory
+            .objects
+            .retain(|one| !is_excluded(cx, one) && is_labelled(cx, one, object) != Some(false));
+    }
+    if let Some(exemption) = missing_account(cx, object, text(&spec["serviceAccountName"])) {
+        inventory.exempt(exemption, &mut |_| true);
+    }
+    Some(inventory)
+}
+
+/// The propagation policy with which the inventory is deleted; `None` if it is left in place.
+fn policy(cx: &Sync<'_>, object: &Object, spec: &Value) -> Option<Policy> {
+    if spec["suspend"] == true {
+        return None;
+    }
+    if cx.is(object.kind, HELM_RELEASE) {
+        return Some(match text(&spec["uninstall"]["deletionPropagation"]) {
+            "orphan" => Policy::Orphan,
+            "foreground" => Policy::Foreground,
+            _ => Policy::Background,
+        });
+    }
+    let prunes = match text(&spec["deletionPolicy"]) {
+        "" | "MirrorPrune" => spec["prune"] == true || spec.is_null(),
+        policy => policy != "Orphan",
+    };
+    (prunes && cx.is(object.kind, KUSTOMIZATION)).then_some(Policy::Background)
+}
+
+/// Parses the id of an inventory entry: `namespace_name_group_kind`, with `__` for a colon in the name.
+fn key_of(cx: &mut Sync<'_>, id: &str) -> Option<ObjectKey> {
+    let (namespace, rest) = id.split_once('_')?;
+    let (rest, kind) = rest.rsplit_once('_')?;
+    let (name, group) = rest.rsplit_once('_')?;
+    let namespace = cx.name(namespace);
+    cx.named((group, kind), namespace, &name.replace("__", ":"))
+}
+
+/// Removes the objects that Helm does not uninstall.
+fn exempt_from_uninstall(cx: &mut Sync<'_>, inventory: &mut Inventory<'_>) {
+    // The CRDs of a chart's `crds` directory are not part of the release, so they lack Helm's label.
+    inventory
+        .objects
+        .retain(|one| !cx.is(one.kind, CRD) || cx.label(one, "app.kubernetes.io/managed-by") == Some("Helm"));
+    // The reader keeps only the entries of `managedFields` that own Helm's resource policy.
+    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |one| {
+        let fields = cx.fields(one);
+        let owners = items(&fields["metadata"]["managedFields"]);
+        let may_be_helm = |owner: &Value| {
+            text(&owner["manager"]).contains("helm") || owner["manager"] == "before-first-apply"
+        };
+        !owners.is_empty() && !owners.iter().any(may_be_helm)
+    });
+    // `filterManifestsToKeep` deletes no object that has the annotation, whatever its value.
+    inventory.exempt(Exemption::HelmPolicy, &mut |one| {
+        cx.fields(one)["metadata"]["annotations"][HELM_POLICY].is_string()
+    });
+}
+
+/// Why the ServiceAccount that Flux impersonates does not exist; `None` if it does or may.
+fn missing_account(cx: &mut Sync<'_>, object: &Object, name: &str) -> Option<Exemption> {
+    let namespace = object.meta.namespace;
+    let key = cx.named(SERVICE_ACCOUNT, namespace, name)?;
+    if name.is_empty() || cx.get(key).is_some() {
+        return None;
+    }
+    if cx.last_known(key).is_some() {
+        return Some(Exemption::AccountDeleted);
+    }
+    // Every namespace has `default`, so an input with that account has all of them.
+    cx.list_ever(SERVICE_ACCOUNT, Some(namespace))
+        .any(|account| cx.text(account.meta.name) == "default")
+        .then_some(Exemption::AccountMissing)
+}
+
+/// Whether Flux's owner labels on `managed` name `owner`; `None` if it has none.
+fn is_labelled(cx: &Sync<'_>, managed: &Object, owner: &Object) -> Option<bool> {
+    let [name, namespace] = if cx.is(owner.kind, HELM_RELEASE) {
+        ["helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"]
+    } else {
+        [
+            "kustomize.toolkit.fluxcd.io/name",
+            "kustomize.toolkit.fluxcd.io/namespace",
+        ]
+    };
+    Some(
+        cx.label(managed, name)? == cx.text(owner.meta.name)
+            && cx.label(managed, namespace)? == cx.text(owner.meta.namespace),
+    )
+}
+
+fn is_excluded(cx: &mut Sync<'_>, managed: &Object) -> bool {
+    let annotations = &cx.fields(managed)["metadata"]["annotations"];
+    EXCLUSIONS.iter().any(|(key, value)| {
+        [annotations[key].as_str(), cx.label(managed, key)]
+            .iter()
+            .flatten()
+            .any(|set| set.eq_ignore_ascii_case(value))
+    })
+}

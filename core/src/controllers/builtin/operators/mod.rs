@@ -1,0 +1,194 @@
+//! A stand-in for operators. It removes every finalizer that no built-in controller owns, after deleting what Argo CD
+//! or Flux would delete. The resources that one of their objects manages are its *inventory*.
+//!
+//! It runs only in the second stage of an analysis, after the built-in controllers have finished; see
+//! [`ImpactRun`](crate::analyse::ImpactRun).
+
+mod argo_cd;
+mod flux;
+
+use crate::controllers::reconcile::{Reconciler, Sync};
+use crate::model::{DeleteOptions, Policy, Rule};
+use crate::object::{Object, ObjectKey};
+use alloc::vec::Vec;
+use argo_cd::{APPLICATION, APPLICATION_SET};
+use flux::{HELM_RELEASE, KUSTOMIZATION};
+
+/// The annotation with which a Helm chart keeps an object when its release is uninstalled.
+#[doc(hidden)]
+pub const HELM_POLICY: &str = "helm.sh/resource-policy";
+
+pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
+    name: "operators",
+    reads: &[
+        (APPLICATION, argo_cd::READS),
+        (APPLICATION_SET, &["spec.syncPolicy.applicationsSync"]),
+        (KUSTOMIZATION, flux::READS),
+        (KUSTOMIZATION, &["spec.prune", "spec.deletionPolicy"]),
+        (HELM_RELEASE, flux::READS),
+        (HELM_RELEASE, &["spec.uninstall.deletionPropagation"]),
+    ],
+    annotations: &[
+        HELM_POLICY,
+        argo_cd::SYNC_OPTIONS,
+        argo_cd::TRACKING_ID,
+        argo_cd::DELETION_APPROVED,
+        flux::EXCLUSIONS[0].0,
+        flux::EXCLUSIONS[1].0,
+        flux::EXCLUSIONS[2].0,
+    ],
+    keys: |cx, object| {
+        if !object.meta.is_deleting() {
+            return Vec::new();
+        }
+        let mut keys = argo_cd::awaited(cx, object);
+        keys.push(object.key());
+        keys
+    },
+    fan_out: |cx, object| match cx.gone(object.key()) {
+        Some(_) => cx.related(object.key()).map(Object::key).collect(),
+        None => Vec::new(),
+    },
+    sync,
+    ..Reconciler::DEFAULT
+};
+
+/// Why Argo CD or Flux does not delete an object, or does not finish a deletion.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Exemption {
+    /// The live object has Helm's resource policy, and the release's manifest is assumed to have it too.
+    HelmPolicy,
+    /// The live object has Helm's resource policy, but another client set it.
+    HelmPolicyNotFromChart,
+    /// The Application has the sync option `Delete=false`, and the version of Argo CD is unknown.
+    ApplicationOption,
+    /// The ApplicationSet's policy forbids deleting its Applications.
+    ApplicationSetPolicy,
+    /// The Application waits for a user to approve the deletion.
+    ApprovalRequired,
+    /// The Application's AppProject does not exist.
+    ProjectMissing,
+    /// The AppProject waits until no Application belongs to it.
+    ProjectInUse,
+    /// The ServiceAccount that Flux impersonates does not exist.
+    AccountMissing,
+    /// The same deletion removes that ServiceAccount, so the result depends on which goes first.
+    AccountDeleted,
+}
+
+impl Exemption {
+    /// Whether the input gives reason to expect that the objects are deleted after all.
+    pub fn is_doubtful(self) -> bool {
+        use Exemption::*;
+        matches!(
+            self,
+            HelmPolicyNotFromChart | ApprovalRequired | ProjectMissing | AccountDeleted
+        )
+    }
+
+    /// Whether the object that is being finalized stays terminating.
+    pub fn blocks(self) -> bool {
+        use Exemption::*;
+        matches!(self, ApprovalRequired | ProjectMissing | ProjectInUse)
+    }
+}
+
+/// What a GitOps tool deletes when it finalizes an object.
+pub(crate) struct Inventory<'a> {
+    /// The objects that it deletes, once no exemption [blocks](Exemption::blocks) it.
+    pub(crate) objects: Vec<&'a Object>,
+    pub(crate) policy: Policy,
+    /// Whether some of the managed resources are in another cluster or missing from the snapshot.
+    pub(crate) incomplete: bool,
+    /// The listed objects that the snapshot lacks.
+    pub(crate) missing: Vec<ObjectKey>,
+    /// The exemptions that a report mentions, each with the objects that it concerns.
+    pub(crate) exemptions: Vec<(Exemption, Vec<&'a Object>)>,
+}
+
+impl<'a> Inventory<'a> {
+    fn empty(policy: Policy, incomplete: bool) -> Self {
+        Inventory {
+            objects: Vec::new(),
+            policy,
+            incomplete,
+            missing: Vec::new(),
+            exemptions: Vec::new(),
+        }
+    }
+
+    /// Looks up the entries that `owner` lists. `None` is an entry of an unknown kind.
+    fn of(cx: &Sync<'a>, owner: &Object, policy: Policy, entries: &[Option<ObjectKey>]) -> Self {
+        let mut inventory = Inventory::empty(policy, entries.is_empty() || entries.contains(&None));
+        for &key in entries.iter().flatten() {
+            if cx.last_known(key).is_none() {
+                inventory.missing.push(key);
+                inventory.incomplete = true;
+            }
+            // Argo CD or Flux did not apply an object that a controller has re-created.
+            let applied = |one: &&Object| key != owner.key() && cx.is_from_snapshot(one);
+            inventory.objects.extend(cx.get(key).filter(applied));
+        }
+        inventory
+    }
+
+    /// Moves the matching objects out of `objects`, and records why.
+    fn exempt(&mut self, exemption: Exemption, matches: &mut dyn FnMut(&Object) -> bool) {
+        let mut exempt = Vec::new();
+        self.objects.retain(|&object| {
+            let is_exempt = matches(object);
+            exempt.extend(is_exempt.then_some(object));
+            !is_exempt
+        });
+        if !exempt.is_empty() {
+            self.exemptions.push((exemption, exempt));
+        }
+    }
+}
+
+/// Whether no built-in controller removes this finalizer.
+pub fn is_operator_finalizer(finalizer: &str) -> bool {
+    !matches!(
+        finalizer,
+        "orphan" | "foregroundDeletion" | "customresourcecleanup.apiextensions.k8s.io"
+    ) && super::owner_of(finalizer).is_none()
+}
+
+fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+    let object = cx
+        .get(key)
+        .filter(|one| one.meta.is_deleting() && !cx.abandoned.contains(&one.meta.uid))?;
+    if let Some(inventory) = inventory(cx, object) {
+        for (exemption, objects) in &inventory.exemptions {
+            if exemption.blocks() {
+                return None;
+            }
+            if *exemption == Exemption::ApplicationSetPolicy {
+                argo_cd::release(cx, objects);
+            }
+        }
+        for managed in inventory.objects.iter().filter(|one| !one.meta.is_deleting()) {
+            cx.delete_with(
+                Rule("CTL-25"),
+                managed,
+                DeleteOptions {
+                    policy: Some(inventory.policy),
+                    ..DeleteOptions::default()
+                },
+            );
+        }
+        // Argo CD keeps its finalizer until the resources are gone.
+        if cx.is(key.kind, APPLICATION) && !inventory.objects.is_empty() {
+            return None;
+        }
+    }
+    cx.remove_finalizers(Rule("CTL-26"), object, is_operator_finalizer);
+    Some(())
+}
+
+/// What finalizing `object` deletes; `None` if it has no inventory or leaves it in place.
+pub(crate) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+    argo_cd::inventory(cx, object).or_else(|| flux::inventory(cx, object))
+}

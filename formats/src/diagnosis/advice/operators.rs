@@ -1,0 +1,113 @@
+//! Finalizers that a working operator keeps on purpose, because of another object or a setting in the input.
+
+use super::finalizers::abandoned;
+use super::{Context, MAX_EXAMPLES};
+use crate::diagnosis::cause::{Message, RootCause, message};
+use crate::text::Lang;
+use kubeloupe_core::analyse::Caveat;
+use kubeloupe_core::controllers::Exemption;
+use kubeloupe_core::object::{Name, Object};
+use std::sync::Arc;
+
+const SOURCE_FINALIZER: &str = "snapshot.storage.kubernetes.io/pvc-as-source-protection";
+
+/// The VolumeSnapshots for which the snapshot controller keeps `finalizer` on a claim (`isPVCBeingUsed`).
+pub(in crate::diagnosis) fn unready_snapshots<'a>(
+    cx: &Context<'a>,
+    finalizer: Name,
+    claim: &Object,
+) -> Vec<&'a Arc<Object>> {
+    if cx.view.text(finalizer) != SOURCE_FINALIZER {
+        return Vec::new();
+    }
+    let snapshots = cx.view.list(("snapshot.storage.k8s.io", "VolumeSnapshot"));
+    let holding = snapshots.filter(|snapshot| {
+        snapshot.meta.namespace == claim.meta.namespace && {
+            let fields = cx.view.fields(snapshot);
+            fields["spec"]["source"]["persistentVolumeClaimName"] == cx.view.text(claim.meta.name)
+                && fields["status"]["readyToUse"] != true
+        }
+    });
+    holding.collect()
+}
+
+/// Explains claims that are the source of a VolumeSnapshot that is not ready.
+pub(in crate::diagnosis) fn snapshot_not_ready(
+    cx: &Context<'_>,
+    finalizer: Name,
+    claims: &[Arc<Object>],
+) -> RootCause {
+    let (mut snapshots, mut evidence) = (Vec::new(), Vec::new());
+    for claim in claims.iter().take(MAX_EXAMPLES) {
+        for snapshot in unready_snapshots(cx, finalizer, claim)
+            .into_iter()
+            .take(MAX_EXAMPLES)
+        {
+            snapshots.push(snapshot);
+            evidence.push(message!(
+                advice_evidence_snapshot,
+                snapshot = cx.name(snapshot),
+                claim = cx.name(claim)
+            ));
+        }
+    }
+    let mut cause = RootCause {
+        id: "snapshot-not-ready",
+        title: message!(advice_cause_snapshot),
+        confirm: message!(advice_confirm_snapshot),
+        checks: cx.check("describe", snapshots, ""),
+        ..abandoned(cx, finalizer, claims)
+    };
+    cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
+    with_fix(cause.with_evidence(evidence), message!(advice_fix_snapshot))
+}
+
+/// Why Argo CD does not remove `finalizer` from `object`, if the input shows a reason.
+pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
+    cx: &'c Context<'_>,
+    finalizer: Name,
+    object: &Object,
+) -> Option<&'c Caveat> {
+    cx.view
+        .text(finalizer)
+        .contains("argocd.argoproj.io")
+        .then_some(())?;
+    let mut blockers = cx
+        .operator_blockers
+        .get_or_init(|| cx.run.blocked_by_operators())
+        .iter();
+    blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
+}
+
+/// Explains an Application or AppProject that has an [`argo_cd_blocker`]. `objects` has only that object.
+pub(in crate::diagnosis) fn argo_cd_waits(
+    cx: &Context<'_>,
+    finalizer: Name,
+    objects: &[Arc<Object>],
+) -> RootCause {
+    let cause = abandoned(cx, finalizer, objects);
+    let Some(caveat @ Caveat::Exempt(exemption, ..)) = argo_cd_blocker(cx, finalizer, &objects[0]) else {
+        return cause;
+    };
+    let describe = |lang| crate::forecast::describe_gitops(cx.view.cluster, caveat, lang).unwrap_or_default();
+    let cause = RootCause {
+        id: "argo-cd-waits",
+        title: Message(Lang::ALL.map(|lang| describe(lang).into())),
+        ..cause
+    };
+    let fix = match exemption {
+        Exemption::ApprovalRequired => message!(advice_fix_approve),
+        Exemption::ProjectMissing => message!(advice_fix_restore_project),
+        _ => message!(advice_fix_empty_project),
+    };
+    with_fix(cause, fix)
+}
+
+/// Replaces the advice to restore the controller, which is working.
+fn with_fix(mut cause: RootCause, instruction: Message) -> RootCause {
+    cause.remedies[0].instruction = instruction;
+    for force in &mut cause.remedies[1..] {
+        force.instruction = message!(advice_force_finalizer_held);
+    }
+    cause
+}

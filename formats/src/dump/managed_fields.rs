@@ -1,0 +1,18 @@
+//! Finds the clients that set Helm's resource policy on an object. Nothing else in `managedFields` is kept.
+
+use kubeloupe_core::controllers::HELM_POLICY;
+use serde_json::{Value, json};
+
+/// The entries of `managed_fields` that own the annotation, reduced to that one field. `None` if there are none.
+pub(super) fn helm_policy_owners(managed_fields: &Value) -> Option<String> {
+    let field = format!("f:{HELM_POLICY}");
+    let owners = managed_fields
+        .as_array()?
+        .iter()
+        .filter(|entry| entry["fieldsV1"]["f:metadata"]["f:annotations"][&field].is_object());
+    let owned = json!({ "f:metadata": { "f:annotations": { &field: {} } } });
+    let owners: Vec<Value> = owners
+        .map(|entry| json!({ "manager": entry["manager"], "fieldsV1": owned }))
+        .collect();
+    (!owners.is_empty()).then(|| Value::from(owners).to_string())
+}

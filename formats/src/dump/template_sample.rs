@@ -1,0 +1,60 @@
+//! Keeps the pod templates of the newest ReplicaSets while a dump is read, because their hashes indicate its version.
+
+use super::inference::REPLICA_SETS_EXAMINED;
+use crate::epoch::parse_timestamp;
+use kubeloupe_core::hash::{HASH_LABEL, Template};
+use kubeloupe_core::object::{Name, Names, ObjectMeta};
+use serde_json::Value;
+
+/// The creation time, template and `pod-template-hash` label of each ReplicaSet, newest first.
+#[derive(Default)]
+pub(super) struct TemplateSample(Vec<(Option<i64>, Template, Name)>);
+
+impl TemplateSample {
+    /// The object's `pod-template-hash` label, if it has one and is new enough for the sample.
+    pub(super) fn wanted_label(&self, names: &Names, meta: &ObjectMeta) -> Option<Name> {
+        let (_, label) = meta
+            .labels
+            .iter()
+            .find(|(key, _)| names.text(*key) == HASH_LABEL)?;
+        self.is_new_enough(meta.creation_timestamp.map(|at| at.0))
+            .then_some(*label)
+    }
+
+    /// Whether an unparsed YAML list item may be wanted, judging by its first lines and its first `creationTimestamp`.
+    pub(super) fn may_want(&self, item: &str) -> bool {
+        if !item
+            .lines()
+            .take(4)
+            .any(|line| line.ends_with("kind: ReplicaSet"))
+        {
+            return false;
+        }
+        let created = item
+            .lines()
+            .find_map(|line| line.trim_start().strip_prefix("creationTimestamp: "));
+        self.is_new_enough(created.and_then(|text| parse_timestamp(text.trim_matches(['"', '\''])).ok()?))
+    }
+
+    pub(super) fn add(&mut self, meta: &ObjectMeta, label: Name, spec: &Value) {
+        let created = meta.creation_timestamp.map(|at| at.0);
+        if let Ok(template) = Template::new(crate::wire::hash_value(&spec["template"])) {
+            let position = self.0.iter().take_while(|(newer, ..)| *newer >= created).count();
+            self.0.insert(position, (created, template, label));
+            self.0.truncate(REPLICA_SETS_EXAMINED);
+        }
+    }
+
+    /// Each template with its label, newest first.
+    pub(super) fn templates<'a>(&'a self, names: &'a Names) -> impl Iterator<Item = (Template, &'a str)> {
+        self.0
+            .iter()
+            .map(|(_, template, label)| (template.clone(), names.text(*label)))
+    }
+
+    fn is_new_enough(&self, created: Option<i64>) -> bool {
+        self.0
+            .get(REPLICA_SETS_EXAMINED - 1)
+            .is_none_or(|(oldest, ..)| created > *oldest)
+    }
+}

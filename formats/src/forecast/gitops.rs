@@ -1,0 +1,53 @@
+//! The sentences about what Argo CD, Flux and Helm keep.
+
+use super::summary::abbreviated_list;
+use crate::reference::key_reference;
+use crate::text::Lang;
+use kubeloupe_core::analyse::{Caveat, Concern};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::controllers::Exemption;
+
+/// Returns `None` for a caveat on another subject.
+pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
+    let (exemption, owner, objects) = match caveat {
+        Caveat::Exempt(exemption, owner, objects) => (exemption, key_reference(cluster, *owner), objects),
+        Caveat::About(concern, key) => return about(*concern, key_reference(cluster, *key), lang),
+        _ => return None,
+    };
+    let names: Vec<String> = objects.iter().map(|key| key_reference(cluster, *key)).collect();
+    let objects = abbreviated_list(&names, lang);
+    let sentence = match exemption {
+        Exemption::HelmPolicy => tr!(lang, gitops_helm_policy, owner = owner, objects = objects),
+        Exemption::HelmPolicyNotFromChart => tr!(
+            lang,
+            gitops_helm_policy_not_from_chart,
+            owner = owner,
+            objects = objects
+        ),
+        Exemption::ApplicationOption => {
+            tr!(lang, gitops_application_option, owner = owner, objects = objects)
+        }
+        Exemption::ApprovalRequired => tr!(lang, gitops_approval_required, owner = owner),
+        Exemption::ProjectMissing => tr!(lang, gitops_project_missing, owner = owner),
+        Exemption::ProjectInUse => tr!(lang, gitops_project_in_use, owner = owner, objects = objects),
+        Exemption::AccountMissing => tr!(lang, gitops_account_missing, owner = owner, objects = objects),
+        Exemption::AccountDeleted => tr!(lang, gitops_account_deleted, owner = owner, objects = objects),
+        _ => return None,
+    };
+    let deletes_later = exemption.blocks() && exemption.is_doubtful() && !names.is_empty();
+    Some(if deletes_later {
+        tr!(lang, gitops_then_deletes, sentence = sentence, objects = objects)
+    } else {
+        sentence
+    })
+}
+
+fn about(concern: Concern, object: String, lang: Lang) -> Option<String> {
+    Some(match concern {
+        Concern::ApplicationReleased => tr!(lang, gitops_application_released, object = object),
+        Concern::HelmWouldKeep => tr!(lang, gitops_helm_would_keep, object = object),
+        Concern::HelmKeeps => tr!(lang, gitops_helm_keeps, object = object),
+        Concern::HelmIgnoresPolicy => tr!(lang, gitops_helm_ignores_policy, object = object),
+        _ => return None,
+    })
+}

@@ -1,0 +1,65 @@
+//! Distinguishes objects that do not exist from those that could not be read from a live cluster.
+
+use super::target::Target;
+use super::{Forecaster, Selection, SelectionError, kinds_named};
+use crate::dump::Note;
+use crate::dump::note::NotListed;
+use crate::reference::qualified;
+use kubeloupe_core::analyse::{Caveat, Concern};
+use kubeloupe_core::object::KindId;
+
+impl Selection<'_> {
+    /// Fails if a target that was not found may exist nevertheless.
+    pub(super) fn check_target_was_read(
+        &self,
+        forecaster: &Forecaster,
+        target: &str,
+        namespace: Option<&str>,
+    ) -> Result<(), SelectionError> {
+        let Some(target) = Target::parse(target) else {
+            return Ok(());
+        };
+        let kinds = kinds_named(forecaster.cluster(), forecaster.short_names(), target.kind);
+        self.check_was_read(forecaster, &kinds, target.namespace.or(namespace), false)
+    }
+
+    /// Fails if one of `kinds` was not listed in `namespace`, which is `None` for all. With `allows_partial`, one
+    /// namespace is enough for all.
+    pub(super) fn check_was_read(
+        &self,
+        forecaster: &Forecaster,
+        kinds: &[KindId],
+        namespace: Option<&str>,
+        allows_partial: bool,
+    ) -> Result<(), SelectionError> {
+        let (Some(access), cluster) = (self.access, forecaster.cluster()) else {
+            return Ok(());
+        };
+        let is_covered = namespace.map_or(allows_partial, |name| access.namespace.as_deref() == Some(name));
+        for kind in kinds.iter().map(|kind| cluster.kinds.get(*kind)) {
+            let resource = qualified(cluster, kind.resource, kind.group);
+            if access.forbidden.contains(&resource)
+                || access.namespace_only.contains(&resource) && !is_covered
+            {
+                return Err(SelectionError::Forbidden(resource));
+            }
+            let failed = |note: &Note| matches!(note, Note::NotRead { what, .. } if *what == resource);
+            if access.skipped.contains(&resource) || forecaster.notes().iter().any(failed) {
+                return Err(SelectionError::NotListed(resource));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Attributes unknown volumes to a lack of permission, if `notes` report that.
+pub(super) fn attribute_unknown_volumes(caveats: &mut [Caveat], notes: &[Note]) {
+    let is_forbidden = notes.iter().any(|note| {
+        matches!(note, Note::NotRead { what, why: NotListed::Forbidden } if what.starts_with("persistentvolume"))
+    });
+    for caveat in caveats.iter_mut().filter(|_| is_forbidden) {
+        if let Caveat::About(concern @ Concern::VolumeUnknown, _) = caveat {
+            *concern = Concern::VolumeForbidden;
+        }
+    }
+}

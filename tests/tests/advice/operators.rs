@@ -1,0 +1,75 @@
+//! Causes for which the usual advice, to wait or to restore a controller, would be wrong.
+
+use super::*;
+
+#[test]
+fn leftover_dependents_point_to_the_garbage_collector() {
+    let dump = read("diagnosis/inputs/98-collector-has-stopped.yaml");
+    let report = diagnose_dump(&dump, None);
+    assert_eq!(ids(&report), ["owner-absent"]);
+    assert_eq!(outcomes(&report), ["will be deleted"; 3]);
+    assert_contains(&report.causes[0].evidence.concat(), "within seconds");
+    assert_contains(&report.causes[0].steps[1].what, "kube-controller-manager");
+    assert!(changes(&report).is_empty());
+
+    let options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
+    let text = DiagnosisRun::new(dump.settled(), options).finish().text(Lang::En);
+    assert_contains(&text, "(will be deleted, if the garbage collector is working)");
+    assert!(!text.contains("within 0s"), "{text}");
+}
+
+#[test]
+fn snapshot_that_is_not_ready_holds_its_source_claim() {
+    let path = "diagnosis/inputs/106-snapshot-holds-the-claim.yaml";
+    let report = diagnose_dump(&read(path), None);
+    assert_eq!(ids(&report), ["snapshot-not-ready"]);
+    let cause = &report.causes[0];
+    assert_contains(
+        &cause.evidence.concat(),
+        "VolumeSnapshot shop/orders-nightly has PersistentVolumeClaim shop/orders",
+    );
+    assert_contains(&cause.steps[0].commands[0], "/orders-nightly -n shop");
+    assert_contains(&cause.steps[1].what, "Repair the snapshot");
+    assert_eq!(
+        cause.steps[1]
+            .effects
+            .as_ref()
+            .expect("simulated")
+            .data_loss
+            .len(),
+        1
+    );
+
+    let text = String::from_utf8(read_data(path)).expect("UTF-8");
+    for (old, new) in [
+        ("    error:", "    readyToUse: true\n    error:"),
+        ("ClaimName: orders", "ClaimName: other"),
+    ] {
+        assert_eq!(
+            ids(&diagnose_dump(&load(text.replace(old, new).as_bytes()), None)),
+            ["finalizer"]
+        );
+    }
+}
+
+#[test]
+fn application_that_argo_cd_holds_back_has_that_cause() {
+    for (name, fix) in [
+        ("argo-delete-confirm", "approve the deletion"),
+        ("argo-project-missing", "re-create the AppProject"),
+    ] {
+        let text = String::from_utf8(read_data(&format!("forecasts/gitops/{name}.yaml"))).expect("UTF-8");
+        let text = text.replace(
+            "uid: app",
+            "uid: app\n  deletionTimestamp: '2026-01-01T00:00:00Z'",
+        );
+        let report = diagnose_dump(&load(text.as_bytes()), None);
+        assert_eq!(ids(&report), ["argo-cd-waits"]);
+        let step = &report.causes[0].steps[1];
+        assert_contains(&step.what, fix);
+        assert_eq!(
+            step.effects.as_ref().expect("simulated").data_loss,
+            ["PersistentVolume disk"]
+        );
+    }
+}

@@ -1,0 +1,283 @@
+//! What Argo CD, Flux and Helm delete. The expected values follow the upstream functions that
+//! `core/src/controllers/builtin/operators` names.
+
+use super::*;
+use kubeloupe_formats::text::Lang;
+
+const CLAIM: &str = "PersistentVolumeClaim shop/data";
+const VOLUME: &str = "PersistentVolume disk";
+
+/// Reads a file of `tests/forecasts/gitops`, after replacing each text of `edits`.
+fn input(name: &str, edits: &[(&str, &str)]) -> Forecaster {
+    let mut text = String::from_utf8(read_data(&format!("forecasts/gitops/{name}.yaml"))).expect("UTF-8");
+    for (old, new) in edits {
+        assert!(text.contains(old), "{name} lacks {old}");
+        text = text.replacen(old, new, 1);
+    }
+    read(text.as_bytes())
+}
+
+/// The volumes that are destroyed once operators have finished, and the claims at risk.
+fn data_loss(forecast: &Value) -> Value {
+    let summary = &forecast["summary"];
+    json!([
+        summary["ifFinalized"]["volumesDestroyed"],
+        summary["claimsAtRisk"]
+    ])
+}
+
+#[test]
+fn helm_policy_that_kubectl_set_puts_the_claim_at_risk() {
+    let dump = input("helm-keep-added-by-hand", &[]);
+    let result = forecast(&dump, "helmrelease/db");
+    assert_eq!(data_loss(&result), json!([[], [CLAIM]]));
+    assert_mentions(&result["warnings"], "Helm did not set it");
+    assert!(answer(&dump, "helmrelease/db", &[Cascade::Background]).loses_data());
+
+    let retained = input("helm-keep-added-by-hand", &[("Policy: Delete", "Policy: Retain")]);
+    assert_eq!(data_loss(&forecast(&retained, "helmrelease/db")), json!([[], []]));
+}
+
+#[test]
+fn managed_fields_are_read_in_a_yaml_list_and_survive_an_export() {
+    let text = String::from_utf8(read_data("forecasts/gitops/helm-keep-added-by-hand.yaml")).expect("UTF-8");
+    let items = text
+        .split("---\n")
+        .map(|item| format!("- {}\n", item.trim().replace('\n', "\n  ")));
+    let list = format!(
+        "apiVersion: v1\nitems:\n{}kind: List\n",
+        items.collect::<String>()
+    );
+    let dump = read(list.as_bytes());
+    let export = dump
+        .objects()
+        .map(|object| kubeloupe_formats::wire::object_json(dump.cluster(), dump.epoch(), &[], object));
+    let exported = read(Value::from_iter(export).to_string().as_bytes());
+    for dump in [&dump, &exported] {
+        assert_eq!(data_loss(&forecast(dump, "helmrelease/db")), json!([[], [CLAIM]]));
+    }
+}
+
+#[test]
+fn helm_policy_without_contrary_evidence_is_an_assumption() {
+    for edit in [
+        ("kubectl-annotate", "helm-controller"),
+        ("managedFields", "other"),
+    ] {
+        let result = forecast(&input("helm-keep-added-by-hand", &[edit]), "helmrelease/db");
+        assert_eq!(data_loss(&result), json!([[], []]));
+        assert_eq!(result["warnings"], json!([]));
+        assert_mentions(&result["assumptions"], "helm get manifest");
+    }
+}
+
+#[test]
+fn helm_keeps_the_crds_of_the_crds_directory() {
+    let result = forecast(&input("helm-crds-directory", &[]), "helmrelease/db");
+    assert_eq!(
+        with_fate(&result["ifFinalized"], "deleted"),
+        ["HelmRelease shop/db"]
+    );
+    let templated = [(
+        "labels: {helm",
+        "labels: {app.kubernetes.io/managed-by: Helm, helm",
+    )];
+    let result = forecast(&input("helm-crds-directory", &templated), "helmrelease/db");
+    assert_eq!(data_loss(&result), json!([[VOLUME], []]));
+}
+
+#[test]
+fn delete_option_of_an_application_needs_argo_cd_3_4() {
+    let name = "argo-app-level-delete-false";
+    let result = forecast(&input(name, &[]), "application/shop");
+    assert_eq!(data_loss(&result), json!([[], []]));
+    assert_mentions(&result["assumptions"], "3.4 or later");
+    for (version, destroyed) in [("v3.3.14", json!([VOLUME])), ("v3.10.0", json!([]))] {
+        let controller = format!(
+            "---\n{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: c, namespace: argocd, labels: \
+             {{app.kubernetes.io/name: argocd-application-controller, app.kubernetes.io/version: {version}}}}}}}\n---\n"
+        );
+        let result = forecast(&input(name, &[("---\n", &controller)]), "application/shop");
+        assert_eq!(data_loss(&result), json!([destroyed, []]));
+        assert!(!result["assumptions"].to_string().contains("3.4"));
+    }
+}
+
+#[test]
+fn application_set_policy_keeps_its_applications() {
+    let dump = input("appset-create-update", &[]);
+    let result = forecast(&dump, "applicationset/all");
+    assert_eq!(
+        with_fate(&result["ifFinalized"], "orphaned"),
+        ["Application argocd/shop"]
+    );
+    assert_eq!(
+        with_fate(&result["ifFinalized"], "deleted"),
+        ["ApplicationSet argocd/all"]
+    );
+    assert_mentions(&result["assumptions"], "--policy");
+
+    let foreground = forecast_with(&dump, "applicationset/all", Cascade::Foreground);
+    assert_eq!(data_loss(&foreground), json!([[VOLUME], []]));
+    for edit in [
+        ("create-update", "sync"),
+        (", finalizers: [resources-finalizer.argocd.argoproj.io]", ""),
+    ] {
+        let result = forecast(&input("appset-create-update", &[edit]), "applicationset/all");
+        assert_eq!(data_loss(&result), json!([[VOLUME], []]), "{edit:?}");
+    }
+}
+
+#[test]
+fn application_waits_for_approval_or_for_its_project() {
+    for (name, cause) in [
+        ("argo-delete-confirm", "Delete=confirm"),
+        ("argo-project-missing", "AppProject"),
+    ] {
+        let result = forecast(&input(name, &[]), "application/shop");
+        assert_eq!(
+            with_fate(&result["objects"], "stuck"),
+            ["Application argocd/shop"]
+        );
+        assert_eq!(result["ifFinalized"], json!([]));
+        assert_eq!(data_loss(&result), json!([[], [CLAIM]]));
+        assert_mentions(&result["warnings"], cause);
+        assert_mentions(&result["warnings"], &format!("then deletes {CLAIM}"));
+    }
+}
+
+#[test]
+fn only_an_approval_of_a_started_deletion_counts() {
+    let approval = "uid: app\n  annotations: {argocd.argoproj.io/deletion-approved: '2026-01-01T00:05:00Z'}";
+    let earlier = input("argo-delete-confirm", &[("uid: app", approval)]);
+    assert_eq!(
+        data_loss(&forecast(&earlier, "application/shop")),
+        json!([[], [CLAIM]])
+    );
+
+    let started = format!("{approval}\n  deletionTimestamp: '2026-01-01T00:00:00Z'");
+    let clock = ("uid: pod", "uid: pod, creationTimestamp: '2026-01-01T00:06:00Z'");
+    let approved = input("argo-delete-confirm", &[("uid: app", &started), clock]);
+    assert_eq!(
+        data_loss(&forecast(&approved, "application/shop")),
+        json!([[VOLUME], []])
+    );
+}
+
+#[test]
+fn claims_in_a_namespace_that_awaits_approval_are_at_risk() {
+    let edits = [
+        (
+            "PersistentVolumeClaim, namespace: shop, name: data",
+            "Namespace, name: shop",
+        ),
+        ("argocd.argoproj.io/tracking-id", "other"),
+    ];
+    let result = forecast(&input("argo-delete-confirm", &edits), "application/shop");
+    assert_eq!(data_loss(&result), json!([[], [CLAIM]]));
+}
+
+#[test]
+fn project_waits_for_its_applications() {
+    let project = "name: team, namespace: argocd, finalizers: [resources-finalizer.argocd.argoproj.io]";
+    let dump = input(
+        "argo-project-missing",
+        &[("name: default, namespace: argocd", project)],
+    );
+    let alone = forecast(&dump, "appproject/team");
+    assert_eq!(alone["ifFinalized"], json!([]));
+    assert_mentions(&alone["warnings"], "belong to it: Application argocd/shop");
+
+    let both = forecast(&dump, "appproject/team application/shop");
+    assert_eq!(
+        with_fate(&both["ifFinalized"], "deleted"),
+        ["AppProject argocd/team", "Application argocd/shop", VOLUME, CLAIM]
+    );
+    assert_eq!(both["warnings"], json!([]));
+}
+
+#[test]
+fn argo_cd_deletes_what_it_tracks() {
+    let own = ("storage:/", "shop:/");
+    let unlisted = ("resources: [", "other: [");
+    let owned = (
+        "labels: {}",
+        "ownerReferences: [{apiVersion: v1, kind: Pod, name: other, uid: pod}]",
+    );
+    let elsewhere = ("status:\n", "status:\n  controllerNamespace: other\n");
+    for (edits, destroyed) in [
+        (&[][..], false),
+        (&[own], true),
+        (&[own, unlisted], true),
+        (&[own, owned], false),
+        (&[own, elsewhere], false),
+        (&[("storage:/", "argocd_shop:/"), elsewhere], true),
+    ] {
+        let result = forecast(&input("argo-tracked-by-another", edits), "application/shop");
+        let volumes = Vec::from_iter(destroyed.then_some(VOLUME));
+        assert_eq!(data_loss(&result), json!([volumes, []]), "{edits:?}");
+        assert!(with_fate(&result["ifFinalized"], "deleted").contains(&"Application argocd/shop"));
+    }
+}
+
+#[test]
+fn flux_does_not_prune_without_its_service_account() {
+    let release = (
+        "kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization",
+        "helm.toolkit.fluxcd.io/v2\nkind: HelmRelease",
+    );
+    for (edits, target) in [(&[][..], "kustomization/shop"), (&[release], "helmrelease/shop")] {
+        let result = forecast(&input("flux-account-missing", edits), target);
+        assert_eq!(data_loss(&result), json!([[], []]));
+        assert_eq!(with_fate(&result["ifFinalized"], "deleted").len(), 1);
+        assert_mentions(&result["warnings"], &format!("leaves {CLAIM} in place"));
+    }
+
+    let dump = input("flux-account-missing", &[("name: default", "name: deployer")]);
+    assert_eq!(
+        data_loss(&forecast(&dump, "kustomization/shop")),
+        json!([[VOLUME], []])
+    );
+    let tenant = forecast(&dump, "ns/ops");
+    assert_eq!(data_loss(&tenant), json!([[], [CLAIM]]));
+    assert_mentions(&tenant["warnings"], "If Flux acts before");
+}
+
+#[test]
+fn object_that_keeps_an_owner_is_not_called_orphaned() {
+    let owner = |name: &str| json!({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name});
+    let objects = [
+        ("a", vec![]),
+        ("b", vec![]),
+        ("shared", vec![owner("a"), owner("b")]),
+        ("own", vec![owner("a")]),
+    ]
+    .map(|(name, owners)| {
+        json!({"apiVersion": "v1", "kind": "ConfigMap",
+            "metadata": {"name": name, "namespace": "shop", "uid": name, "ownerReferences": owners}})
+    });
+    let dump = read(json!(objects).to_string().as_bytes());
+    for (targets, cascade, orphaned, keeping) in [
+        ("cm/a", Cascade::Background, 0, 1),
+        ("cm/a", Cascade::Orphan, 1, 1),
+        ("cm/a cm/b", Cascade::Orphan, 2, 0),
+    ] {
+        let text = answer(&dump, targets, &[cascade]).table(Lang::En);
+        assert_eq!(text.matches(": orphaned").count(), orphaned, "{text}");
+        assert_eq!(text.contains("Objects orphaned"), orphaned > 0, "{text}");
+        assert_eq!(
+            text.matches("shared: loses one of its owners").count(),
+            keeping,
+            "{text}"
+        );
+        assert_eq!(
+            text.matches("lose one of their owners: 1").count(),
+            keeping,
+            "{text}"
+        );
+        assert_eq!(
+            forecast_with(&dump, targets, cascade)["summary"]["orphaned"],
+            orphaned + keeping
+        );
+    }
+}

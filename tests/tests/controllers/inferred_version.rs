@@ -1,0 +1,77 @@
+//! The version that the pod template hashes of a dump indicate.
+
+use super::*;
+use kubeloupe_formats::dump::DumpReader;
+use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::read_tree;
+
+const CASE: &str = "forecasts/102-version-of-a-dump-without-nodes.yaml";
+
+fn infer(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
+    let mut reader = DumpReader::new(built_in(37), Options::default());
+    reader.add("dump", bytes);
+    while !reader.advance(1 << 20).expect("a valid dump").done {}
+    let version = reader
+        .infer_version()
+        .map(|version| (version.minor, version.from));
+    let (cluster, dump) = reader.finish();
+    let config = Config {
+        minor: cluster.minor,
+        ..Config::for_snapshot(ControllerSet::all())
+    };
+    (
+        version,
+        Forecaster::of_dump(cluster, dump.expect("a valid dump"), config),
+    )
+}
+
+#[test]
+fn dump_without_nodes_is_forecast_in_the_version_of_its_hashes() {
+    let (version, dump) = infer(&read_data(CASE));
+    assert_eq!(version, Some((31, "pod-template-hash")));
+    let forecast = forecast(&dump, "ns/ci");
+    let seconds = |kind: &str| {
+        let object = json_list(&forecast["objects"])
+            .iter()
+            .find(|object| text(&object["ref"]).starts_with(kind));
+        text(&object.expect(kind)["at"])
+            .trim_end_matches('s')
+            .parse::<f64>()
+            .expect("seconds")
+            .round()
+    };
+    assert_eq!(
+        [seconds("Service "), seconds("Deployment "), seconds("Pod ")],
+        [5.0, 5.0, 3605.0]
+    );
+}
+
+#[test]
+fn newest_replica_set_counts_wherever_it_is_in_the_dump() {
+    let bytes = read_data(CASE);
+    let list = read_tree(
+        Source {
+            name: "dump",
+            bytes: &bytes,
+        },
+        Limits::default(),
+    )
+    .expect("YAML");
+    let newest = &list["items"][1];
+    for position in [0, 5] {
+        let mut items = vec![newest.clone(); 6];
+        for (index, item) in items
+            .iter_mut()
+            .enumerate()
+            .filter(|(index, _)| *index != position)
+        {
+            item["metadata"] = json!({"name": format!("old-{index}"), "namespace": "ci",
+                "creationTimestamp": "2020-01-01T00:00:00Z", "labels": {"pod-template-hash": "unknown"}});
+        }
+        assert_eq!(
+            infer(json!(items).to_string().as_bytes()).0,
+            Some((31, "pod-template-hash"))
+        );
+    }
+}

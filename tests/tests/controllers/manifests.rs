@@ -1,0 +1,92 @@
+//! Forecasts whose targets come from a Helm release's manifest or from the dry run of a prune.
+
+use super::*;
+use kubeloupe_formats::forecast::{DeletionAnalysisRun, Selection};
+use kubeloupe_formats::text::Lang;
+
+const CLAIM: &str = "PersistentVolumeClaim docs/wiki-pages";
+
+fn from_file(dump: &Forecaster, text: &str, namespace: &str, helm_uninstall: bool) -> Result<Value, String> {
+    let manifests = [Source {
+        name: "file",
+        bytes: text.as_bytes(),
+    }];
+    let mut selection = Selection::default();
+    selection.manifests = &manifests;
+    selection.namespace = Some(namespace);
+    selection.helm_uninstall = helm_uninstall;
+    let (keys, caveats) = selection
+        .resolve_with_caveats(dump)
+        .map_err(|error| error.describe(Lang::En))?;
+    let mut run = DeletionAnalysisRun::of_keys(keys, &[Cascade::Background]);
+    while !run.advance(dump, u64::MAX) {}
+    Ok(serde_json::from_str(&run.finish(dump).with_caveats(&caveats).json()).expect("JSON"))
+}
+
+fn file(name: &str) -> String {
+    String::from_utf8(read_data(&format!("forecasts/{name}"))).expect("UTF-8")
+}
+
+#[test]
+fn helm_keeps_only_what_its_manifest_marks() {
+    let dump = case("100-helm-keeps-the-claim");
+    let manifest = file("100-helm-keeps-the-claim.manifest.yaml");
+    let unmarked = manifest.replace("helm.sh/resource-policy", "other");
+    for (manifest, uninstalls, destroyed, warning) in [
+        (&manifest, false, 1, format!("helm uninstall would keep {CLAIM}")),
+        (&manifest, true, 0, format!("Helm does not delete {CLAIM}")),
+        (
+            &unmarked,
+            true,
+            1,
+            format!("{CLAIM} has the annotation helm.sh/resource-policy in the cluster but not"),
+        ),
+    ] {
+        let report = from_file(&dump, manifest, "docs", uninstalls).expect("the objects exist");
+        let forecast = &report["forecasts"][0];
+        assert_eq!(
+            json_list(&forecast["summary"]["volumesDestroyed"]).len(),
+            destroyed
+        );
+        assert_eq!(forecast["summary"]["claimsAtRisk"], json!([]));
+        assert!(with_fate(&forecast["objects"], "deleted").contains(&"Deployment docs/wiki"));
+        assert_mentions(&forecast["warnings"], &warning);
+    }
+}
+
+#[test]
+fn pruned_objects_of_a_dry_run_are_the_targets() {
+    let dump = case("101-what-a-prune-destroys");
+    let output = file("101-what-a-prune-destroys.dry-run.txt");
+    let noisy = format!(
+        "Warning: deprecated\r\n{}",
+        output.replace("server dry", "dry").replace('\n', "\r\n")
+    );
+    for output in [&output, &noisy] {
+        let report = from_file(&dump, output, "trial", false).expect("the namespace exists");
+        assert_eq!(report["delete"], json!(["Namespace agents"]));
+        assert_eq!(report["forecasts"][0], forecast(&dump, "ns/agents"));
+        assert_eq!(
+            json_list(&report["forecasts"][0]["summary"]["volumesDestroyed"]).len(),
+            1
+        );
+    }
+}
+
+#[test]
+fn dry_run_may_prune_nothing_but_must_not_have_failed() {
+    let dump = case("101-what-a-prune-destroys");
+    let unchanged = "service/web unchanged (server dry run)\n";
+    let report = from_file(&dump, unchanged, "trial", false).expect("an empty prune is valid");
+    assert_eq!(report["delete"], json!([]));
+    for (line, message) in [
+        ("Error from server (Forbidden): no", "the dry run failed"),
+        (
+            "deployment.apps/gone pruned (dry run)",
+            "deployment trial/gone was not found",
+        ),
+    ] {
+        let error = from_file(&dump, &format!("{unchanged}{line}"), "trial", false).expect_err(line);
+        assert!(error.contains(message), "{error}");
+    }
+}
