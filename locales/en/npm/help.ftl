@@ -12,7 +12,7 @@ help_program =
 
 help_options = Options:
 help_file_input = Inputs are JSON or YAML, optionally in a gzip, tar or zip file. Use - for standard input.
-help_live_input = The cluster is read through kubectl with GET requests only. To read a dump, use kubeloupe.
+help_live_input = The cluster is read through kubectl with GET requests only. To read files, use kubeloupe.
 dump_details =
     DUMP is kubectl's JSON or YAML output, a folder, tar or zip archive of such files, or - for standard input;
     gzip is supported. Skipped files are reported. This command covers the built-in controllers; add your custom
@@ -39,6 +39,7 @@ forecast_details =
       deployment.apps/shop/web
       all,pvc -l 'app=web,tier in (cache,db)'
       -f manifest.yaml
+      -f release.yaml --helm-uninstall -n shop
 
     Without --cascade, all policies are compared. kubectl delete uses background; default is a DELETE request without a
     policy, for which the API server chooses one by kind.
@@ -46,7 +47,7 @@ forecast_details =
     Each object has one outcome:
       ✕ deleted        it is removed
       + created        a controller creates it
-      ◆ orphaned       it remains and loses an owner
+      ◆ orphaned       it remains without an owner, or loses one of its owners
       ~ changed        it is modified, for example adopted or released
       ■ stuck          it stays in Terminating
       ◐ deleting       its deletion is still in progress when the simulation ends
@@ -149,7 +150,8 @@ option_delete = an object to delete; may be repeated
 option_all = select all objects of the given kinds
 option_passed_to_kubectl = passed to kubectl
 option_selector = select by label: =, ==, !=, in, notin, <, >, KEY, !KEY
-option_filename = a manifest, a folder of manifests, or -; may be repeated
+option_filename = a manifest, a folder of manifests, the output of kubectl apply --prune --dry-run, or -; may be repeated
+option_helm_uninstall = forecast helm uninstall, which keeps some objects; -f is the output of helm get manifest
 option_ignore_not_found = skip targets that do not exist
 option_namespace = the default namespace of the targets
 option_all_namespaces = look for targets in all namespaces

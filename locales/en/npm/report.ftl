@@ -15,6 +15,12 @@ run_checks = { $passed } of { $total ->
        *[other] { $total } checks
     } passed
 run_mismatch = { $ref }: expected { $expected }, got { $actual }
+run_keeps_an_owner = lost one of several owners
+run_zone_stopped = Zone { $zone } is in the state { $state } from { $time }, with { $notReady } of { $size } nodes not ready. Its eviction rate is 0, so pods on nodes without a NoExecute taint are not evicted.
+run_zone_rate = Zone { $zone } is in the state { $state } from { $time }, with { $notReady } of { $size } nodes not ready. Its eviction rate is { $rate } nodes per second.
+run_evicted = { $ref } was evicted at { $time }.
+run_peak = The number of pods peaks at { $count }, at { $time }. This includes terminating pods, which do not count against a Deployment's maxSurge.
+run_more = The JSON output lists { $count } more.
 run_outcome = { $fate }
 run_lesson_columns = passed | line | field | result
 run_check_heading = Expected results

@@ -11,7 +11,7 @@ help_program =
 
 help_options = 选项：
 help_file_input = 输入为 JSON 或 YAML，可以放在 gzip、tar 或 zip 文件中。用 - 表示标准输入。
-help_live_input = 通过 kubectl 读取集群，只发送 GET 请求。要读取转储文件，请使用 kubeloupe。
+help_live_input = 通过 kubectl 读取集群，且只发送 GET 请求。要读取文件，请使用 kubeloupe。
 dump_details =
     DUMP 是 kubectl 的 JSON 或 YAML 输出、包含这类文件的目录、tar 或 zip 归档，或 -（标准输入）；支持 gzip。
     跳过的文件会在报告中列出。以下命令涵盖内置控制器所需的资源，请再加上你的定制资源：
@@ -37,6 +37,7 @@ forecast_details =
       deployment.apps/shop/web
       all,pvc -l 'app=web,tier in (cache,db)'
       -f manifest.yaml
+      -f release.yaml --helm-uninstall -n shop
 
     未指定 --cascade 时对比所有级联删除策略。kubectl delete 使用 background；default 表示不带策略的
     DELETE 请求，由 API 服务器按对象类别选择策略。
@@ -44,7 +45,7 @@ forecast_details =
     每个对象有一种结果：
       ✕ 被删除
       + 由控制器创建
-      ◆ 失去属主，成为孤立对象
+      ◆ 失去全部属主而被孤立，或失去部分属主
       ~ 被修改，例如被收养或释放
       ■ 卡在 Terminating 状态
       ◐ 模拟结束时仍在删除中
@@ -144,7 +145,8 @@ option_delete = 要删除的对象；可重复指定
 option_all = 选择指定种类的所有对象
 option_passed_to_kubectl = 传递给 kubectl
 option_selector = 按标签选择：=、==、!=、in、notin、<、>、KEY、!KEY
-option_filename = 清单、清单目录或 -；可重复指定
+option_filename = 清单、清单目录、kubectl apply --prune --dry-run 的输出或 -；可重复指定
+option_helm_uninstall = 预测 helm uninstall（它会保留部分对象）；-f 为 helm get manifest 的输出
 option_ignore_not_found = 跳过不存在的目标
 option_namespace = 删除目标的默认命名空间
 option_all_namespaces = 在所有命名空间中查找目标

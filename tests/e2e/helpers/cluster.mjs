@@ -6,7 +6,7 @@ import { APP_URL } from "./app.mjs";
 const METADATA_ONLY = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 const CLUSTER_SCOPED = new Set([
   "APIService", "ClusterRole", "CustomResourceDefinition", "FlowSchema", "IPAddress", "Namespace", "Node",
-  "PriorityClass", "PriorityLevelConfiguration", "ServiceCIDR", "Tenant",
+  "PersistentVolume", "PriorityClass", "PriorityLevelConfiguration", "ServiceCIDR", "Tenant",
 ]);
 const VERBS = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 

@@ -17,6 +17,8 @@ import {
   isData,
   isYaml,
 } from "./input.js";
+import { CLUSTER, DIAGNOSE, FORECAST, HASH, LOAD, LONG_CALL, SCENARIO, SIMULATOR } from "./option-names.js";
+import { only, reportUnknown } from "./options.js";
 import { type Language, type Order, type Version, asked, askedOfSnapshot } from "./question.js";
 import { recorded } from "./replay.js";
 import { type Simulation, type SimulationOptions, begun } from "./simulation.js";
@@ -71,23 +73,30 @@ export interface Api {
  */
 export function api(host: Host): Api {
   async function load(input: DumpInput, options: LoadOptions = {}): Promise<Dump> {
+    reportUnknown("load", options, SIMULATOR, CLUSTER, LOAD);
     const sources = chunkedSources(input, options.lang).map((source) => recorded(source, options.lang));
-    return read(host, { sources }, options);
+    const dump = await read(host, { sources }, options);
+    const [skipped] = dump.objects === 0 ? dump.leftOut : [];
+    if (skipped !== undefined) {
+      console.warn(messages.api_all_skipped(options.lang ?? "en", { reason: skipped.text }));
+    }
+    return dump;
   }
 
   function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions & TextForm): Promise<string>;
   function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport>;
   function forecast(input: DumpInput | Dump, question: Deletion & LoadOptions): Promise<ForecastReport | string> {
-    return once(input, question, (dump) => dump.forecast(question));
+    return once("forecast", input, question, FORECAST, (dump, own) => dump.forecast(own));
   }
 
   function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope & TextForm): Promise<string>;
   function diagnose(input: DumpInput | Dump, options?: LoadOptions & DiagnosisScope): Promise<Diagnosis>;
   function diagnose(input: DumpInput | Dump, options: LoadOptions & DiagnosisScope = {}): Promise<Diagnosis | string> {
-    return once(input, options, (dump) => dump.diagnose(options));
+    return once("diagnose", input, options, DIAGNOSE, (dump, own) => dump.diagnose(own));
   }
 
   async function podTemplateHash(input: DumpInput, options: HashOptions = {}): Promise<HashReport> {
+    reportUnknown("podTemplateHash", options, HASH);
     const { kubernetes, collisionCount, explain = false, lang = "en" } = options;
     const sources = chunkedSources(input, lang);
     const { engine, reader } = await feed(host, { sources }, options, (engine, list) => new engine.TemplatesHandle(list, lang));
@@ -102,10 +111,12 @@ export function api(host: Host): Api {
   }
 
   async function run(scenario: ScenarioInput, options: ScenarioOptions = {}): Promise<ScenarioResult> {
+    reportUnknown("run", options, SIMULATOR, SCENARIO, LONG_CALL);
     return runToEnd(host, scenarioOf(scenario, options.lang), filesOf(options), options, (handle) => handle.value());
   }
 
   async function simulate(scenario: ScenarioInput, options: Version & Order & ScenarioFiles = {}): Promise<Simulation> {
+    reportUnknown("simulate", options, SIMULATOR, { files: true });
     const source = scenarioOf(scenario, options.lang);
     const files = filesOf(options);
     return withEngine(host, [source, ...files].some(isYaml), async (engine) => begun(engine, source, files, options));
@@ -118,13 +129,21 @@ export function api(host: Host): Api {
     );
   }
 
-  async function once<T>(input: DumpInput | Dump, options: LoadOptions, ask: (dump: Dump) => Promise<T>): Promise<T> {
+  /** Loads the input unless it is a `Dump`. `ask` gets the options that are in `known`. */
+  async function once<O extends LoadOptions, T>(
+    call: string,
+    input: DumpInput | Dump,
+    options: O,
+    known: object,
+    ask: (dump: Dump, options: O) => Promise<T>,
+  ): Promise<T> {
     if (input instanceof Dump) {
-      return ask(input);
+      return ask(input, options);
     }
+    reportUnknown(call, options, known, SIMULATOR, CLUSTER, LOAD);
     const dump = await read(host, { sources: chunkedSources(input, options.lang) }, options);
     try {
-      return await ask(dump);
+      return await ask(dump, only(options, known));
     } finally {
       dump.free();
     }

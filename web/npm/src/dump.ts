@@ -6,6 +6,8 @@ import { disposable, release } from "./disposable.js";
 import { OptionError } from "./errors.js";
 import { type Bindings, type Host, using, withEngine } from "./host.js";
 import { type DumpInput, handed, isYaml } from "./input.js";
+import { CLUSTER, DIAGNOSE, FORECAST, SIMULATOR } from "./option-names.js";
+import { reportUnknown } from "./options.js";
 import { type Language } from "./question.js";
 import { Simulation, type SimulationOptions, simulationOf } from "./simulation.js";
 import { type LongCall, inSlices } from "./slices.js";
@@ -17,8 +19,10 @@ export interface ForecastQuestion extends LongCall {
   readonly delete: string | readonly string[];
   /** A label selector, as for `kubectl -l`. With it, `delete` names kinds, such as `deploy,svc` or `all`. */
   readonly selector?: string | undefined;
-  /** Manifests whose objects are deleted, as for `kubectl delete -f`. */
+  /** Manifests whose objects are deleted, as for `kubectl delete -f`, or the output of `kubectl apply --prune --dry-run`. */
   readonly manifests?: DumpInput | undefined;
+  /** Forecasts `helm uninstall`. `manifests` is then the output of `helm get manifest`, and the only selection. */
+  readonly helmUninstall?: boolean | undefined;
   /** Skip targets that do not exist. */
   readonly ignoreNotFound?: boolean | undefined;
   /** The default namespace of the targets. If unset, all namespaces are searched. */
@@ -93,6 +97,7 @@ export class Dump {
   forecast(question: Deletion & TextForm): Promise<string>;
   forecast(question: Deletion): Promise<ForecastReport>;
   async forecast(question: Deletion & Partial<TextForm>): Promise<ForecastReport | string> {
+    reportUnknown("Dump.forecast", question, FORECAST);
     const lang = question.lang ?? this.#parts.options.lang ?? "en";
     return this.withForecast(question, (handle) => {
       switch (question.format) {
@@ -111,15 +116,22 @@ export class Dump {
    * @internal
    */
   async withForecast<T>(question: Deletion, read: (handle: ForecastHandle) => T): Promise<T> {
-    const { namespace, cascade, selector, ignoreNotFound = false } = question;
+    const { namespace, cascade, selector, helmUninstall, ignoreNotFound = false } = question;
     if (question.delete === undefined && question.manifests === undefined) {
       throw new OptionError(messages.api_missing_target(this.#parts.options.lang ?? "en"), "option");
     }
     const targets = typeof question.delete === "string" ? [question.delete] : [...(question.delete ?? [])];
+    if (helmUninstall && (targets.length > 0 || selector !== undefined || question.manifests === undefined)) {
+      throw new OptionError(messages.api_uninstall_needs_manifest(this.#parts.options.lang ?? "en"), "option");
+    }
     const files = question.manifests === undefined ? [] : chunkedSources(question.manifests, this.#parts.options.lang, "manifest");
     const manifests = await Promise.all(files.map(readWhole));
     const select = async (engine: Bindings) =>
-      this.#with((dump) => dump.select(targets, namespace, cascade, selector, handed(engine, manifests), ignoreNotFound));
+      this.#with((dump) =>
+        helmUninstall
+          ? dump.uninstall(namespace, cascade, handed(engine, manifests), ignoreNotFound)
+          : dump.select(targets, namespace, cascade, selector, handed(engine, manifests), ignoreNotFound),
+      );
     const { host, engine } = this.#parts;
     const handle = await (manifests.length === 0 ? select(engine) : withEngine(host, manifests.some(isYaml), select));
     try {
@@ -134,6 +146,7 @@ export class Dump {
   diagnose(question: LongCall & DiagnosisScope & TextForm): Promise<string>;
   diagnose(question?: LongCall & DiagnosisScope & { readonly lang?: Language | undefined }): Promise<Diagnosis>;
   async diagnose(question: LongCall & DiagnosisScope & Partial<TextForm> = {}): Promise<Diagnosis | string> {
+    reportUnknown("Dump.diagnose", question, DIAGNOSE);
     const lang = question.lang ?? this.#parts.options.lang ?? "en";
     return this.diagnosed(question, (handle) => {
       switch (question.format) {
@@ -163,6 +176,7 @@ export class Dump {
 
   /** Starts a simulation from these objects. This reads the input again; a stream is kept for that up to 64 MiB. */
   async simulate(options: SimulationOptions = {}): Promise<Simulation> {
+    reportUnknown("Dump.simulate", options, SIMULATOR, CLUSTER);
     const version = this.#with((handle) => handle.kubernetes());
     const { engine, sources, options: own } = this.#parts;
     const kubernetes = options.kubernetes ?? version;

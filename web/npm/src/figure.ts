@@ -6,6 +6,7 @@ import { FigureError, type FigureProblem } from "./figure-error.js";
 import type { FrameFile } from "./figure-types.js";
 import { isInside } from "./folder.js";
 import { loadPlayer } from "./node-player.js";
+import { type OptionNames, reportUnknown } from "./options.js";
 
 export { FigureError, type FigureProblem };
 
@@ -24,6 +25,15 @@ export interface FigureOptions {
   /** The folder that contains the scenario's `files`. Without it, no file is read. */
   readonly folder?: string | undefined;
 }
+
+const OPTIONS: OptionNames<FigureOptions> = {
+  name: true,
+  lens: true,
+  lang: true,
+  step: true,
+  theme: true,
+  folder: true,
+};
 
 /** A simulated and drawn scenario. */
 export interface Figure {
@@ -46,6 +56,7 @@ export interface Figure {
  */
 export function figure(scenario: string, options: FigureOptions = {}): Figure {
   const { name = "scenario.yaml", lens = "", lang = "en", step = 0, theme = "auto", folder } = options;
+  reportUnknown("figure", options, OPTIONS);
   const invalid = (message: string) => new FigureError("option", name, [{ message }]);
   if (typeof scenario !== "string") {
     throw invalid(messages.figure_needs_text(lang));

@@ -1,3 +1,4 @@
+import { withKinds } from "./client-objects.js";
 import type { Bindings } from "./host.js";
 import type { KubernetesObject, Scenario } from "./types.js";
 
@@ -28,16 +29,20 @@ export interface AnyObject {
   readonly [member: string]: unknown;
 }
 
+/** An object or list whose type has no index signature, such as `V1Pod` or `V1PodList` of `@kubernetes/client-node`. */
+export type TypedObject = Pick<AnyObject, "apiVersion" | "kind" | "metadata">;
+
 /** A dump: kubectl output as text, bytes or a stream, objects, or several files. */
 export type DumpInput =
   | Data
   | StreamedData
   | AnyObject
   | KubernetesObject
-  | readonly (AnyObject | KubernetesObject)[]
+  | TypedObject
+  | readonly (AnyObject | KubernetesObject | TypedObject)[]
   | NamedData
   | NamedStream
-  | readonly (NamedData | NamedStream | StreamedData)[];
+  | readonly (NamedData | NamedStream | StreamedData | Data)[];
 
 /** A scenario file, as text, bytes or an object. */
 export type ScenarioInput = Data | Scenario | NamedData;
@@ -67,13 +72,11 @@ export interface PassedOver {
  */
 export function filesIn(input: DumpInput | ScenarioInput, name = "input"): (NamedData | NamedStream)[] {
   const all: readonly unknown[] = Array.isArray(input) ? input : [input];
-  if (all.length > 0 && all.every((one) => isNamed(one) || isStreamed(one))) {
-    return all.map((one) => (isNamed(one) ? one : { name: nameOf(one) ?? name, data: one }));
+  if (all.length > 0 && all.every((one) => isNamed(one) || isStreamed(one) || isData(one))) {
+    return all.map((one) => (isNamed(one) ? one : isData(one) ? { name, data: one } : { name: nameOf(one) ?? name, data: one }));
   }
-  if (isData(input)) {
-    return [{ name, data: input }];
-  }
-  return [{ name, data: JSON.stringify(Array.isArray(input) ? { apiVersion: "v1", kind: "List", items: all } : input) }];
+  const objects = withKinds(input);
+  return [{ name, data: JSON.stringify(Array.isArray(input) ? { apiVersion: "v1", kind: "List", items: objects } : objects) }];
 }
 
 /** @internal */

@@ -11,7 +11,7 @@ export {
   StoppedError,
   TargetError,
 } from "./errors.js";
-export type { AnyObject, Data, DumpInput, NamedData, NamedStream, ScenarioInput, StreamedData } from "./input.js";
+export type { AnyObject, Data, DumpInput, NamedData, NamedStream, ScenarioInput, StreamedData, TypedObject } from "./input.js";
 export type { ModuleSource } from "./loader.js";
 export type { Language, Order, Version } from "./question.js";
 export { type RunEnd, type RunOptions, Simulation, type SimulationOptions } from "./simulation.js";

@@ -3,6 +3,8 @@ import type { SimulationHandle } from "../dist/wasm/engine.js";
 import { disposable, release } from "./disposable.js";
 import { type Bindings, using } from "./host.js";
 import { type Source, bytesOf, handed } from "./input.js";
+import { LONG_CALL, RUN } from "./option-names.js";
+import { reportUnknown } from "./options.js";
 import { type Order, type Version, asked } from "./question.js";
 import { type LongCall, inSlices } from "./slices.js";
 import type {
@@ -145,7 +147,9 @@ export class Simulation {
   }
 
   /** Runs until the scenario ends or a limit is reached. An aborted run keeps the steps that it has taken. */
-  async run({ until, maxSteps = Infinity, ...call }: RunOptions = {}): Promise<RunEnd> {
+  async run(options: RunOptions = {}): Promise<RunEnd> {
+    reportUnknown("Simulation.run", options, RUN, LONG_CALL);
+    const { until, maxSteps = Infinity, ...call } = options;
     const start = this.position;
     const done = () => this.#with((handle) => handle.position()) - start;
     await inSlices(
@@ -174,7 +178,7 @@ export class Simulation {
     return this.#view("objects");
   }
 
-  /** Looks up an object by `Kind namespace/name` or `Kind name`, optionally followed by `#uid`. */
+  /** Looks up an object by `Kind namespace/name` or `Kind name`, optionally followed by `#uid`. A pod, claim or volume has `spec` and `status`. */
   object(ref: string): KubernetesObject | undefined {
     return this.#with((handle) => handle.objectValue(ref)) ?? undefined;
   }

@@ -7,6 +7,10 @@ export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;
   readonly metadata: ObjectMeta;
+  /** The simulated fields of a pod, claim or volume, such as `nodeName`. Only `Simulation.object` sets it. */
+  readonly spec?: Readonly<Record<string, unknown>>;
+  /** Like `spec`. */
+  readonly status?: { readonly phase?: string };
 }
 
 /** Object metadata, without annotations and managedFields. */

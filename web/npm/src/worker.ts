@@ -3,9 +3,10 @@ import * as messages from "../dist/locales/messages.js";
 import type { Dump as LocalDump, Deletion, DiagnosisScope, TextForm } from "./dump.js";
 import type { HashOptions, LoadOptions, ScenarioFiles, ScenarioOptions } from "./api.js";
 import { openStream } from "./chunks.js";
+import { withKinds } from "./client-objects.js";
 import { disposable } from "./disposable.js";
 import { made, pageLanguage } from "./errors.js";
-import { type DumpInput, type ScenarioInput, filesIn, isBlob, isNamed, isStreamed } from "./input.js";
+import { type DumpInput, type ScenarioInput, filesIn, isBlob, isData, isNamed, isStreamed } from "./input.js";
 import type { Answer, Ask, Handed, RemoteStream } from "./messages.js";
 import type { Language, Order, Version } from "./question.js";
 import type { Simulation as LocalSimulation, RunEnd, RunOptions, SimulationOptions } from "./simulation.js";
@@ -25,7 +26,7 @@ export {
   StoppedError,
   TargetError,
 } from "./errors.js";
-export type { AnyObject, Data, DumpInput, NamedData, NamedStream, ScenarioInput, StreamedData } from "./input.js";
+export type { AnyObject, Data, DumpInput, NamedData, NamedStream, ScenarioInput, StreamedData, TypedObject } from "./input.js";
 export type { Language, Order, Version } from "./question.js";
 export type { RunEnd, RunOptions, SimulationOptions } from "./simulation.js";
 export type { LongCall, Progress } from "./slices.js";
@@ -297,8 +298,9 @@ function withoutStreams(arg: unknown, streams: Streams): unknown {
     return { ...arg, manifests: withoutStreams(arg.manifests, streams) };
   }
   const files: readonly unknown[] = Array.isArray(arg) ? arg : [arg];
-  if (files.length === 0 || !files.every((file) => isNamed(file) || isStreamed(file))) {
-    return arg;
+  if (files.length === 0 || files.every(isData) || !files.every((file) => isNamed(file) || isStreamed(file) || isData(file))) {
+    // The copy that a worker receives has lost its class.
+    return withKinds(arg);
   }
   return filesIn(arg as DumpInput).map(({ data, ...file }) => {
     // A browser sends a Blob without copying it. Node cannot send one that is backed by a file.

@@ -104,6 +104,11 @@ ${effects.map((type) => `    case "${type}":`).join("\n")}
   }
 }
 
+// The shapes of @kubernetes/client-node: classes and interfaces, which have no index signature.
+declare class V1Pod { apiVersion?: string; kind?: string; metadata?: { creationTimestamp?: Date }; spec?: { nodeName?: string } }
+interface ClientList<T> { apiVersion?: string; kind?: string; metadata?: { _continue?: string }; items: T[] }
+export const fromClient = (list: ClientList<V1Pod>, pod: V1Pod) => [load(list), load(list.items), load(pod), load([list, pod]), worker.load(list)];
+
 export async function all(signal: AbortSignal): Promise<number> {
   const scenario: Scenario = { kubeloupe: "v1", objects: [], actions: [{ at: "1s", delete: { kind: "Pod", namespace: "a", name: "b" } }] };
   using simulation = await simulate(scenario, { schedule: "random", seed: 7n });

@@ -85,9 +85,23 @@ test("a user with a Role reads one namespace, and omitted resources are named", 
   assert.ok(access.forbidden.includes("nodes") && access.namespaceOnly.includes("pods"));
   assert.deepEqual(access.skipped, ["secrets"]);
   assert.ok(requests.every(({ url }) => !url.includes("/secrets")));
-  const missing = await loupe("forecast", "node/node-1", "-n", "shop");
-  assert.equal(missing.code, 2);
-  assert.match(missing.stderr, /is forbidden, so the result omits them: .*nodes/);
+  for (const [resource, ...target] of [
+    ["nodes", "node/node-1", "--ignore-not-found"],
+    ["deployments.apps", "deploy/other/web"],
+    ["nodes", "nodes", "--all"],
+  ]) {
+    const { code, stderr } = await loupe("forecast", ...target, "-n", "shop");
+    assert.equal(code, 2);
+    assert.ok(stderr.startsWith(`kubeloupe: listing ${resource} is forbidden`), stderr);
+  }
+});
+
+test("a volume that the user may not list is at risk, and no text speaks of a dump", async (t) => {
+  const { loupe } = await setUp(t, { dump: "../compat/inputs/volume.json", role: "db" });
+  const { code, stdout, stderr } = await loupe("forecast", "pvc/data", "-n", "db", "--fail-on=data-loss");
+  assert.equal(code, 1, stderr);
+  assert.match(stdout, /Listing claims or volumes is forbidden/);
+  assert.doesNotMatch(stdout + stderr + (await loupe("forecast", "--help")).stdout, /dump/i);
 });
 
 test("diagnose reports the context's namespace and counts other findings", async (t) => {
@@ -136,7 +150,7 @@ test("failures have exit code 2 and a remedy", async (t) => {
   await fails(["--context=missing"], /cannot locate context missing.*get-contexts/s);
   await fails(["--context=missing", "-n", "shop"], /kubectl proxy stopped with exit code 1/);
   await fails(["-n", "a/b"], /`a\/b` is not a namespace name/);
-  await fails(["dump.json"], /kubeloupe diagnose DUMP/);
+  await fails(["dump.json"], /kubeloupe diagnose FILE/);
   await rm(kubectl);
   await fails([], /Install kubectl/);
 });

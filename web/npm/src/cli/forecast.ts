@@ -1,4 +1,3 @@
-import { TargetError } from "../errors.js";
 import type { Cascade } from "../types.js";
 import { invalidChoice } from "./arguments.js";
 import type { Command } from "./command.js";
@@ -27,6 +26,7 @@ export const forecast = (source: SnapshotSource): Command => ({
     selector: { value: "SELECTOR", short: "l", help: tr("option_selector") },
     all: { help: tr("option_all") },
     filename: { value: "FILE", short: "f", help: tr("option_filename") },
+    "helm-uninstall": { help: tr("option_helm_uninstall") },
     "ignore-not-found": { help: tr("option_ignore_not_found") },
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
     "all-namespaces": { short: "A", help: tr("option_all_namespaces") },
@@ -48,6 +48,10 @@ export const forecast = (source: SnapshotSource): Command => ({
     if (given.has("all") && given.has("selector")) {
       throw new Failure(tr("cli_all_with_selector"), tr("cli_remove_all_or_selector"));
     }
+    const helmUninstall = given.has("helm-uninstall");
+    if (helmUninstall && (targets.length > 0 || given.has("all") || given.has("selector"))) {
+      throw new Failure(tr("cli_uninstall_with_targets"), tr("cli_pass_helm_manifest"));
+    }
     const conditions = given.items("fail-on");
     const checks = conditions.map((condition) => {
       const method = CONDITIONS.get(condition);
@@ -63,6 +67,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       delete: targets,
       selector: given.has("all") ? "" : given.value("selector"),
       manifests,
+      helmUninstall,
       ignoreNotFound: given.has("ignore-not-found"),
       namespace: given.has("all-namespaces") ? undefined : namespace,
       cascade: given.value("cascade") as Cascade | undefined,
@@ -72,13 +77,7 @@ export const forecast = (source: SnapshotSource): Command => ({
         report: format === "json" ? handle.jsonInPieces(terminal.jsonPiece) : handle[format](lang),
         met: checks.filter(({ method }) => handle[method]()),
       })),
-    ).catch((error: unknown) => {
-      // The target may be missing because its resource could not be listed.
-      if (error instanceof TargetError && !source.takesFiles && dump.remarks.length > 0) {
-        terminal.remark(dump.remarks);
-      }
-      throw error;
-    });
+    );
     const failures = met.map(({ condition }) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
     printReport(terminal, format, report, [...dump.remarks, ...failures]);
     return met.length > 0 ? 1 : 0;

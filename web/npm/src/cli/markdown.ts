@@ -2,7 +2,8 @@ import type { HashReport, RevisionComparison, ScenarioResult, TemplateRevision }
 import { hideEnvInHashedText, hideEnvInJson } from "./env-values.js";
 import { lang, tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
-import { overview } from "./summary.js";
+import { milestones, zoneName } from "./milestones.js";
+import { outcomeIn, overview } from "./summary.js";
 
 /** A scenario's result as Markdown. */
 export function runMarkdown(name: string, result: ScenarioResult, lesson?: LessonReport): string[] {
@@ -11,6 +12,10 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
     "",
     `Kubernetes ${result.kubernetes} · ${overview(result)}`,
   ];
+  const sentences = milestones(result);
+  if (sentences.length > 0) {
+    lines.push("", ...sentences.map((sentence) => `- ${plain(sentence)}`));
+  }
   if (result.expectations.length > 0) {
     const rows = result.expectations.map(({ ok, ref, expected, actual }) => [ok ? "✓" : "✗", ref, expected, actual]);
     lines.push("", `## ${tr("run_check_heading")}`, "", ...table(tr("run_check_columns"), rows));
@@ -23,8 +28,7 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
   if (zones.length > 0) {
     const rows = zones.map(({ at, zone, state, notReady, size, qps }) => [
       at,
-      // A zone without a region has the key `::zone`.
-      zone.replace(/^::/, ""),
+      zoneName(zone),
       state ?? "",
       `${notReady} / ${size}`,
       `${qps}`,
@@ -32,9 +36,10 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
     lines.push("", `## ${tr("run_zone_heading")}`, "", ...table(tr("run_zone_columns"), rows));
   }
   if (result.objects.length > 0) {
-    const rows = result.objects.map(({ ref, fate, at, why, waitsFor }) => [
+    const outcomes = result.objects.map(outcomeIn(result));
+    const rows = result.objects.map(({ ref, at, why, waitsFor }, index) => [
       ref,
-      tr("run_outcome", { fate }),
+      outcomes[index] ?? "",
       at ?? "",
       why
         .map(({ rule, because, of, at }) => `${of === undefined ? "" : `${of}: `}${because} (${rule}, ${at})`)

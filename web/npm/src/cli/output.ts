@@ -28,7 +28,8 @@ export function printReport(terminal: Terminal, format: Format, report: string, 
   } else {
     terminal.print(lines);
   }
-  const printed = new Set(lines);
+  // Skipped input is an indented list in the report. Scripts also find it on standard error.
+  const printed = new Set(terminal.isTerminal ? lines.map((line) => line.trim()) : lines);
   const remaining = remarks.filter((remark) => !printed.has(remark));
   if (remaining.length > 0) {
     terminal.remark(remaining);

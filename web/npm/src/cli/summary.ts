@@ -1,6 +1,7 @@
 import type { ScenarioResult } from "../types.js";
 import { tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
+import { milestones } from "./milestones.js";
 
 /** A scenario's result, for a terminal. */
 export function summary(name: string, result: ScenarioResult, lesson?: LessonReport): string[] {
@@ -10,6 +11,8 @@ export function summary(name: string, result: ScenarioResult, lesson?: LessonRep
   const passed = total - failed.length - checks.filter(({ ok }) => !ok).length;
   const details = [
     overview(result),
+    ...milestones(result),
+    ...result.notes,
     tr("run_checks", { passed, total }),
     ...failed.map(({ ref, expected, actual }) => tr("run_mismatch", { ref, expected, actual })),
     ...checks.map(({ ok, line, field, message }) => `${ok ? "✓" : "✗"} ${name}:${line}: ${field}: ${message}`),
@@ -19,11 +22,19 @@ export function summary(name: string, result: ScenarioResult, lesson?: LessonRep
 }
 
 /** How the run ended, and the number of objects per outcome. */
-export function overview({ objects, quiescent, time, steps }: ScenarioResult): string {
+export function overview(result: ScenarioResult): string {
+  const { objects, quiescent, time, steps } = result;
   const counts = new Map<string, number>();
-  for (const { fate } of objects) {
-    counts.set(fate, (counts.get(fate) ?? 0) + 1);
+  for (const outcome of objects.map(outcomeIn(result))) {
+    counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
   }
-  const outcomes = [...counts].map(([fate, count]) => `${count} ${tr("run_outcome", { fate })}`);
+  const outcomes = [...counts].map(([outcome, count]) => `${count} ${outcome}`);
   return [tr(quiescent ? "run_quiescent" : "run_stopped", { time, steps }), ...outcomes].join(" · ");
+}
+
+/** Returns a function that names an object's outcome. An object that keeps another owner is not called orphaned. */
+export function outcomeIn({ final }: ScenarioResult): (object: ScenarioResult["objects"][number]) => string {
+  const owned = new Set(final.flatMap(({ metadata }) => (metadata.ownerReferences?.length ? [metadata.uid] : [])));
+  return ({ fate, uid }) =>
+    fate === "orphaned" && owned.has(uid) ? tr("run_keeps_an_owner") : tr("run_outcome", { fate });
 }
