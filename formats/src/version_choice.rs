@@ -1,16 +1,18 @@
 //! The Kubernetes version, switches and feature gates that a user selects.
 
 use crate::dump::Note;
-use crate::error::{LoadError, Place, Problem, Vocabulary, nearest};
+use crate::error::{Issue, LoadError, Place, Problem, Vocabulary, nearest};
 use crate::input::excerpt;
 use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
-use kubeloupe_core::versions::{Evidence, Gate, Overrides, SUPPORTED_MINORS, Switch};
+use kubeloupe_core::versions::{
+    DEFAULT_MINOR, Evidence, FIXED_SWITCHES, Gate, Overrides, SUPPORTED_MINORS, Switch,
+};
 
 /// A Kubernetes version, with overrides of its default behaviour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct VersionChoice {
-    /// The minor version, such as 37 for 1.37. `None` selects the newest.
+    /// The minor version, such as 37 for 1.37. `None` selects [`DEFAULT_MINOR`].
     pub minor: Option<u32>,
     /// Version-dependent behaviours that are forced on or off, in the order in which they were set.
     pub switches: Vec<(Switch, bool)>,
@@ -93,9 +95,9 @@ impl VersionChoice {
         Ok(())
     }
 
-    /// The selected minor version, or the newest.
+    /// The selected minor version, or [`DEFAULT_MINOR`].
     pub fn minor(&self) -> u32 {
-        self.minor.unwrap_or(*SUPPORTED_MINORS.end())
+        self.minor.unwrap_or(DEFAULT_MINOR)
     }
 
     /// Warnings about a version that was not compared with upstream, and about settings that have no effect.
@@ -152,6 +154,9 @@ pub(crate) fn parse_supported_minor(text: &str) -> Result<u32, Problem> {
 }
 
 pub(crate) fn parse_switch(name: &str) -> Result<Switch, Problem> {
+    if FIXED_SWITCHES.iter().any(|row| row.name == name) {
+        return Err(Issue::FixedSwitch(name.to_owned()).into());
+    }
     Switch::named(name).ok_or_else(|| unknown_name(Vocabulary::Switch, name, Switch::NAMES))
 }
 
@@ -216,9 +221,9 @@ mod tests {
             );
         }
         for (text, minor, nearest) in [
-            ("1.38", 38, 37),
+            ("1.39", 39, 38),
             ("1.15", 15, 16),
-            ("1.4000000000", 4_000_000_000, 37),
+            ("1.4000000000", 4_000_000_000, 38),
         ] {
             let problem = choice(text, &[], &[]).unwrap_err().problem;
             assert_eq!(problem, Problem::MinorNotKnown { minor, nearest });

@@ -145,9 +145,9 @@ kubernetes: v1.32.4
 fn invalid_version_settings_get_an_error_with_a_remedy() {
     for (text, field, substrings) in [
         (
-            "kubernetes: '1.38'",
+            "kubernetes: '1.99'",
             "kubernetes",
-            &["Kubernetes 1.38", "nearest", "1.37"][..],
+            &["Kubernetes 1.99", "nearest", "1.38"][..],
         ),
         ("kubernetes: '1.12'", "kubernetes", &["nearest", "1.16"]),
         ("kubernetes: 1.30", "kubernetes", &["Put the value in quotes"]),

@@ -6,6 +6,7 @@ use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::DEFAULT_MAX_COLLISION_COUNT;
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{safe_decode, safe_encode};
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::with_skipped_input;
@@ -119,7 +120,7 @@ impl HashAnswer {
         self.report.has_errors()
     }
 
-    /// Whether every template could be hashed, and some Kubernetes version reproduces each ReplicaSet's hash label.
+    /// Whether every template could be hashed, and some Kubernetes version reproduces each hash label that can be checked.
     #[wasm_bindgen(js_name = isExplained)]
     pub fn is_explained(&self) -> bool {
         self.report.is_explained()
@@ -139,15 +140,8 @@ pub fn compute_hashes(
     explained: bool,
 ) -> Result<HashAnswer, JsValue> {
     let lang = sources.lang;
-    let minors = minors_of(kubernetes.as_deref()).ok_or_else(|| {
-        let known = ["1.8 … 1.37", "all"];
-        invalid_option(
-            "kubernetes",
-            kubernetes.as_deref().unwrap_or_default(),
-            &known,
-            lang,
-        )
-    })?;
+    let minors = minors_of(kubernetes.as_deref())
+        .ok_or_else(|| invalid_version(kubernetes.as_deref(), &["all"], lang))?;
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());
     let question = HashOptions {
@@ -164,6 +158,13 @@ pub fn compute_hashes(
         report: HashReport::of_templates(&templates, &question, |error| describe_hash_error(error, lang)),
         notes: templates.notes().to_vec(),
     })
+}
+
+/// The error for an unsupported value of `kubernetes`. `others` are the valid values besides versions.
+fn invalid_version(given: Option<&str>, others: &[&str], lang: Lang) -> JsValue {
+    let range = format!("1.{OLDEST_MINOR} … 1.{NEWEST_MINOR}");
+    let known = [&[range.as_str()], others].concat();
+    invalid_option("kubernetes", given.unwrap_or_default(), &known, lang)
 }
 
 /// Whether the input is complete, and its version unless one was given.
@@ -222,12 +223,7 @@ pub fn search_for_collision(
     let lang = sources.lang;
     let minors = minors_of(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
-        return Err(invalid_option(
-            "kubernetes",
-            kubernetes.as_deref().unwrap_or_default(),
-            &["1.8 … 1.37"],
-            lang,
-        ));
+        return Err(invalid_version(kubernetes.as_deref(), &[], lang));
     };
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());

@@ -56,7 +56,7 @@ cargo xtask <command>
   recipes [case…]                       test the site generators, Firefox and both ways to install
   replay PATH…                          replay recordings of the real controllers and compare
   conformance [--help] [option…]        compare forecasts and advice with a real control plane on 127.0.0.1
-  schema                                write the core's table of Go types from the tables in tests/schema
+  schema [1.NN]                         write the core's table of Go types; with a release, add its types first (needs Go)
   bench [--dist FOLDER] [section…]      measure speed and memory, and print Markdown tables
   fuzz [--seconds N] [target…]          fuzz the readers, for ten minutes each
   limits [--dist FOLDER] [filter…]      try the CLI at and above each input limit
@@ -94,6 +94,7 @@ fn run(args: &[&str]) -> Outcome {
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),
         ["schema"] => schema::run(&workspace),
+        ["schema", release] => schema::add_release(&workspace, release),
         ["bench", options @ ..] => bench::run(&workspace, options),
         ["fuzz", options @ ..] => fuzz::run(&workspace, options),
         ["limits", options @ ..] => limits::run(&workspace, options),

@@ -162,7 +162,12 @@ impl<S: Sink> Dumper<'_, S> {
         let mut write = |text: &str| self.sink.text(text);
         let text = value.and_then(Value::as_text);
         match leaf {
-            Leaf::Quantity => dump_quantity(text, self.options.encoded && addressable, &mut write),
+            Leaf::Quantity => dump_quantity(
+                text,
+                self.options.minor,
+                self.options.encoded && addressable,
+                &mut write,
+            ),
             Leaf::Time => dump_time(
                 text.filter(|text| *text != ZERO_TIME),
                 self.options.zone,

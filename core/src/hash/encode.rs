@@ -68,11 +68,7 @@ impl Encoder {
     fn value(&self, ty: &Type, value: Option<&Value>) -> Value {
         match leaf(ty) {
             Some(Leaf::Quantity) => {
-                let text = value.and_then(Value::as_text);
-                // Decoding has validated the string.
-                let quantity = text
-                    .and_then(|text| Quantity::parse(text).ok())
-                    .unwrap_or_default();
+                let quantity = Quantity::decoded(value.and_then(Value::as_text), self.minor);
                 return Value::text(&quantity.canonical());
             }
             Some(Leaf::IntOrString) => return value.cloned().unwrap_or(Value::Int(0)),

@@ -5,12 +5,9 @@ use super::{Value, ValueMap};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The oldest version whose gates are listed here.
-const OLDEST_LISTED_MINOR: u32 = 29;
-
 /// Whether this crate's processing of manifests was checked against recordings of a real API server of `1.minor`.
 pub(super) fn is_recorded(minor: u32) -> bool {
-    minor >= OLDEST_LISTED_MINOR && minor != 31
+    matches!(minor, 29 | 30 | 32..=37)
 }
 
 /// Field patterns, with the minor versions in which their gate is off. `[]` matches every list element, `*` the three
@@ -82,26 +79,30 @@ const DROPPED: &[(&str, core::ops::RangeInclusive<u32>)] = &[
     ),
     ("spec.volumes[].projected.sources[].podCertificate.user", 37..=37),
     ("spec.workloadRef", 35..=35),
-    ("spec.schedulingGroup", 36..=37),
+    ("spec.schedulingGroup", 36..=38),
     ("spec.*[].probe.grpc.mode", 37..=37),
     ("spec.*[].probe.httpGet.protocol", 37..=37),
     ("spec.*[].lifecycle.hook.httpGet.protocol", 37..=37),
-    ("spec.evictionResponders", 37..=37),
+    ("spec.evictionResponders", 37..=38),
     ("spec.*[].resizePolicy", 29..=32),
     ("spec.*[].restartPolicyRules", 34..=34),
     ("spec.containers[].restartPolicy", 34..=34),
     ("spec.*[].volumeMounts[].recursiveReadOnly", 30..=30),
-    ("spec.*[].volumeMounts[].bindMountOptions", 37..=37),
+    ("spec.*[].volumeMounts[].bindMountOptions", 37..=38),
     ("spec.volumes[].emptyDir.mode", 37..=37),
     ("spec.hostnameOverride", 34..=34),
     ("spec.*[].env[].valueFrom.fileKeyRef", 34..=34),
     ("spec.*[].lifecycle.hook.sleep", 29..=29),
+    ("spec.*[].hostCgroupNamespace", 38..=38),
+    ("spec.*[].securityContext.cgroupOptions", 38..=38),
 ];
 
 /// Versions in which any `procMount` is reset to `Default`.
 const PROC_MOUNT_RESET: core::ops::RangeInclusive<u32> = 29..=32;
 /// Versions in which `lifecycle.stopSignal` is dropped.
 const STOP_SIGNAL_DROPPED: core::ops::RangeInclusive<u32> = 33..=37;
+/// Versions in which `podNetwork: Default` is dropped. Validation rejects any other value.
+const DEFAULT_POD_NETWORK_DROPPED: core::ops::RangeInclusive<u32> = 38..=38;
 /// Versions in which image volumes are dropped, along with their mounts (DF-20).
 const IMAGE_VOLUMES_DROPPED: core::ops::RangeInclusive<u32> = 31..=34;
 
@@ -149,6 +150,18 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
         walk(template, pattern, &mut String::new(), &mut drop, &mut lifecycles);
         changed.extend(lifecycles.into_iter().map(|field| field + ".stopSignal"));
     }
+    if DEFAULT_POD_NETWORK_DROPPED.contains(&minor) {
+        let mut drop = |map: &mut ValueMap, name: &str| {
+            map.get(name).and_then(Value::as_text) == Some("Default") && map.remove(name).is_some()
+        };
+        walk(
+            template,
+            "spec.podNetwork",
+            &mut String::new(),
+            &mut drop,
+            &mut changed,
+        );
+    }
     if IMAGE_VOLUMES_DROPPED.contains(&minor) {
         drop_image_volumes(template, &mut changed);
     }
@@ -161,7 +174,7 @@ fn walk(
     value: &mut Value,
     pattern: &str,
     path: &mut String,
-    apply: &mut impl FnMut(&mut ValueMap, &str) -> bool,
+    apply: &mut dyn FnMut(&mut ValueMap, &str) -> bool,
     changed: &mut Vec<String>,
 ) {
     let Value::Map(map) = value else { return };

@@ -33,11 +33,8 @@ pub(super) fn leaf(ty: &Type) -> Option<Leaf> {
 
 /// Dumps a quantity's internal state. `text` is `None` for an unset quantity. `encoded` means that encoding has cached
 /// its string (QT-10).
-pub(super) fn dump_quantity(text: Option<&str>, encoded: bool, write: &mut impl FnMut(&str)) {
-    // Decoding has validated the string.
-    let mut quantity = text
-        .and_then(|text| Quantity::parse(text).ok())
-        .unwrap_or_default();
+pub(super) fn dump_quantity(text: Option<&str>, minor: u32, encoded: bool, write: &mut impl FnMut(&str)) {
+    let mut quantity = Quantity::decoded(text, minor);
     if encoded {
         quantity.cache_string();
     }

@@ -21,9 +21,8 @@ pub(super) fn canonical_quantities(template: &mut Value, minor: u32) {
 
 fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: bool) {
     if leaf(ty) == Some(Leaf::Quantity) {
-        // Decoding has validated the string. An unset quantity becomes 0.
-        let parsed = value.as_text().and_then(|text| Quantity::parse(text).ok());
-        let mut quantity = parsed.unwrap_or_default();
+        // An unset quantity becomes 0.
+        let mut quantity = Quantity::decoded(value.as_text(), minor);
         if in_resource_list {
             quantity.round_up_to_milli();
         }

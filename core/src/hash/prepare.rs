@@ -26,8 +26,8 @@ pub enum Form {
 pub enum Certainty {
     /// The template is not a manifest, or this version's processing of manifests was recorded.
     Certain,
-    /// The template is a manifest, and there are no recordings of this version's API server (1.8 to 1.28, and 1.31).
-    /// Only the hash of the stored form is certain for these versions.
+    /// The template is a manifest, and there are no recordings of this version's API server (1.8 to 1.28, 1.31, and
+    /// 1.38 or later). Only the hash of the stored form is certain for these versions.
     DefaultsNotRecorded,
 }
 

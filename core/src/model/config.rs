@@ -1,7 +1,7 @@
 use super::nodes::NodesConfig;
 use crate::Set;
 use crate::object::{Duration, KindId, Name};
-use crate::versions::{Overrides, Switches};
+use crate::versions::{DEFAULT_MINOR, Overrides, Switches};
 use alloc::vec::Vec;
 
 /// The settings of a simulation: the Kubernetes version, the enabled controllers, their flags, and latencies.
@@ -81,7 +81,7 @@ pub struct Config {
 impl Default for Config {
     fn default() -> Self {
         Config {
-            minor: 37,
+            minor: DEFAULT_MINOR,
             overrides: Overrides::default(),
             garbage_collector: true,
             namespace_controller: true,

@@ -5,6 +5,7 @@ use super::{NodeContext, NodeLifecycle, QueueEntry, taints};
 use crate::model::{EventReason, NodeEffect, SkipReason, ZoneKey, ZoneOrder};
 use crate::object::{Name, Names, Object};
 use crate::sorted::sort_by;
+use crate::versions::FixedSwitch;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -58,6 +59,9 @@ impl NodeLifecycle {
         }
         for name in deleted {
             let uid = self.known.remove(&name).unwrap_or(Name::EMPTY);
+            if FixedSwitch::NodeHealthForgotten.is_on_in(cx.cluster.minor) {
+                self.health.remove(&name);
+            }
             let key = cx.node_key(name);
             taints::event(cx, key, uid, EventReason::RemovingNode);
         }

@@ -178,7 +178,7 @@ const ADDRESS_VERSIONS: &[Version] = &[on("v1", 33), off("v1beta1", 31, 36), off
 const CLAIM_VERSIONS: &[Version] = &[
     on("v1", 34),
     off("v1beta2", 33, LATEST),
-    off("v1beta1", 32, LATEST),
+    off("v1beta1", 32, 37),
     off("v1alpha3", 31, 33),
     off("v1alpha2", 26, 30),
 ];
@@ -346,14 +346,16 @@ const TABLE: &[Row] = &[
         "clustertrustbundles",
         CLUSTER,
         &[on("v1", 37), off("v1beta1", 33, LATEST), off("v1alpha1", 27, 36)],
-    ),
+    )
+    .generation_since(38),
     Row::new(
         CERTIFICATES,
         "PodCertificateRequest",
         "podcertificaterequests",
         NAMESPACED,
         &[on("v1", 37), off("v1beta1", 35, LATEST), off("v1alpha1", 34, 34)],
-    ),
+    )
+    .generation_since(38),
     Row::new(COORDINATION, "Lease", "leases", NAMESPACED, V1),
     Row::new(
         COORDINATION,
@@ -476,7 +478,7 @@ const TABLE: &[Row] = &[
         "CompositePodGroup",
         "compositepodgroups",
         NAMESPACED,
-        &[off("v1alpha3", 37, LATEST)],
+        &[off("v1beta1", 38, LATEST), off("v1alpha3", 37, LATEST)],
     ),
     Row::new(
         SCHEDULING,

@@ -39,8 +39,8 @@ impl GateState {
     }
 }
 
-/// A gate's state in each version from 1.29 to 1.37. `None` means that it did not exist yet.
-type States = [Option<GateState>; 9];
+/// A gate's state in each of [`COMPARED_MINORS`]. `None` means that it did not exist yet.
+type States = [Option<GateState>; (*COMPARED_MINORS.end() - *COMPARED_MINORS.start() + 1) as usize];
 
 struct Row {
     name: &'static str,
@@ -81,28 +81,28 @@ const GONE: Option<GateState> = Some(GateState::GoneOn);
 const GONE_OFF: Option<GateState> = Some(GateState::GoneOff);
 
 gates! {
-    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [ABSENT, OFF, OFF, OFF, ON, GA, GA, GA, GONE];
-    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON] needs AtomicFifo;
-    SeparateTaintEvictionController = "SeparateTaintEvictionController" [ON, ON, ON, ON, ON, GA, GA, GA, GA];
-    PodDisruptionConditions = "PodDisruptionConditions" [ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE];
-    TaintTolerationComparisonOperators = "TaintTolerationComparisonOperators" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA];
-    PodObservedGenerationTracking = "PodObservedGenerationTracking" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ON, GA, GA, GA];
-    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
-    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ON, ON, ON];
-    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON];
-    PodDeletionCost = "PodDeletionCost" [ON, ON, ON, ON, ON, ON, ON, ON, ON];
-    LogarithmicScaleDown = "LogarithmicScaleDown" [ON, ON, GA, GA, GA, GA, GA, GA, GONE];
-    StatefulSetAutoDeletePvc = "StatefulSetAutoDeletePVC" [ON, ON, ON, GA, GA, GA, GONE, GONE, GONE];
-    RetryGenerateName = "RetryGenerateName" [ABSENT, ALPHA, ON, GA, GA, GA, GA, GA, GONE];
-    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA, ALPHA, ON];
-    InOrderInformers = "InOrderInformers" [ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, GA, GA];
-    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON];
-    AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON];
-    JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, ON, ON, ON, GA, GA, GA];
-    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEP, DEP, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
+    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [ABSENT, OFF, OFF, OFF, ON, GA, GA, GA, GONE, GONE];
+    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
+    SeparateTaintEvictionController = "SeparateTaintEvictionController" [ON, ON, ON, ON, ON, GA, GA, GA, GA, GONE];
+    PodDisruptionConditions = "PodDisruptionConditions" [ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE, GONE];
+    TaintTolerationComparisonOperators = "TaintTolerationComparisonOperators" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA];
+    PodObservedGenerationTracking = "PodObservedGenerationTracking" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ON, GA, GA, GA, GA];
+    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
+    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
+    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ON, ON, ON, ON];
+    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON, ON];
+    PodDeletionCost = "PodDeletionCost" [ON, ON, ON, ON, ON, ON, ON, ON, ON, ON];
+    LogarithmicScaleDown = "LogarithmicScaleDown" [ON, ON, GA, GA, GA, GA, GA, GA, GONE, GONE];
+    StatefulSetAutoDeletePvc = "StatefulSetAutoDeletePVC" [ON, ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE];
+    RetryGenerateName = "RetryGenerateName" [ABSENT, ALPHA, ON, GA, GA, GA, GA, GA, GONE, GONE];
+    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA, ALPHA, ON, ON];
+    InOrderInformers = "InOrderInformers" [ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, GA, GA, GA];
+    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON];
+    AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON];
+    JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, ON, ON, ON, GA, GA, GA, GONE];
+    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEP, DEP, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
 }
 
 impl Gate {
@@ -153,7 +153,7 @@ mod tests {
         assert_eq!(gate.state(32), Some(GateState::BetaOff));
         assert_eq!(gate.state(34), Some(GateState::Locked));
         assert_eq!(gate.state(37), Some(GateState::GoneOn));
-        assert_eq!(gate.state(38), None);
+        assert_eq!(gate.state(COMPARED_MINORS.end() + 1), None);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! Each difference is a [`Switch`], and some switches are controlled by a feature [`Gate`]. [`Overrides`] changes a
 //! version's defaults.
 
+mod fixed_switch;
 mod gate;
 mod minor;
 mod setting;
@@ -10,8 +11,10 @@ mod switch;
 mod switches;
 
 pub use crate::compat::renamed::versions::*;
+#[doc(hidden)]
+pub use fixed_switch::{FIXED_SWITCHES, FixedSwitch, FixedSwitchRow};
 pub use gate::{Gate, GateState};
-pub use minor::{COMPARED_MINORS, Evidence, SUPPORTED_MINORS};
+pub use minor::{COMPARED_MINORS, DEFAULT_MINOR, Evidence, RELEASE_CANDIDATE, SUPPORTED_MINORS};
 pub use setting::{GateRefused, Overrides, SwitchSetting};
 pub use switch::{OnIn, Part, Priority, Switch};
 pub use switches::{SwitchChange, Switches, changes_between};

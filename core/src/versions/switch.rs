@@ -370,7 +370,7 @@ impl Switch {
         self.row().part
     }
 
-    /// Whether the switch comes from the comparison of 1.29 to 1.37, or from older releases.
+    /// Whether the switch comes from the comparison of 1.29 and later, or from older releases.
     pub fn evidence(self) -> Evidence {
         self.row().evidence
     }

@@ -45,6 +45,7 @@ issue_ids! {
     "<repeated-key>" => RepeatedKey(key),
     "<piece-too-large>" => DocumentTooLarge(limit),
     "<zip-too-large>" => ZipTooLarge(limit),
+    "<fixed-switch>" => FixedSwitch(name),
     "<duplicate-key>" => DuplicateKey(key),
     "<request-failed>" => RequestFailed(text),
     "<pages-missing>" => PagesMissing(count),

@@ -46,6 +46,8 @@ pub enum Issue {
     DocumentTooLarge(u64),
     /// A zip archive exceeds this many MiB.
     ZipTooLarge(u64),
+    /// This switch follows the Kubernetes version and cannot be set.
+    FixedSwitch(String),
     /// Warning: a dump repeats this key.
     DuplicateKey(String),
     /// Warning: this error message appears among the objects.
@@ -101,6 +103,7 @@ impl Issue {
             Issue::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
             Issue::DocumentTooLarge(max) => tr!(lang, error_piece_too_large, max = max),
             Issue::ZipTooLarge(max) => tr!(lang, error_zip_too_large, max = max),
+            Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),
             Issue::RequestFailed(message) => tr!(lang, note_request_failed, message = message),
             Issue::PagesMissing(0) => tr!(lang, note_pages_missing).to_owned(),

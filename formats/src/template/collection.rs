@@ -49,6 +49,12 @@ impl Templates {
         InferredVersion::from_evidence(self.newest_kubelet, replica_sets, OLDEST_MINOR..=NEWEST_MINOR)
     }
 
+    /// The minor version of the newest kubelet, if it is newer than every supported version.
+    #[doc(hidden)]
+    pub fn newer_cluster(&self) -> Option<u32> {
+        self.newest_kubelet.filter(|&minor| minor > NEWEST_MINOR)
+    }
+
     /// For each object that is a Deployment, the oldest of its ReplicaSets with an equal template, which is the one
     /// that the Deployment controller treats as new.
     pub(super) fn current_replica_sets(&self) -> Vec<Option<&str>> {

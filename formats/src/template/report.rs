@@ -12,6 +12,7 @@ use kubeloupe_core::hash::{
     Certainty, Form, HashError, Integers, Prepared, controller_revision_name, prepare, replica_set_name,
     revision_data, revision_hash, truncates_replica_set_names, unknown_fields,
 };
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde::Serialize;
 
 /// What a [`HashReport`] computes.
@@ -107,6 +108,10 @@ pub(super) struct LabelReport {
     // The largest collisionCount that was tried.
     pub(super) tried_counts: i32,
     pub(super) made_by: Vec<LabelMatch>,
+    /// The cluster's version, if no version reproduces the label and the cluster is newer than all of them. The label
+    /// then cannot be checked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) newer_cluster: Option<String>,
 }
 
 /// A version and a collisionCount.
@@ -213,6 +218,9 @@ impl HashReport {
         let mut report = Self::new(templates.objects(), options, describe);
         for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
             template.current_replica_set = current.map(str::to_owned);
+            if let Some(label) = template.label.as_mut().filter(|label| label.made_by.is_empty()) {
+                label.newer_cluster = templates.newer_cluster().map(version);
+            }
         }
         if options.explain {
             report.histories = histories(&templates.with_lineages());
@@ -220,14 +228,14 @@ impl HashReport {
         report
     }
 
-    /// Whether every template could be hashed, and every ReplicaSet's hash label was reproduced.
+    /// Whether every template could be hashed, and every ReplicaSet's hash label was reproduced or cannot be checked.
     pub fn is_explained(&self) -> bool {
         self.templates.iter().all(|template| {
             template.error.is_none()
                 && template
                     .label
                     .as_ref()
-                    .is_none_or(|label| !label.made_by.is_empty())
+                    .is_none_or(|label| !label.made_by.is_empty() || label.newer_cluster.is_some())
         })
     }
 
@@ -304,6 +312,7 @@ impl TemplateReport {
                 label: label.clone(),
                 tried_counts: options.most,
                 made_by: sources.into_iter().map(label_match).collect(),
+                newer_cluster: None,
             });
         }
         Ok(())
@@ -394,7 +403,7 @@ fn compare_templates(
     second: &TemplateObject,
     options: &HashOptions,
 ) -> Result<Comparison, HashError> {
-    let minor = options.minors.first().copied().unwrap_or(NEWEST_MINOR);
+    let minor = options.minors.first().copied().unwrap_or(DEFAULT_MINOR);
     let prepare_and_explain = |object: &TemplateObject| -> Result<(Prepared, Explained), HashError> {
         let template = object.template.clone()?.without_hash_label();
         let prepared = prepare(&template, object.form, minor)?;
@@ -411,11 +420,11 @@ fn compare_templates(
     })
 }
 
-/// Parses a version option: `all`, or one version such as `1.37`. No value selects the newest version, and an
+/// Parses a version option: `all`, or one version such as `1.37`. No value selects [`DEFAULT_MINOR`], and an
 /// unsupported value returns `None`.
 pub fn minors_of(text: Option<&str>) -> Option<Vec<u32>> {
     match text {
-        None => Some(vec![NEWEST_MINOR]),
+        None => Some(vec![DEFAULT_MINOR]),
         Some("all") => Some((OLDEST_MINOR..=NEWEST_MINOR).rev().collect()),
         Some(text) => {
             let minor = crate::minor::parse_minor(text)?;

@@ -196,6 +196,17 @@ fn hash_line(row: &HashRow, oldest: u32) -> String {
 impl LabelReport {
     fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
         let (label, max_count) = (&self.label, self.tried_counts);
+        if let Some(cluster) = &self.newer_cluster {
+            let newest = version(NEWEST_MINOR);
+            let text = tr!(
+                lang,
+                hash_label_unchecked,
+                label = label,
+                version = cluster,
+                newest = newest
+            );
+            return lines.push(format!("  {text}"));
+        }
         if self.made_by.is_empty() {
             lines.push(format!(
                 "  {}",

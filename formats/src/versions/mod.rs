@@ -12,7 +12,9 @@ use crate::json::to_json;
 use crate::text::{Lang, switch as describe_switch};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::SortedMap;
-use kubeloupe_core::versions::{self, Evidence, OnIn, Part, Switch};
+use kubeloupe_core::versions::{
+    Evidence, FIXED_SWITCHES, FixedSwitch, OnIn, Part, RELEASE_CANDIDATE, Switch,
+};
 use serde::Serialize;
 
 /// A behaviour that differs between two minor versions.
@@ -44,21 +46,47 @@ pub struct VersionChange {
 
 /// Lists the changes from 1.`from` to 1.`to`, ordered by priority.
 pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
-    versions::changes_between(from, to)
-        .into_iter()
-        .map(|change| VersionChange {
-            switch: change.switch.name(),
-            on: change.on,
-            priority: change.switch.priority().number(),
-            part: part_id(change.switch.part()),
-            rules: change.switch.rules(),
-            gate: change.switch.gate().map(|gate| gate.name()),
-            patch: change.switch.patch(),
-            simulated: change.switch.is_simulated(),
-            before: describe_switch(change.switch, !change.on, lang),
-            after: describe_switch(change.switch, change.on, lang),
-        })
-        .collect()
+    let mut changes = Vec::new();
+    for priority in [1, 2] {
+        for (range, row) in rows(lang) {
+            let on = is_on(range, to);
+            if row.priority == priority && on != is_on(range, from) {
+                changes.push(VersionChange {
+                    switch: row.switch,
+                    on,
+                    priority,
+                    part: row.part,
+                    rules: row.rules,
+                    gate: row.gate,
+                    patch: row.patch,
+                    simulated: row.simulated,
+                    before: if on { row.off } else { row.on },
+                    after: if on { row.on } else { row.off },
+                });
+            }
+        }
+    }
+    changes
+}
+
+fn is_on(range: OnIn, minor: u32) -> bool {
+    match range {
+        OnIn::Since(first) => minor >= first,
+        OnIn::Until(last) => minor <= last,
+        OnIn::None => false,
+    }
+}
+
+/// Says that 1.`minor` was compared only with a release candidate, if that is so.
+#[doc(hidden)]
+pub fn release_candidate_note(minor: u32, lang: Lang) -> Option<String> {
+    let (_, candidate) = RELEASE_CANDIDATE.filter(|(compared, _)| *compared == minor)?;
+    Some(tr!(
+        lang,
+        versions_candidate,
+        minor = minor,
+        candidate = candidate
+    ))
 }
 
 /// One row of the table of switches.
@@ -95,19 +123,23 @@ pub struct SwitchReport {
 
 /// Describes every switch.
 pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
+    rows(lang).into_iter().map(|(_, row)| row).collect()
+}
+
+/// Every switch and fixed switch, with the versions in which it is on.
+fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
     let minor = |minor: u32| Some(format!("1.{minor}"));
-    Switch::ALL
-        .iter()
-        .map(|&switch| SwitchReport {
+    let mut rows = Vec::new();
+    for &switch in Switch::ALL {
+        let (since, until) = match switch.on_in() {
+            OnIn::Since(first) => (minor(first), None),
+            OnIn::Until(last) => (None, minor(last)),
+            OnIn::None => (None, None),
+        };
+        let row = SwitchReport {
             switch: switch.name(),
-            since: match switch.on_in() {
-                OnIn::Since(first) => minor(first),
-                OnIn::Until(_) | OnIn::None => None,
-            },
-            until: match switch.on_in() {
-                OnIn::Until(last) => minor(last),
-                OnIn::Since(_) | OnIn::None => None,
-            },
+            since,
+            until,
             priority: switch.priority().number(),
             part: part_id(switch.part()),
             rules: switch.rules(),
@@ -117,8 +149,55 @@ pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
             older: switch.evidence() == Evidence::Older,
             off: describe_switch(switch, false, lang),
             on: describe_switch(switch, true, lang),
-        })
-        .collect()
+        };
+        rows.push((switch.on_in(), row));
+    }
+    for fixed in FIXED_SWITCHES {
+        let (off, on) = describe_fixed(fixed.switch, lang);
+        let row = SwitchReport {
+            switch: fixed.name,
+            since: minor(fixed.since),
+            until: None,
+            priority: fixed.priority.number(),
+            part: part_id(fixed.part),
+            rules: fixed.rules,
+            gate: None,
+            patch: None,
+            simulated: fixed.simulated,
+            older: false,
+            off,
+            on,
+        };
+        rows.push((OnIn::Since(fixed.since), row));
+    }
+    rows
+}
+
+/// The behaviour before and after the change.
+fn describe_fixed(switch: FixedSwitch, lang: Lang) -> (&'static str, &'static str) {
+    match switch {
+        FixedSwitch::NodeHealthForgotten => (
+            tr!(lang, switch_node_health_forgotten_off),
+            tr!(lang, switch_node_health_forgotten_on),
+        ),
+        FixedSwitch::DeploymentStatusAfterFailedScale => (
+            tr!(lang, switch_deployment_status_after_failed_scale_off),
+            tr!(lang, switch_deployment_status_after_failed_scale_on),
+        ),
+        FixedSwitch::StatefulsetParallelDeletesFirst => (
+            tr!(lang, switch_statefulset_parallel_deletes_first_off),
+            tr!(lang, switch_statefulset_parallel_deletes_first_on),
+        ),
+        FixedSwitch::StatefulsetCanonicalPodNames => (
+            tr!(lang, switch_statefulset_canonical_pod_names_off),
+            tr!(lang, switch_statefulset_canonical_pod_names_on),
+        ),
+        FixedSwitch::StatefulsetMaxUnavailableByPartition => (
+            tr!(lang, switch_statefulset_max_unavailable_by_partition_off),
+            tr!(lang, switch_statefulset_max_unavailable_by_partition_on),
+        ),
+        _ => ("", ""),
+    }
 }
 
 /// [`what_changes`] as single-line JSON.

@@ -1,12 +1,11 @@
 //! The plain-text reports of switches and version changes.
 
-use crate::text::{Lang, describe_note, switch as describe_switch};
+use super::{SwitchReport, is_on, release_candidate_note, rows};
+use crate::text::{Lang, describe_note};
 use crate::version_choice::minor_note;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::sorted::sort_by_key;
-use kubeloupe_core::versions::{
-    COMPARED_MINORS, OnIn, Priority, SUPPORTED_MINORS, Switch, SwitchChange, changes_between,
-};
+use kubeloupe_core::versions::{COMPARED_MINORS, OnIn, SUPPORTED_MINORS};
 
 /// Lists every switch as plain text, the newest first.
 pub fn table_text(lang: Lang) -> String {
@@ -18,10 +17,12 @@ pub fn table_text(lang: Lang) -> String {
         first = COMPARED_MINORS.start(),
         last = COMPARED_MINORS.end()
     )];
+    lines.extend(release_candidate_note(*COMPARED_MINORS.end(), lang));
+    let rows = rows(lang);
     let mut ranges: Vec<OnIn> = Vec::new();
-    for &switch in Switch::ALL {
-        if !ranges.contains(&switch.on_in()) {
-            ranges.push(switch.on_in());
+    for (range, _) in &rows {
+        if !ranges.contains(range) {
+            ranges.push(*range);
         }
     }
     sort_by_key(&mut ranges, |range| match *range {
@@ -36,9 +37,8 @@ pub fn table_text(lang: Lang) -> String {
             OnIn::Until(last) => tr!(lang, versions_until, minor = last),
             OnIn::None => tr!(lang, versions_never).to_owned(),
         });
-        for &switch in Switch::ALL.iter().filter(|switch| switch.on_in() == range) {
-            lines.push(format!("  {}", heading(switch, lang)));
-            lines.push(format!("    {}", describe_switch(switch, true, lang)));
+        for (_, row) in rows.iter().filter(|(other, _)| *other == range) {
+            lines.push(format!("{}\n    {}", heading(row, lang), row.on));
         }
     }
     lines.join("\n")
@@ -47,7 +47,8 @@ pub fn table_text(lang: Lang) -> String {
 /// Lists the changes from 1.`from` to 1.`to` as plain text.
 pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
     let (old, new) = (from.to_string(), to.to_string());
-    let changes = changes_between(from, to);
+    let mut changes = rows(lang);
+    changes.retain(|(range, _)| is_on(*range, from) != is_on(*range, to));
     let mut lines = Vec::new();
     if changes.is_empty() {
         lines.push(tr!(lang, versions_same, from = old, to = new));
@@ -55,52 +56,48 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
         lines.push(tr!(lang, versions_from_to, from = old, to = new));
     }
     for (priority, title) in [
-        (Priority::Outcome, tr!(lang, versions_outcomes)),
-        (Priority::Requests, tr!(lang, versions_requests)),
+        (1, tr!(lang, versions_outcomes)),
+        (2, tr!(lang, versions_requests)),
     ] {
-        let with_priority: Vec<&SwitchChange> = changes
-            .iter()
-            .filter(|change| change.switch.priority() == priority)
-            .collect();
-        if with_priority.is_empty() {
-            continue;
-        }
-        lines.push(String::new());
-        lines.push(title.to_owned());
-        for change in with_priority {
-            lines.push(format!("  {}", heading(change.switch, lang)));
-            lines.push(format!(
-                "  - {}",
-                describe_switch(change.switch, !change.on, lang)
-            ));
-            lines.push(format!("  + {}", describe_switch(change.switch, change.on, lang)));
+        let with_priority = changes.iter().filter(|(_, row)| row.priority == priority);
+        for (index, (range, row)) in with_priority.enumerate() {
+            if index == 0 {
+                lines.push(format!("\n{title}"));
+            }
+            let (before, after) = if is_on(*range, to) {
+                (row.off, row.on)
+            } else {
+                (row.on, row.off)
+            };
+            lines.push(format!("{}\n  - {before}\n  + {after}", heading(row, lang)));
         }
     }
     for note in [from, to].into_iter().filter_map(minor_note) {
-        lines.push(String::new());
-        lines.push(describe_note(&note, &Cluster::default(), lang));
+        lines.push(format!("\n{}", describe_note(&note, &Cluster::default(), lang)));
     }
+    lines.extend(release_candidate_note(from.max(to), lang).map(|note| format!("\n{note}")));
     lines.join("\n")
 }
 
 /// The name of a switch, with its component, feature gate and patch release.
-fn heading(switch: Switch, lang: Lang) -> String {
-    let mut remarks = vec![super::part_id(switch.part()).to_owned()];
-    if let Some(gate) = switch.gate() {
-        remarks.push(tr!(lang, versions_gate, name = gate.name()));
+fn heading(row: &SwitchReport, lang: Lang) -> String {
+    let mut remarks = vec![row.part.to_owned()];
+    if let Some(gate) = row.gate {
+        remarks.push(tr!(lang, versions_gate, name = gate));
     }
-    if let Some(patch) = switch.patch() {
+    if let Some(patch) = row.patch {
         remarks.push(tr!(lang, versions_patch, version = patch));
     }
-    if !switch.is_simulated() {
+    if !row.simulated {
         remarks.push(tr!(lang, versions_not_simulated).to_owned());
     }
-    format!("{} ({})", switch.name(), remarks.join(lang.comma()))
+    format!("  {} ({})", row.switch, remarks.join(lang.comma()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use kubeloupe_core::versions::Switch;
 
     #[test]
     fn text_reports_list_changes_and_switches() {
@@ -115,6 +112,12 @@ mod tests {
             changes_text(37, 37, Lang::En),
             "There are no known differences between Kubernetes 1.37 and 1.37."
         );
+        let newest = changes_text(37, 38, Lang::En);
+        assert!(
+            newest.contains("\n  statefulset_parallel_deletes_first (workloads)\n"),
+            "{newest}"
+        );
+        assert!(newest.contains("1.38.0-rc.0") && !text.contains("rc.0"));
         assert!(changes_text(21, 37, Lang::Zh).contains("1.21 早于"));
         for lang in Lang::ALL {
             let table = table_text(lang);

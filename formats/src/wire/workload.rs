@@ -16,6 +16,7 @@ use kubeloupe_core::object::{
     ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
 };
 use kubeloupe_core::object::{Facts, KindId, Kinds};
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
@@ -292,9 +293,6 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
 /// The key of an extra top-level field, not part of the API, that selects the minor version for hashing.
 pub(crate) const MINOR: &str = "minor";
 
-/// The minor version used if [`MINOR`] is absent. The template is then only validated, so any version would do.
-const NEWEST_MINOR: u32 = 37;
-
 /// Whether a workload controller reads the annotation `key`. Only those annotations are kept.
 pub fn is_workload_annotation(key: &str) -> bool {
     matches!(
@@ -343,7 +341,7 @@ fn facts_of(
     let minor = object[MINOR]
         .as_u64()
         .and_then(|minor| u32::try_from(minor).ok())
-        .unwrap_or(NEWEST_MINOR);
+        .unwrap_or(DEFAULT_MINOR);
     let mut reader = WorkloadReader {
         names,
         epoch,

@@ -49,6 +49,7 @@ error_no_break_space = this line has no-break spaces (U+00A0) in place of spaces
 error_colours = the text contains terminal colour codes. Export it without colours, for example with `jq -M` or `yq -M`.
 error_list_cut_off = the list seems to be truncated, because `kind: List` is missing after its items. Export it again, or add that line if the list is complete.
 error_repeated_key = the key `{ $key }` occurs twice in one mapping. Remove one of them.
+error_fixed_switch = the switch { $name } follows the Kubernetes version and cannot be set. Select a version with or without it instead.
 error_piece_too_large = a single object, line or YAML document exceeds the limit of { $max } MiB. Export the objects with `kubectl get KIND -o json`.
 error_zip_too_large = the zip archive exceeds the limit of { $max } MiB. Extract it, and use the folder.
 error_nodes_not_simulated = the fault { $fault } needs a node controller. Add nodelifecycle or tainteviction to `controllers`.

@@ -5,6 +5,7 @@ versions_from_hash = Kubernetes { $version } is inferred from pod-template-hash 
 versions_nearest = { $evidence } The nearest supported version, { $version }, is used.
 versions_override_hint = { $evidence } Use --kubernetes to set the version.
 versions_head = Supported versions: Kubernetes 1.{ $oldest } to 1.{ $newest }. Verified against the Kubernetes source: 1.{ $first } to 1.{ $last }.
+versions_candidate = The controllers, feature gates and API defaults of 1.{ $minor } were compared only with the release candidate { $candidate }.
 versions_since = Since 1.{ $minor }
 versions_until = Up to 1.{ $minor }
 versions_never = Disabled by default in all versions

@@ -104,8 +104,8 @@ hash_details =
     files, or - for standard input. API server defaults are applied to manifests.
     Objects from a cluster are hashed unchanged.
 
-    --kubernetes all shows the hashes for 1.8 to 1.37, grouped by value. For a ReplicaSet, the report lists the versions
-    and collisionCount values that reproduce its label.
+    --kubernetes all shows the hashes for every version since 1.8, grouped by value. For a ReplicaSet, the report lists
+    the versions and collisionCount values that reproduce its label.
 
     What --explain shows depends on the input:
       a dump            the fields that changed between each Deployment's consecutive ReplicaSets
@@ -118,11 +118,12 @@ hash_details =
     --encode and --decode need no file.
 
     Exit code 1 means that no version reproduces a ReplicaSet's label. Exit code 2 means that a template cannot be hashed.
+    If a Node in FILE shows that the cluster is newer than every supported version, such a label is reported as unchecked.
 
 versions_summary = Lists how controller behaviour differs between Kubernetes versions.
 versions_details =
     Without arguments, lists every version-dependent behaviour by name. To turn one on or off in any version, pass
-    --switch NAME=on|off to another command.
+    --switch NAME=on|off to another command. Those that are new since 1.38 follow only the version.
 
     With two versions, such as 1.33 1.37, lists the changes from the first to the second. Changes that affect which objects
     exist come before those that affect only requests, Events or messages.

@@ -11,8 +11,8 @@ hash_names = Kubernetes { $version } names the { $kind } of { $workload } { $nam
 hash_value = In Kubernetes { $version }, the pod template of { $workload } has the hash { $hash }.
 hash_uses_count = The hash is computed with collisionCount { $count }.
 hash_distinct = { $count ->
-        [one] The same hash from Kubernetes 1.8 to 1.37
-       *[other] { $count } different hashes from Kubernetes 1.8 to 1.37
+        [one] The same hash from Kubernetes 1.8 to 1.{ $newest }
+       *[other] { $count } different hashes from Kubernetes 1.8 to 1.{ $newest }
     }
 hash_defaults_unverified = The simulated API defaults are not verified for this Kubernetes version. For an exact hash, use the output of kubectl get.
 hash_time_zone = The template's metadata has a timestamp, so the hash depends on the time zone of kube-controller-manager. This result assumes that its container has no time zone data.
@@ -41,7 +41,8 @@ hash_labels_matched = Kubernetes { $versions } produces the pod-template-hash of
 hash_labels_unmatched = { $count ->
         [one] 1 pod-template-hash label matches
        *[other] { $count } pod-template-hash labels match
-    } no hash computed for a supported Kubernetes version. The template may have been edited, or another controller may have created the ReplicaSet.
+    } no hash computed for a supported Kubernetes version. If the cluster is newer, its labels cannot be checked. Otherwise the template was edited, or another controller created the ReplicaSet.
+hash_labels_unchecked = The cluster runs Kubernetes 1.{ $minor }, which is newer than every supported version, so the labels that it wrote cannot be checked.
 hash_no_labels = No open ReplicaSet has a pod-template-hash label. Enter a label value to see which Kubernetes versions produce it.
 hash_search_intro = The hash has only 32 bits, so different pod templates can share one. Find a template that collides with { $workload } in Kubernetes { $version }.
 hash_searching = Searching for an annotation value that gives the same hash…

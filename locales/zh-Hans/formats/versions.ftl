@@ -3,6 +3,7 @@ versions_from_hash = Kubernetes { $version } 是根据 pod-template-hash 标签�
 versions_nearest = { $evidence }使用最接近的受支持版本 { $version }。
 versions_override_hint = { $evidence }可使用 --kubernetes 指定版本。
 versions_head = 支持的版本：Kubernetes 1.{ $oldest } 至 1.{ $newest }。已对照 Kubernetes 源码验证：1.{ $first } 至 1.{ $last }。
+versions_candidate = 1.{ $minor } 的控制器、特性门控和 API 默认值只与候选版本 { $candidate } 做过比对。
 versions_since = 自 1.{ $minor } 起
 versions_until = 至 1.{ $minor } 为止
 versions_never = 所有版本均默认禁用

@@ -100,7 +100,7 @@ hash_details =
     FILE 是清单、`kubectl get deploy,rs,ds,sts` 的 JSON 或 YAML 输出、包含这类文件的目录、tar 或 zip 归档，或 -（标准输入）。
     清单会先补上 API 服务器的默认值；来自集群的对象按原样计算哈希。
 
-    --kubernetes all 显示 1.8 到 1.37 的哈希，相同的值归为一组。对于 ReplicaSet，报告会列出能够重现其标签的
+    --kubernetes all 显示 1.8 起各版本的哈希，相同的值归为一组。对于 ReplicaSet，报告会列出能够重现其标签的
     版本和 collisionCount。
 
     --explain 显示的内容取决于输入：
@@ -114,10 +114,12 @@ hash_details =
     --encode 和 --decode 不需要文件。
 
     退出码 1 表示没有版本能重现某个 ReplicaSet 的标签。退出码 2 表示无法计算某个模板的哈希。
+    如果 FILE 中的节点表明集群比所有受支持的版本都新，这样的标签会报告为未检查。
 
 versions_summary = 列出各 Kubernetes 版本之间控制器行为的差异。
 versions_details =
     不带参数时，按名称列出所有随版本变化的行为。向其他命令传入 --switch NAME=on|off，可以在任意版本中开关某个行为。
+    1.38 起新增的行为只由版本决定。
 
     指定两个版本（如 1.33 1.37）时，列出从前者到后者的变化。影响对象存留的变化排在前面，
     只影响请求、事件或消息的变化排在后面。

@@ -145,7 +145,7 @@ fn scalar_kind(name: &str) -> Option<&'static str> {
 }
 
 fn type_row(name: &str, kind: &str) -> String {
-    let package = if name.contains(['*', '[']) || !name.contains('.') {
+    let package = if name.starts_with(['*', '[']) || name.starts_with("map[") || !name.contains('.') {
         "Plain"
     } else if name.starts_with("core.") {
         "Core"

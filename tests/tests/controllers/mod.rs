@@ -5,6 +5,7 @@ mod inferred_version;
 mod jobs;
 mod limits;
 mod manifests;
+mod newest;
 mod operators;
 mod outages;
 mod partial_dumps;

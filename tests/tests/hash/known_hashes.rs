@@ -22,7 +22,7 @@ fn hashes_match_recordings() {
         passed += report.passed;
         compared += report.compared;
     }
-    assert_eq!((passed, compared), (5871, 34814));
+    assert_eq!((passed, compared), (6344, 35899));
 }
 
 fn vectors(name: &str) -> Vec<Value> {
@@ -234,7 +234,7 @@ fn unhashable_templates_and_unknown_versions_are_rejected() {
         HashError::Unsupported("metadata.managedFields[0].fieldsV1".to_owned())
     );
     assert_eq!(hash_error(json!({}), 7), HashError::Version(7));
-    assert_eq!(hash_error(json!({}), 38), HashError::Version(38));
+    assert_eq!(hash_error(json!({}), 39), HashError::Version(39));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod analysis;
 mod cases;
 mod known_hashes;
+mod newest;
 mod properties;
 mod report;
 mod schema;

@@ -29,7 +29,7 @@ fn every_spelling_of_a_version_selects_its_minor() {
     for version in ["1.31", "v1.31", "1.31.4", "1.31+", "v1.31.4-eks-2d5f260"] {
         assert_eq!(minors_of(Some(version)), Some(vec![31]), "{version}");
     }
-    for version in ["31", "v1.7.0", "1.38+", "2.31"] {
+    for version in ["31", "v1.7.0", "1.99+", "2.31"] {
         assert_eq!(minors_of(Some(version)), None, "{version}");
     }
 }
@@ -68,6 +68,7 @@ fn report_groups_versions_and_lists_replica_set_names() {
         Lang::Zh,
         expect![[r#"
             Deployment shop/nginx（清单）
+              1.38         64dd744ddb  nginx-64dd744ddb
               1.37         69b9cdbbdd  nginx-69b9cdbbdd
               1.36         7f8fbb96d   nginx-7f8fbb96d
               1.35         56c45fd5ff  nginx-56c45fd5ff
@@ -92,7 +93,7 @@ fn report_groups_versions_and_lists_replica_set_names() {
               1.10         56f766d96f  nginx-56f766d96f  1293228529
               1.9          7d7cbfc4f   nginx-7d7cbfc4f  383769709
               1.8          745b5d6499  nginx-745b5d6499  3016182055
-            ! Deployment shop/nginx 按清单处理。1.8 – 1.28, 1.31 的 API 服务器默认值未经验证，请使用已存储的对象以获得可靠的哈希。"#]],
+            ! Deployment shop/nginx 按清单处理。1.8 – 1.28, 1.31, 1.38 的 API 服务器默认值未经验证，请使用已存储的对象以获得可靠的哈希。"#]],
     );
 }
 
@@ -124,7 +125,7 @@ fn reports_explain_labels_fields_and_differences() {
         expect![[r#"
             ReplicaSet shop/nginx-6799fc88d8 (stored object)
               1.37         5947fb78f6
-              label 6799fc88d8: does not match this template in any version from 1.8 to 1.37, with any collisionCount up to 20. The template was changed, or the Deployment controller did not create this ReplicaSet."#]],
+              label 6799fc88d8: does not match this template in any version from 1.8 to 1.38, with any collisionCount up to 20. If the cluster is newer than 1.38, the label cannot be checked. Otherwise the template was changed, or the Deployment controller did not create this ReplicaSet."#]],
     );
 
     let other = DEPLOYMENT.replace("image: nginx", "image: nginx:2");

@@ -7,7 +7,7 @@ use kubeloupe_core::hash::schema::{
 use kubeloupe_tests::schema::{Definition, FieldDefinition, read_tables, render};
 use std::collections::BTreeMap;
 
-/// The compact table is generated from thirty tables, one per minor version.
+/// The compact table is generated from one table per minor version.
 #[test]
 fn the_compact_table_reproduces_the_table_of_every_version() {
     let tables = read_tables().unwrap();

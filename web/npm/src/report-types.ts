@@ -269,6 +269,24 @@ export interface Forecast {
   readonly objects: ReadonlyArray<ObjectForecast>,
 }
 
+/** Something that can change the outcome of the deletion, but is not simulated. */
+export interface ForecastLimit {
+  /** The id of the limit, such as `resource-quota`. */
+  readonly limit: string,
+  /** The objects through which it affects the deletion. */
+  readonly refs: ReadonlyArray<string>,
+}
+
+/** An object that the deletion leaves in place, but not working. */
+export interface ForecastOutage {
+  /** The workload, or the claim that refers to a StorageClass. */
+  readonly ref: string,
+  /** What fails. */
+  readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns",
+  /** The object that it still refers to. */
+  readonly missing?: string,
+}
+
 /** The forecasts for a deletion, one per requested cascading policy. */
 export interface ForecastReport extends Provenance {
   /** Version of the format. */
@@ -293,6 +311,12 @@ export interface ForecastSummary {
   readonly ifFinalized: ForecastTotals,
   /** Claims whose data may be lost later, or whose volume the dump does not show. */
   readonly claimsAtRisk: ReadonlyArray<string>,
+  /** The new pods that do not become ready. */
+  readonly notReady?: ReadonlyArray<string>,
+  /** What stops working. */
+  readonly outages?: ReadonlyArray<ForecastOutage>,
+  /** What can change the outcome, but is not simulated. */
+  readonly notSimulated?: ReadonlyArray<ForecastLimit>,
   /** PersistentVolumes whose data is destroyed. */
   readonly volumesDestroyed: ReadonlyArray<string>,
   /** PersistentVolumes that lose their claim and keep their data. */
@@ -336,6 +360,11 @@ export interface HashLabel {
   readonly label: string,
   readonly triedCounts: number,
   readonly madeBy: ReadonlyArray<HashMaker>,
+  /**
+   * The cluster's version, if no version reproduces the label and the cluster is newer than all of them. The label
+   * then cannot be checked.
+   */
+  readonly newerCluster?: string,
 }
 
 /** A version and a collisionCount. */
@@ -362,7 +391,7 @@ export interface ImpactForecast {
   readonly summary: ForecastSummary,
   /** The objects whose fate is different once operators remove their finalizers. */
   readonly ifFinalized: ReadonlyArray<ObjectForecast>,
-  /** Risks of the deletion, one sentence each. */
+  /** What stops working, and other risks of the deletion. */
   readonly warnings: ReadonlyArray<string>,
   /** What the forecast assumes, one sentence each. */
   readonly assumptions: ReadonlyArray<string>,

@@ -95,7 +95,7 @@ test("hash refuses what it cannot hash right", async () => {
   const absurd = await kubeloupe(["hash", file("absurd.yaml")]);
   assert.equal(absurd.code, 2);
   assert.match(absurd.stdout, /spec\.containers\[0\]\.resources\.limits\[cpu\].*would stall the Kubernetes parser/);
-  const unknown = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "1.38"]);
+  const unknown = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "1.99"]);
   assert.equal(unknown.code, 2);
   const negative = await kubeloupe(["hash", file("nginx.yaml"), "--collision-count", "x"]);
   assert.match(negative.stderr, /invalid value "x" for --collision-count/);

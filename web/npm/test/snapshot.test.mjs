@@ -47,7 +47,7 @@ test("the newest kubelet decides, within the supported versions", async () => {
   for (const [kubelets, simulated, inferred] of [
     [["v1.9.7", "v1.30.2-gke.1", "v1.29.0+k3s1"], "1.30", "1.30"],
     [["v1.9.7"], "1.16", "1.9"],
-    [["v1.99.0"], "1.37", "1.99"],
+    [["v1.99.0"], "1.38", "1.99"],
     [["fake"], "1.37", undefined],
   ]) {
     const report = await diagnose(kubelets.map(node));

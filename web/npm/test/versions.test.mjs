@@ -24,9 +24,9 @@ test("versions compares two", async () => {
   assert.match(chinese.stdout, /从 Kubernetes 1\.32 到 1\.33/);
   const one = await kubeloupe(["versions", "1.32"]);
   assert.equal(one.code, 2);
-  const future = await kubeloupe(["versions", "1.32", "1.38"]);
+  const future = await kubeloupe(["versions", "1.32", "1.99"]);
   assert.equal(future.code, 2);
-  assert.match(future.stderr, /1\.38.*nearest.*1\.37/s);
+  assert.match(future.stderr, /1\.99.*nearest.*1\.38/s);
 });
 
 test("a forecast is made for a version", async () => {

@@ -5,7 +5,7 @@ use crate::store::{use_cluster, use_forecast, use_shell, use_stores};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::versions::{VersionChange, what_changes};
+use kubeloupe_formats::versions::{VersionChange, release_candidate_note, what_changes};
 use yew::prelude::*;
 
 /// The components whose version differences affect a forecast.
@@ -37,6 +37,9 @@ pub fn VersionSheet() -> Html {
             <Segments label={tr!(lang, version_title)} {choices} chosen={chosen.unwrap_or(usize::MAX)} {on_choose} />
             if chosen.is_none() {
                 <p class="note">{tr!(lang, version_older, minor = cluster.minor)}</p>
+            }
+            if let Some(note) = release_candidate_note(cluster.minor, lang) {
+                <p class="note">{note}</p>
             }
             if let Some(inferred) = source.and_then(|source| source.inferred_version.as_ref()) {
                 <p>{inferred.describe(lang)}</p>

@@ -5,7 +5,7 @@ use super::observable::Observable;
 use crate::browser::{address, addressed_lens, behind_proxy, store_setting, stored_setting};
 use crate::host::Host;
 use crate::state::{Busy, Lens, OpenLesson, Screen, Sheet, Theme};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::{COMPARED_MINORS, DEFAULT_MINOR};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
@@ -181,12 +181,12 @@ impl ShellStore {
         self.progress.set(progress);
     }
 
-    /// The version that the user last chose on the page, otherwise the newest.
+    /// The version that the user last chose on the page, otherwise the default.
     pub(super) fn preferred_minor(&self) -> u32 {
         stored_setting(VERSION_KEY)
             .and_then(|text| text.strip_prefix("1.")?.parse().ok())
             .filter(|minor| self.host.is_page() && COMPARED_MINORS.contains(minor))
-            .unwrap_or(*COMPARED_MINORS.end())
+            .unwrap_or(DEFAULT_MINOR)
     }
 
     pub(super) fn set_preferred_minor(&self, minor: u32) {

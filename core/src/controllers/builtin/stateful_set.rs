@@ -7,6 +7,7 @@ use crate::controllers::reconcile::{Reconciler, Sync, items, text};
 use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
+use crate::versions::FixedSwitch;
 use crate::workloads::controller_reference;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -68,6 +69,10 @@ fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
 
 fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
     let (parent, ordinal) = cx.text(pod.meta.name).rsplit_once('-')?;
+    let is_padded = ordinal.len() > 1 && ordinal.starts_with('0');
+    if is_padded && FixedSwitch::StatefulsetCanonicalPodNames.is_on_in(cx.cluster.minor) {
+        return None;
+    }
     ordinal
         .parse::<u32>()
         .ok()
@@ -122,7 +127,25 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let desired = start..start + pods::count(&spec["replicas"], 1);
     let partition = start + pods::count(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
     let ordered = spec["podManagementPolicy"] != "Parallel";
+    let delete_surplus = |cx: &mut Sync<'_>| {
+        let surplus = owned
+            .iter()
+            .rev()
+            .filter(|(ordinal, _)| !desired.contains(ordinal));
+        for (&ordinal, pod) in surplus {
+            update_claim_owners(cx, set, spec, ordinal, pod, true);
+            cx.delete(Rule("CTL-4"), pod);
+            if ordered {
+                return None;
+            }
+        }
+        Some(())
+    };
+    let deletes_first = !ordered && FixedSwitch::StatefulsetParallelDeletesFirst.is_on_in(cx.cluster.minor);
 
+    if deletes_first {
+        delete_surplus(cx)?;
+    }
     for ordinal in desired.clone().take(owned.len() + pods::BURST) {
         let pod = owned.get(&ordinal).copied();
         match pod {
@@ -146,16 +169,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             return None;
         }
     }
-    for (&ordinal, pod) in owned
-        .iter()
-        .rev()
-        .filter(|(ordinal, _)| !desired.contains(ordinal))
-    {
-        update_claim_owners(cx, set, spec, ordinal, pod, true);
-        cx.delete(Rule("CTL-4"), pod);
-        if ordered {
-            return None;
-        }
+    if !deletes_first {
+        delete_surplus(cx)?;
     }
     if spec["updateStrategy"]["type"] == "OnDelete" || update.is_empty() {
         return None;

@@ -12,6 +12,10 @@ use alloc::string::String;
 use amount::{Decimal, scale_int64};
 use core::cmp::Ordering;
 
+/// The minor version that revised quantities. It parses one more digit as an `int64Amount`, keeps the scale of an
+/// `inf.Dec`, always caches the string together with its format, and writes an exponent where no suffix fits.
+const REVISED_SINCE: u32 = 38;
+
 /// A Kubernetes resource quantity (upstream: `resource.Quantity`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Quantity {
@@ -19,6 +23,8 @@ pub struct Quantity {
     /// The cached string, or empty (upstream: `s`).
     text: String,
     format: Format,
+    /// Whether it follows the implementation of [`REVISED_SINCE`].
+    revised: bool,
 }
 
 /// The two representations of a number.
@@ -63,6 +69,16 @@ impl Format {
 }
 
 impl Quantity {
+    /// The quantity that `1.minor` decodes from a validated string. It is unset if `text` is `None`.
+    pub(in crate::hash) fn decoded(text: Option<&str>, minor: u32) -> Quantity {
+        let revised = minor >= REVISED_SINCE;
+        let parsed = text.and_then(|text| Quantity::parse_as(text, revised).ok());
+        parsed.unwrap_or(Quantity {
+            revised,
+            ..Quantity::default()
+        })
+    }
+
     pub fn is_zero(&self) -> bool {
         match &self.amount {
             Amount::Small { value, .. } => *value == 0,
@@ -149,8 +165,20 @@ impl Quantity {
             Amount::Small { .. } => write("<nil>"),
             Amount::Large(decimal) => decimal.dump(write),
         }
-        write("} s:(string)");
-        write(&self.text);
+        if self.revised {
+            write("} s:(resource.cachedString){str:(string)");
+            write(&self.text);
+            write(" format:(resource.formatCode)");
+            write(match self.format {
+                Format::Unset => "0}",
+                Format::DecimalExponent => "1}",
+                Format::BinarySi => "2}",
+                Format::DecimalSi => "3}",
+            });
+        } else {
+            write("} s:(string)");
+            write(&self.text);
+        }
         write(" Format:(resource.Format)");
         write(self.format.name());
         write("}");

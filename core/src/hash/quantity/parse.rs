@@ -104,11 +104,15 @@ fn suffix(text: &str) -> Option<(i32, Format)> {
 }
 
 impl Quantity {
-    /// Parses a quantity (upstream: `ParseQuantity`).
+    /// Parses a quantity (upstream: `ParseQuantity` up to 1.37).
     ///
     /// # Errors
     /// Returns an error if upstream rejects the string, or if the string exceeds a limit.
     pub fn parse(text: &str) -> Result<Quantity, QuantityError> {
+        Quantity::parse_as(text, false)
+    }
+
+    pub(super) fn parse_as(text: &str, revised: bool) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Format);
         }
@@ -120,46 +124,55 @@ impl Quantity {
                 amount: Amount::default(),
                 text: String::from("0"),
                 format: Format::DecimalSi,
+                revised,
             });
         }
         let parts = split(text)?;
         let (exponent, format) = suffix(parts.suffix).ok_or(QuantityError::Suffix)?;
-        match parse_int64(text, &parts, exponent, format)? {
-            Some(quantity) => Ok(quantity),
-            None => parse_decimal(&parts, exponent, format),
+        let mut quantity = match parse_int64(text, &parts, exponent, format, revised) {
+            Some(quantity) => quantity,
+            None => parse_decimal(&parts, exponent, format, revised)?,
+        };
+        if revised {
+            quantity.cache_string();
         }
+        Ok(quantity)
     }
 }
 
-/// Parses a number of up to 18 digits as an `int64Amount` (QT-4), and caches the string if it looks canonical (QT-5).
-/// Returns `None` if the number needs an `inf.Dec`.
+/// Parses a number of up to 18 digits, or 19 if `revised`, as an `int64Amount` (QT-4), and caches the string if it
+/// looks canonical (QT-5). Returns `None` if the number needs an `inf.Dec`.
 fn parse_int64(
     text: &str,
     parts: &Parts<'_>,
     exponent: i32,
     format: Format,
-) -> Result<Option<Quantity>, QuantityError> {
+    revised: bool,
+) -> Option<Quantity> {
     let digits = (parts.whole.len() + parts.fraction.len()) as i32;
     let (scale, factor) = if format == Format::BinarySi {
         if !parts.fraction.is_empty() || 15 - digits - exponent * 3 / 10 - 1 < 0 {
-            return Ok(None);
+            return None;
         }
         (0, 1_i64 << exponent)
     } else {
         let scale = exponent.wrapping_sub(parts.fraction.len() as i32);
-        if digits > 18 || scale < -9 {
-            return Ok(None);
+        if digits > 18 + i32::from(revised) || scale < -9 {
+            return None;
         }
         (scale, 1)
     };
-    let mut number: i64 = 0;
+    let mut number: u64 = 0;
     for digit in parts.whole.bytes().chain(parts.fraction.bytes()) {
-        // At most 18 digits, so nothing overflows.
-        number = number * 10 + i64::from(digit - b'0');
+        // At most 19 digits, so nothing overflows.
+        number = number * 10 + u64::from(digit - b'0');
     }
-    let Some(value) = number.checked_mul(factor) else {
-        return Ok(None);
+    let signed = if parts.negative {
+        0_i64.checked_sub_unsigned(number)
+    } else {
+        0_i64.checked_add_unsigned(number)
     };
+    let value = signed?.checked_mul(factor)?;
     let canonical = if format == Format::BinarySi {
         number % 8 != 0
     } else {
@@ -167,24 +180,27 @@ fn parse_int64(
             0 => parts.whole.ends_with("000"),
             _ => number % 1_000 == 0 && digits >= 3,
         };
-        scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
+        digits < 19 && scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
     };
-    Ok(Some(Quantity {
-        amount: Amount::Small {
-            value: if parts.negative { -value } else { value },
-            scale,
-        },
+    Some(Quantity {
+        amount: Amount::Small { value, scale },
         text: if canonical {
             String::from(text)
         } else {
             String::new()
         },
         format,
-    }))
+        revised,
+    })
 }
 
 /// Parses a number as an `inf.Dec`, rounded away from zero to nine decimal places (QT-6).
-fn parse_decimal(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result<Quantity, QuantityError> {
+fn parse_decimal(
+    parts: &Parts<'_>,
+    exponent: i32,
+    mut format: Format,
+    revised: bool,
+) -> Result<Quantity, QuantityError> {
     let digits = parts.number.bytes().filter(u8::is_ascii_digit);
     if digits.clone().next().is_none() {
         return Err(QuantityError::Numeric);
@@ -194,6 +210,12 @@ fn parse_decimal(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result
         digits: digits.fold(BigUint::ZERO, |number, digit| number * 10_u32 + (digit - b'0')),
         scale: parts.fraction.len() as i32,
     };
+    if revised {
+        // Upstream: `maxBinarySISignificantDigits` and `maxSignificantDigits`.
+        let kept = if format == Format::BinarySi { 70 } else { 29 };
+        let surplus = (decimal.digits.to_str_radix(10).len() as i32 - kept).max(0);
+        decimal.rescale(decimal.scale - surplus);
+    }
     if format == Format::BinarySi {
         decimal.digits <<= exponent;
     } else {
@@ -203,7 +225,7 @@ fn parse_decimal(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result
         if decimal.scale.unsigned_abs() > MAX_QUANTITY_EXPONENT {
             return Err(QuantityError::Absurd);
         }
-        decimal.rescale(9);
+        decimal.rescale(if revised { decimal.scale.min(9) } else { 9 });
     }
     if format == Format::BinarySi {
         let max = Decimal {
@@ -227,5 +249,6 @@ fn parse_decimal(parts: &Parts<'_>, exponent: i32, mut format: Format) -> Result
         amount: Amount::Large(decimal),
         text: String::new(),
         format,
+        revised,
     })
 }

@@ -7,8 +7,8 @@ use table::{FIELDS, TYPES};
 
 /// The oldest minor version whose types are known: 1.8.
 pub const OLDEST_MINOR: u32 = 8;
-/// The newest minor version whose types are known: 1.37.
-pub const NEWEST_MINOR: u32 = 37;
+/// The newest minor version whose types are known.
+pub const NEWEST_MINOR: u32 = 38;
 
 /// A Go type. Only its fields vary between versions.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -10,8 +10,10 @@ impl DeploymentSync<'_, '_> {
         let (mut new, mut old) = self.find(false)?;
         let mut scaled = false;
         for set in old.iter().filter(|set| size(set) > 0) {
-            let (changed, _) = self.resize_if_changed(set, 0)?;
-            scaled |= changed;
+            match self.resize_if_changed(set, 0) {
+                Ok((changed, _)) => scaled |= changed,
+                Err(stop) => return self.write_status_after(Err(stop), &old, new.as_ref()),
+            }
         }
         if scaled || self.old_pods_running(new.as_ref(), &old) {
             return self.write_rollout_status(&old, new.as_ref());
@@ -19,8 +21,10 @@ impl DeploymentSync<'_, '_> {
         if new.is_none() {
             (new, old) = self.find(true)?;
         }
-        if let Some(new) = &new {
-            self.resize_if_changed(new, self.spec().replicas)?;
+        if let Some(set) = &new
+            && let Err(stop) = self.resize_if_changed(set, self.spec().replicas)
+        {
+            return self.write_status_after(Err(stop), &old, new.as_ref());
         }
         if is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
             self.clean_up(&old)?;

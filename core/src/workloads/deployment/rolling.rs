@@ -2,6 +2,7 @@ use super::budget::new_replicas;
 use super::status::is_complete;
 use super::sync::{DeploymentSync, available, size, sizes};
 use crate::object::Object;
+use crate::versions::FixedSwitch;
 use crate::workloads::Stop;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -11,22 +12,44 @@ impl DeploymentSync<'_, '_> {
     pub(super) fn rolling(&mut self) -> Result<(), Stop> {
         let (new, old) = self.find(true)?;
         let Some(new) = new else { return Ok(()) };
-        if self.scale_new(&new, &old)? {
-            return self.write_rollout_status(&old, Some(&new));
+        let scaled = self.reconcile_rolling(&new, &old);
+        self.write_status_after(scaled, &old, Some(&new))
+    }
+
+    /// `reconcileRollingReplicaSets`.
+    fn reconcile_rolling(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<(), Stop> {
+        if self.scale_new(new, old)? {
+            return Ok(());
         }
-        let scaled = match self.scale_old(&new, &old) {
-            Err(Stop::Pending) => return Err(Stop::Pending),
+        let scaled = match self.scale_old(new, old) {
             // An error while scaling down old ReplicaSets is treated as if nothing was scaled (HS-10a).
-            Err(Stop::Failed(_)) => false,
-            Ok(scaled) => scaled,
+            Err(Stop::Failed(_)) if !self.writes_status_after_failure() => false,
+            result => result?,
         };
-        if scaled {
-            return self.write_rollout_status(&old, Some(&new));
+        if !scaled && is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
+            self.clean_up(old)?;
         }
-        if is_complete(self.spec(), self.object.meta.generation, &self.facts.status) {
-            self.clean_up(&old)?;
+        Ok(())
+    }
+
+    fn writes_status_after_failure(&self) -> bool {
+        FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
+    }
+
+    /// `syncRolloutStatusAfter`. If both the scaling and the status update fail, only the first error is kept.
+    pub(super) fn write_status_after(
+        &mut self,
+        scaled: Result<(), Stop>,
+        old: &[Arc<Object>],
+        new: Option<&Arc<Object>>,
+    ) -> Result<(), Stop> {
+        if !matches!(scaled, Err(Stop::Failed(_)) if self.writes_status_after_failure()) {
+            scaled.clone()?;
         }
-        self.write_rollout_status(&old, Some(&new))
+        match self.write_rollout_status(old, new) {
+            Err(Stop::Pending) => Err(Stop::Pending),
+            written => scaled.and(written),
+        }
     }
 
     /// `reconcileNewReplicaSet` (DP-8 step 1). Returns whether it scaled.

@@ -9,7 +9,7 @@ use crate::live::listing::Listing;
 use crate::live::reply::Reply;
 use crate::live::resource::{Resource, resources};
 use crate::minor::parse_minor;
-use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_core::versions::{DEFAULT_MINOR, SUPPORTED_MINORS};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -51,7 +51,7 @@ impl LiveReader {
             .chosen_minor
             .or(emulated)
             .or(minor)
-            .unwrap_or(*SUPPORTED_MINORS.end())
+            .unwrap_or(DEFAULT_MINOR)
             .clamp(*SUPPORTED_MINORS.start(), *SUPPORTED_MINORS.end());
         if minor != Some(simulated) {
             self.notes.push(Note::OtherVersion {

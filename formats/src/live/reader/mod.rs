@@ -20,7 +20,7 @@ use crate::live::resource::Resource;
 use crate::live::retry::retry_delay_ms;
 use crate::live::{LiveError, LiveOptions, Request, RequestId};
 use kubeloupe_core::object::Names;
-use kubeloupe_core::versions::SUPPORTED_MINORS;
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use std::collections::VecDeque;
 
 /// The progress of a [`LiveReader`].
@@ -121,7 +121,7 @@ impl LiveReader {
             chosen_minor: None,
             names: Names::default(),
             version: String::new(),
-            minor: *SUPPORTED_MINORS.end(),
+            minor: DEFAULT_MINOR,
             queued: VecDeque::from([Attempt::first(Task::Version)]),
             in_flight: Vec::new(),
             next_id: 0,

@@ -1,7 +1,7 @@
 //! Replays recordings of how serializing an object changes its template hash.
 
 use super::{check_eq, template_of};
-use kubeloupe_core::hash::schema::NEWEST_MINOR;
+use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::{Form, prepare};
 use serde_json::{Value, json};
 
@@ -25,7 +25,8 @@ pub fn replay_encoding(recording: &Value) -> Result<usize, String> {
         other => return Err(format!("unknown location {other}")),
     }
     let template = template_of(&template).map_err(|error| format!("{error:?}"))?;
-    let prepared = prepare(&template, Form::Manifest, NEWEST_MINOR).map_err(|error| format!("{error:?}"))?;
+    let prepared =
+        prepare(&template, Form::Manifest, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let (before, after) = (prepared.hash(None), prepared.hash_after_encoding(None));
     let recorded = |field: &str| recording[field].as_str().unwrap_or_default();
     check_eq("before", before.encoded().as_str(), recorded("before"))?;

@@ -1,8 +1,8 @@
 //! Replays recordings of `EqualIgnoreHash`.
 
 use super::{check_eq, template_of};
+use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::analyse::field_changes;
-use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, Zone, prepare};
 use serde_json::Value;
 
@@ -11,7 +11,8 @@ pub fn replay_equality(recording: &Value) -> Result<usize, String> {
     let template = |field: &str| template_of(&recording[field]).map_err(|error| format!("{error:?}"));
     let (a, b) = (template("a")?, template("b")?);
     for (field, form) in [("stored", Form::Manifest), ("direct", Form::Decoded)] {
-        let prepare = |template| prepare(template, form, NEWEST_MINOR).map_err(|error| format!("{error:?}"));
+        let prepare =
+            |template| prepare(template, form, RECORDED_MINOR).map_err(|error| format!("{error:?}"));
         let (mut a, mut b) = (prepare(&a)?, prepare(&b)?);
         // Only these recordings were made on a machine with `/etc/localtime` set to UTC (SP-12).
         (a.zone, b.zone) = (Zone::LocaltimeUtc, Zone::LocaltimeUtc);

@@ -24,6 +24,9 @@ pub use value::{template_of, value_of};
 use super::{check_eq, minor_of};
 use serde_json::Value;
 
+/// The version of the recordings that do not name theirs.
+const RECORDED_MINOR: u32 = 37;
+
 fn as_i32(value: &Value) -> Option<i32> {
     value.as_i64().and_then(|count| i32::try_from(count).ok())
 }

@@ -1,7 +1,7 @@
 //! Replays recordings of ControllerRevision hashes and of name collisions.
 
 use super::{as_i32, check_eq, template_of};
-use kubeloupe_core::hash::schema::NEWEST_MINOR;
+use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::{
     DaemonSetCollision, DeploymentCollision, ExistingReplicaSet, Form, Integers, Prepared,
     StatefulSetCollision, controller_revision_name, daemon_set_collision, deployment_collision, prepare,
@@ -12,7 +12,7 @@ use serde_json::Value;
 fn prepared(recording: &Value) -> Result<Prepared, String> {
     let minor = match recording.get("kubernetes") {
         Some(_) => super::minor_of(recording)?,
-        None => NEWEST_MINOR,
+        None => RECORDED_MINOR,
     };
     let template = template_of(&recording["rawTemplate"]).map_err(|error| format!("{error:?}"))?;
     prepare(&template, Form::Manifest, minor).map_err(|error| format!("{error:?}"))

@@ -1,8 +1,8 @@
 //! Replays recordings of stored pod templates, and looks them up for the recordings that refer to them.
 
 use super::{check_eq, template_of, value_of};
+use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::read_recordings;
-use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, prepare};
 use serde_json::Value;
 use std::io;
@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let recorded = &recording["storedTemplate"];
     let template = template_of(recorded).map_err(|error| format!("{error:?}"))?;
-    let prepared = prepare(&template, Form::Stored, NEWEST_MINOR).map_err(|error| format!("{error:?}"))?;
+    let prepared = prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let mut expected = value_of(recorded);
     for field in &prepared.unknown {
         remove(&mut expected, field);

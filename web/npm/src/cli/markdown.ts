@@ -82,7 +82,9 @@ export function hashMarkdown(report: HashReport): string[] {
       const text =
         makers.length > 0
           ? tr("hash_label_matches", { label: label.label, versions: list(makers) })
-          : tr("hash_label_unexplained", { label: label.label, max: label.triedCounts });
+          : label.newerCluster !== undefined
+            ? tr("hash_label_newer_cluster", { label: label.label, version: label.newerCluster })
+            : tr("hash_label_unexplained", { label: label.label, max: label.triedCounts });
       lines.push("", `- ${plain(ref)}: ${plain(text)}`);
     }
   }

@@ -129,7 +129,11 @@ fn name_caption(
 }
 
 fn matches_caption(all: &LabelMatches, lang: Lang) -> Caption {
-    let mut unmatched = (all.unmatched > 0).then(|| tr!(lang, hash_labels_unmatched, count = all.unmatched));
+    let newer_cluster = all.matches.iter().find_map(|found| found.workload.newer_cluster);
+    let mut unmatched = (all.unmatched > 0).then(|| match newer_cluster {
+        Some(minor) => tr!(lang, hash_labels_unchecked, minor = minor),
+        None => tr!(lang, hash_labels_unmatched, count = all.unmatched),
+    });
     let sentence = if all.matched > 0 {
         let versions = version_ranges(&all.best_minors);
         emphasized(tr_parts!(

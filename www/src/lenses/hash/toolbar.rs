@@ -60,7 +60,12 @@ pub fn Toolbar(Props { state, send, on_load }: &Props) -> Html {
     ];
     let outcome = state.versions.as_ref().map(|table| {
         let hashes: Set<&str> = table.ranges.iter().map(|range| &*range.newest().hash).collect();
-        tr!(lang, hash_distinct, count = hashes.len())
+        tr!(
+            lang,
+            hash_distinct,
+            count = hashes.len(),
+            newest = kubeloupe_core::hash::schema::NEWEST_MINOR
+        )
     });
     html! {
         <div class="toolbar">

@@ -1,8 +1,8 @@
 //! Converts the recorded sets, ControllerRevisions and pods to the input types of the history code.
 
 use super::{Replay, array_or_empty, sortable_time, text};
+use crate::replay::hash::RECORDED_MINOR;
 use crate::replay::hash::{as_i32, template_of};
-use kubeloupe_core::hash::schema::NEWEST_MINOR;
 use kubeloupe_core::hash::{Form, Integers, Prepared, Template, prepare, revision_data};
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{Controller, LabelledPod, Parent, Revision};
@@ -19,7 +19,7 @@ impl Replay {
             spec["securityContext"] = json!({});
         }
         let template = template_of(&template).map_err(|error| format!("{error:?}"))?;
-        prepare(&template, Form::Stored, NEWEST_MINOR).map_err(|error| format!("{error:?}"))
+        prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))
     }
 
     fn integers(&self) -> Integers {
@@ -48,7 +48,7 @@ impl Replay {
             current_revision: text(&status["currentRevision"]),
             history_limit: as_i32(&spec["revisionHistoryLimit"]).unwrap_or(10),
             is_deleting: meta.get("deletionTimestamp").is_some(),
-            switches: Switches::of_minor(NEWEST_MINOR),
+            switches: Switches::of_minor(RECORDED_MINOR),
         }
     }
 
@@ -91,7 +91,7 @@ impl Replay {
             return None;
         }
         let template: Template = template_of(&Value::Object(template)).ok()?;
-        let prepared = prepare(&template, Form::Manifest, NEWEST_MINOR).ok()?;
+        let prepared = prepare(&template, Form::Manifest, RECORDED_MINOR).ok()?;
         Some(revision_data(&prepared, self.integers()).into())
     }
 

@@ -72,6 +72,9 @@ pub(super) fn Identify(StateProps { state, send }: &StateProps) -> Html {
 
 fn sources(found: &LabelMatch, lang: Lang) -> Html {
     if found.by_count.is_empty() {
+        if let Some(minor) = found.workload.newer_cluster {
+            return html! { <p class="note">{tr!(lang, hash_labels_unchecked, minor = minor)}</p> };
+        }
         return html! { <p class="hash-error">{tr!(lang, hash_no_match, limit = found.max_count)}</p> };
     }
     let source = |(count, minors): &(Option<i32>, Vec<u32>)| {

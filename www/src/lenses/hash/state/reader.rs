@@ -167,7 +167,11 @@ impl WorkloadReader {
             (object, text) = (current, text.filter(|_| is_unchanged));
         }
         match Workload::new(object, text, self.lang) {
-            Ok(workload) => self.workloads.push(Rc::new(Workload { lineage, ..workload })),
+            Ok(workload) => self.workloads.push(Rc::new(Workload {
+                lineage,
+                newer_cluster: self.templates.newer_cluster(),
+                ..workload
+            })),
             Err(reason) => drop(self.skip_reason.get_or_insert(reason)),
         }
     }

@@ -2,7 +2,7 @@ use super::load::SAMPLES;
 use super::{Collision, CompareWith, LabelMatches, LoadRequest, Panel, Search, VersionTable, Workload};
 use crate::state::LensSource;
 use kubeloupe_core::hash::Form;
-use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
+use kubeloupe_core::hash::schema::OLDEST_MINOR;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -109,7 +109,7 @@ impl Default for HashState {
             notes: Rc::default(),
             forms_changed: false,
             selected: 0,
-            minor: NEWEST_MINOR,
+            minor: kubeloupe_core::versions::DEFAULT_MINOR,
             count_override: None,
             panel: Panel::default(),
             compare_with: None,

@@ -33,6 +33,8 @@ pub struct Workload {
     pub is_edited: bool,
     /// Its position in a revision history. An edited copy has none.
     pub lineage: Lineage,
+    /// The minor version of its cluster, if that is newer than every supported one.
+    pub newer_cluster: Option<u32>,
 }
 
 impl PartialEq for Workload {
@@ -56,6 +58,7 @@ impl Workload {
             object,
             template,
             is_edited: false,
+            newer_cluster: None,
             lineage: Lineage::default(),
         })
     }
@@ -108,6 +111,7 @@ impl Workload {
             object,
             template,
             is_edited: true,
+            newer_cluster: None,
             lineage: Lineage::default(),
         }
     }

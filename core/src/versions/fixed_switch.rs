@@ -1,0 +1,89 @@
+//! The behaviours that changed in 1.38 or later.
+
+use super::{Part, Priority};
+
+/// Like a [`Switch`](super::Switch), but only the version selects it. `Switch` is exhaustive and cannot gain variants.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum FixedSwitch {
+    /// The node lifecycle controller deletes the health entry of a removed node.
+    NodeHealthForgotten,
+    /// A Deployment writes its status after a failed scale, and a failed scale-down fails its sync.
+    DeploymentStatusAfterFailedScale,
+    /// A `Parallel` StatefulSet deletes surplus pods before it creates missing ones.
+    StatefulsetParallelDeletesFirst,
+    /// A pod belongs to a StatefulSet only if its ordinal has no leading zeros.
+    StatefulsetCanonicalPodNames,
+    /// A StatefulSet's `maxUnavailable` applies only to the pods at or above the partition.
+    StatefulsetMaxUnavailableByPartition,
+}
+
+/// One row of the table of fixed switches.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct FixedSwitchRow {
+    pub switch: FixedSwitch,
+    pub name: &'static str,
+    /// The first minor version with the behaviour.
+    pub since: u32,
+    pub priority: Priority,
+    pub part: Part,
+    pub rules: &'static [&'static str],
+    pub simulated: bool,
+}
+
+const fn row(
+    switch: FixedSwitch,
+    name: &'static str,
+    since: u32,
+    priority: Priority,
+    part: Part,
+    rules: &'static [&'static str],
+) -> FixedSwitchRow {
+    FixedSwitchRow {
+        switch,
+        name,
+        since,
+        priority,
+        part,
+        rules,
+        simulated: true,
+    }
+}
+
+/// In the order of the variants.
+#[rustfmt::skip]
+pub const FIXED_SWITCHES: &[FixedSwitchRow] = {
+    use {FixedSwitch::*, Part::*, Priority::*};
+    &[
+        row(NodeHealthForgotten, "node_health_forgotten", 38, Outcome, Nodes, &["NL-5"]),
+        row(DeploymentStatusAfterFailedScale, "deployment_status_after_failed_scale", 38, Requests, Workloads, &["DP-8", "DP-9"]),
+        row(StatefulsetParallelDeletesFirst, "statefulset_parallel_deletes_first", 38, Outcome, Workloads, &["CTL-4"]),
+        row(StatefulsetCanonicalPodNames, "statefulset_canonical_pod_names", 38, Outcome, Workloads, &[]),
+        FixedSwitchRow {
+            simulated: false,
+            ..row(StatefulsetMaxUnavailableByPartition, "statefulset_max_unavailable_by_partition", 38, Outcome, Workloads, &[])
+        },
+    ]
+};
+
+impl FixedSwitch {
+    pub fn is_on_in(self, minor: u32) -> bool {
+        minor >= FIXED_SWITCHES[self as usize].since
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::versions::Switch;
+
+    #[test]
+    fn rows_follow_the_variants_and_have_their_own_names() {
+        for (index, row) in FIXED_SWITCHES.iter().enumerate() {
+            assert_eq!(row.switch as usize, index, "{}", row.name);
+            assert_eq!(Switch::named(row.name), None);
+            assert!(row.switch.is_on_in(row.since) && !row.switch.is_on_in(row.since - 1));
+        }
+    }
+}

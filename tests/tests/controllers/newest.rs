@@ -1,0 +1,106 @@
+//! The behaviours that changed in Kubernetes 1.38, each compared with 1.37.
+
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
+
+fn run(text: &str) -> ScenarioResult {
+    let source = Source {
+        name: "scenario",
+        bytes: text.as_bytes(),
+    };
+    let scenario = read_scenario(source, &mut |name| Err(name.to_owned()), Limits::default());
+    run_scenario(&scenario.unwrap(), RunOptions::default())
+}
+
+fn in_1_37_and_1_38<T>(body: &str, read: impl Fn(ScenarioResult) -> T) -> [T; 2] {
+    [37, 38].map(|minor| read(run(&format!("kubeloupe: v1\nkubernetes: '1.{minor}'\n{body}"))))
+}
+
+const WORKLOAD: &str = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: a}]}}";
+
+/// The verbs of the requests for pods that a Parallel StatefulSet with two replicas makes, given its only pod.
+fn stateful_set_calls(pod: &str) -> [Vec<&'static str>; 2] {
+    let body = format!(
+        "controllers: [statefulset]
+objects:
+- {{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: web, namespace: d, uid: s}}, spec: {{replicas: 2, podManagementPolicy: Parallel, updateStrategy: {{type: OnDelete}}, {WORKLOAD}}}}}
+- {{apiVersion: v1, kind: Pod, metadata: {{name: {pod}, namespace: d, labels: {{app: web}}, ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: web, uid: s, controller: true}}]}}}}"
+    );
+    in_1_37_and_1_38(&body, |result| {
+        let calls = result
+            .calls
+            .iter()
+            .filter(|call| call.reference.to_lowercase().starts_with("pod"));
+        calls.map(|call| call.verb).collect()
+    })
+}
+
+#[test]
+fn scenario_without_a_version_stays_at_1_37() {
+    assert_eq!(run("kubeloupe: v1").kubernetes, "1.37");
+}
+
+#[test]
+fn parallel_stateful_set_deletes_first() {
+    assert_eq!(
+        stateful_set_calls("web-5"),
+        [["create", "create", "delete"], ["delete", "create", "create"]]
+    );
+}
+
+#[test]
+fn stateful_set_releases_a_pod_with_a_padded_ordinal() {
+    assert_eq!(
+        stateful_set_calls("web-01"),
+        [vec!["create"], vec!["patch", "create", "create"]]
+    );
+}
+
+#[test]
+fn recreated_node_gets_a_new_grace_period() {
+    let node = "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {conditions: [{type: Ready, status: 'True'}]}}";
+    let body = format!(
+        "controllers: [nodelifecycle]
+objects: [{node}]
+actions:
+- fault: {{nodeOutage: {{node: n1}}}}
+- {{at: 12s, delete: {{kind: Node, name: n1}}}}
+- {{at: 102s, create: {node}}}
+- {{at: 102s, fault: {{nodeOutage: {{node: n1}}}}}}"
+    );
+    let unknown_at = |result: ScenarioResult| {
+        let change = result
+            .nodes
+            .iter()
+            .find(|change| change.status == Some("Unknown"))
+            .unwrap();
+        change.at.split('.').next().unwrap().to_owned()
+    };
+    assert_eq!(in_1_37_and_1_38(&body, unknown_at), ["105", "155"]);
+}
+
+#[test]
+fn deployment_writes_its_status_after_a_failed_scale() {
+    // The stale cache makes the patch that scales the ReplicaSet fail.
+    let body = format!(
+        "controllers: [deployment, replicaset, kubelet]
+objects: [{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: d, uid: w}}, spec: {{replicas: 1, strategy: {{type: Recreate}}, {WORKLOAD}}}}}]
+actions:
+- {{at: 1s, fault: {{lagEvents: {{kind: ReplicaSet, by: 1h}}}}}}
+- {{at: 10s, update: {{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: d}}, spec: {{replicas: 1, strategy: {{type: Recreate}}, {}}}}}}}
+until: 11s",
+        WORKLOAD.replace("image: a", "image: b")
+    );
+    let after_conflict = |result: ScenarioResult| {
+        let is_conflict = |at: &str, code| at.starts_with("10.") && code == 409;
+        let mut calls = result
+            .calls
+            .iter()
+            .skip_while(|call| !is_conflict(&call.at, call.code));
+        assert!(calls.next().is_some(), "{:?}", result.calls);
+        calls.any(|call| call.reference == "Deployment d/web")
+    };
+    assert_eq!(in_1_37_and_1_38(&body, after_conflict), [false, true]);
+}
