@@ -91,7 +91,7 @@ impl SimulationHandle {
             calls: Log { list: Vec::new() },
             events: Log { list: Vec::new() },
         };
-        let world = scenario.world(question.seed.unwrap_or(scenario.seed));
+        let world = scenario.world_for(question.schedule, question.seed.unwrap_or(scenario.seed));
         let mut run = Run::new(world, logs).playing(scenario.clone());
         run.schedule = question.schedule.unwrap_or(scenario.schedule);
         Ok(SimulationHandle {

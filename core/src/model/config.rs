@@ -152,6 +152,23 @@ impl Config {
         self.overrides.step_by_request = on;
     }
 
+    /// Whether the taint loop runs inside a monitor pass that stops a zone's evictions, so that one node is still
+    /// tainted (ND-4). If `None`, it does not, unless [`Config::set_random_taint_order`] leaves that to the seed.
+    pub fn taint_during_pass(&self) -> Option<bool> {
+        self.overrides.taint_during_pass
+    }
+
+    /// Sets [`Config::taint_during_pass`].
+    pub fn set_taint_during_pass(&mut self, on: Option<bool>) {
+        self.overrides.taint_during_pass = on;
+    }
+
+    /// Makes a world with an even seed turn [`Config::taint_during_pass`] on if it is unset. Scenarios do this for the
+    /// random schedule, whose own choices almost never keep a pass open until the taint loop runs.
+    pub fn set_random_taint_order(&mut self, on: bool) {
+        self.overrides.random_taint_order = on;
+    }
+
     /// The effective switches: the defaults of the version, with the overrides applied.
     pub fn switches(&self) -> Switches {
         self.overrides.applied(self.minor)

@@ -15,6 +15,7 @@ mod no_execute;
 mod no_schedule;
 mod pod_queue;
 mod pods;
+mod race;
 mod rate_limited_queue;
 mod taint_eviction;
 mod taints;

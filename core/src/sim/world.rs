@@ -64,7 +64,10 @@ pub(super) enum AttemptKey {
 
 impl World {
     /// Creates a world with the kinds of `cluster` and no objects. `seed` determines the random schedule.
-    pub fn new(config: Config, cluster: Cluster, seed: u64) -> Self {
+    pub fn new(mut config: Config, cluster: Cluster, seed: u64) -> Self {
+        if config.overrides.random_taint_order && seed.is_multiple_of(2) {
+            config.overrides.taint_during_pass.get_or_insert(true);
+        }
         let cluster = Cluster {
             minor: config.minor,
             overrides: config.overrides,

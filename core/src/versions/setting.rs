@@ -11,6 +11,10 @@ pub struct Overrides {
     pub(crate) controllers: Option<u64>,
     /// The value of `Config::is_snapshot`.
     pub(crate) snapshot: bool,
+    /// The value of `Config::taint_during_pass`.
+    pub(crate) taint_during_pass: Option<bool>,
+    /// The argument of `Config::set_random_taint_order`.
+    pub(crate) random_taint_order: bool,
 }
 
 /// A switch whose value differs from the minor version's default.

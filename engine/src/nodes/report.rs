@@ -5,6 +5,7 @@ use crate::events::KeyEvent;
 use crate::run::Run;
 use crate::text::{format_duration, format_time};
 use kubeloupe_core::object::{Duration, Time};
+use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -33,22 +34,24 @@ pub struct NodeReport {
     pub is_complete: bool,
     /// The key steps, as ranges of `log`.
     steps: Vec<Range<usize>>,
+    /// When evictions stopped just before a node would have been tainted.
+    avoided_taints: Vec<Time>,
 }
 
 impl NodeReport {
     /// The report of a run that continues. `None` before its first sample.
     pub fn so_far(run: &Run<NodeRecorder>) -> Option<Self> {
-        Self::new(&run.recorder, false)
+        Self::new(&run.recorder, run.world(), false)
     }
 
     /// The report of a run that has ended.
     pub fn finish(run: &mut Run<NodeRecorder>) -> Option<Self> {
         let (recorder, world) = run.recorder_and_world();
         recorder.sample(world);
-        Self::new(recorder, true)
+        Self::new(recorder, world, true)
     }
 
-    fn new(recorder: &NodeRecorder, is_complete: bool) -> Option<Self> {
+    fn new(recorder: &NodeRecorder, world: &World, is_complete: bool) -> Option<Self> {
         recorder.history.moments.last()?;
         let (history, mut log) = (recorder.history.clone(), recorder.events.timeline.condensed());
         // Drop the events of the current time, which has no sample yet.
@@ -76,7 +79,9 @@ impl NodeReport {
             }
             start += events.len();
         }
+        let avoided = world.nodes().map_or(&[][..], |nodes| nodes.avoided_taints());
         Some(NodeReport {
+            avoided_taints: avoided.iter().map(|&(at, _)| at).collect(),
             history,
             log,
             is_complete,
@@ -123,6 +128,15 @@ impl NodeReport {
         let Some(first) = best(None) else {
             return String::new();
         };
+        if self.avoided_taints.contains(&first.time) {
+            let second = tr!(lang, node_caption_avoided_taint);
+            return tr!(
+                lang,
+                node_caption_pair,
+                first = first.caption(lang),
+                second = second
+            );
+        }
         let second = match best(Some(first)) {
             // Two events of the same name, such as state changes of two zones, are described in chronological order.
             Some(second) if second.name == first.name => {

@@ -7,7 +7,7 @@ use super::{
 use crate::dump::Note;
 use crate::limits::{Limit, Limits};
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
-use crate::text::{Lang, describe_note};
+use crate::text::{Lang, describe_note, zone_name};
 use kubeloupe_core::analyse::{Cascade, Forecast, Observer, Question};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::EffectDetail;
@@ -94,7 +94,7 @@ impl<'s> ScenarioRun<'s> {
     }
 
     fn of(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
-        let world = scenario.world(options.seed.unwrap_or(scenario.seed));
+        let world = scenario.world_for(options.schedule, options.seed.unwrap_or(scenario.seed));
         ScenarioRun {
             schedule: options.schedule.unwrap_or(scenario.schedule),
             scenario,
@@ -140,6 +140,7 @@ impl<'s> ScenarioRun<'s> {
         let mut result = scenario_result(&self.scenario, &self.world, &self.observer, &self.forecast());
         let refused = self.refused.list.iter();
         result.notes.extend(refused.map(|refusal| refusal.note(Lang::En)));
+        result.notes.extend(self.avoided_taint_note());
         result.refused.clone_from(&self.refused.list);
         result.namespaces = self.passes.finish(&self.world);
         result.calls.clone_from(&self.calls.list);
@@ -166,6 +167,14 @@ impl<'s> ScenarioRun<'s> {
             result.notes.push(text);
         }
         result
+    }
+
+    /// Reports the first race between a monitor pass and the taint loop, unless the scenario chose its order.
+    fn avoided_taint_note(&self) -> Option<String> {
+        let &(at, zone) = self.world.nodes()?.avoided_taints().first()?;
+        let zone = zone_name(zone, &self.world.cluster().names);
+        let is_open = self.world.config().taint_during_pass().is_none();
+        is_open.then(|| tr!(Lang::En, note_avoided_taint, time = at.to_string(), zone = zone))
     }
 
     /// The outcome for every object so far, as a forecast without deletion targets.

@@ -210,7 +210,7 @@ impl File {
             // `read_document` collects them.
             Field::Objects(()) => {}
             Field::Generate(topology) => self.generate = Some(topology),
-            Field::Nodes(settings) => settings.apply(&mut self.config.nodes),
+            Field::Nodes(settings) => settings.apply(&mut self.config),
             Field::Files(names) => self.files.extend(names),
             Field::Actions(actions) => self.actions.extend(actions),
             Field::Until(until) => self.until = Some(until),

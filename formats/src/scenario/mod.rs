@@ -76,20 +76,34 @@ pub struct Scenario {
 impl Scenario {
     /// Creates the initial world.
     pub fn world(&self, seed: u64) -> World {
-        if self.config.is_snapshot() {
+        self.world_with(self.config.clone(), seed)
+    }
+
+    /// Like [`Self::world`], for a run that may override the scenario's schedule.
+    #[doc(hidden)]
+    pub fn world_for(&self, schedule: Option<Schedule>, seed: u64) -> World {
+        let mut config = self.config.clone();
+        if let Some(schedule) = schedule {
+            config.set_random_taint_order(schedule == Schedule::Random);
+        }
+        self.world_with(config, seed)
+    }
+
+    fn world_with(&self, config: Config, seed: u64) -> World {
+        if config.is_snapshot() {
             let Snapshot {
                 mut world, objects, ..
             } = Snapshot::new(
                 self.cluster.clone(),
                 self.objects.clone(),
                 &Set::default(),
-                self.config.clone(),
+                config,
                 seed,
             );
             world.load(objects);
             return world;
         }
-        let mut world = World::new(self.config.clone(), self.cluster.clone(), seed);
+        let mut world = World::new(config, self.cluster.clone(), seed);
         if self.namespaces_assumed {
             world.assume_namespaces();
         }

@@ -5,8 +5,8 @@ use super::fields::{OptionalBool, Span, unreadable};
 use super::flags::set;
 use crate::error::Expected;
 use crate::input::Failed;
-use kubeloupe_core::nodes::NodesConfig;
 use kubeloupe_core::object::Duration;
+use kubeloupe_core::sim::Config;
 use serde::Deserialize;
 
 #[derive(Default, Deserialize)]
@@ -18,12 +18,16 @@ pub(super) struct NodeSettings {
     status_report_interval: Option<Duration>,
     #[serde(with = "OptionalBool")]
     from_dump: Option<bool>,
+    #[serde(with = "OptionalBool")]
+    taint_during_pass: Option<bool>,
 }
 
 impl Record for NodeSettings {}
 
 impl NodeSettings {
-    pub(super) fn apply(self, config: &mut NodesConfig) {
+    pub(super) fn apply(self, config: &mut Config) {
+        config.set_taint_during_pass(self.taint_during_pass);
+        let config = &mut config.nodes;
         set(&mut config.renew_interval, self.lease_renew_interval);
         set(&mut config.report_interval, self.status_report_interval);
         set(&mut config.found_running, self.from_dump);

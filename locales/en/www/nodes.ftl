@@ -102,6 +102,8 @@ nodes_form_never = Never
 
 nodes_reset = Reset
 nodes_breaker_about = This feature gate pauses node health checks while the Lease cache is stale, so that healthy nodes are not marked Unknown.
+nodes_taint_during_pass = Taint one node before evictions stop
+nodes_taint_during_pass_about = The taint loop races with the health check that stops a zone's evictions. In a real cluster, it usually wins.
 nodes_compare = Compare two sets of settings
 nodes_cluster = Cluster
 nodes_zones = Zones

@@ -81,6 +81,8 @@ nodes_form_never = 不恢复
 
 nodes_reset = 重置
 nodes_breaker_about = 此特性门控会在 Lease 缓存过期时暂停节点健康检查，避免将健康节点标记为 Unknown。
+nodes_taint_during_pass = 在驱逐停止前给一个节点添加污点
+nodes_taint_during_pass_about = 污点循环与停止可用区驱逐的那次健康检查存在竞争。在真实集群中，通常是污点循环先完成。
 nodes_compare = 比较两组设置
 nodes_cluster = 集群
 nodes_zones = 可用区

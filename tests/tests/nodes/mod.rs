@@ -4,6 +4,7 @@ mod eviction;
 mod heartbeats;
 mod lifecycle;
 mod ordering;
+mod race;
 mod validation;
 mod vectors;
 mod zones;

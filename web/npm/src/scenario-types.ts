@@ -47,6 +47,8 @@ export interface NodeSettings {
   readonly leaseRenewInterval?: string | undefined;
   readonly statusReportInterval?: string | undefined;
   readonly fromDump?: boolean | undefined;
+  /** Whether one node is tainted during the monitor pass that stops a zone's evictions. */
+  readonly taintDuringPass?: boolean | undefined;
 }
 
 /** Latencies, as durations such as `20ms`. */

@@ -13,6 +13,7 @@ pub(super) fn scenario_source(name: &str, text: &str) -> ScenarioSource {
         files: [].into(),
         minor: None,
         reconcilers: true,
+        random_taint_order: true,
     }
 }
 
@@ -25,6 +26,7 @@ pub(super) fn example(example: Example, lens: Lens) -> OpenRequest {
 pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRequest> {
     let file = ScenarioSource {
         reconcilers: true,
+        random_taint_order: true,
         ..ScenarioSource::of_json(source)?
     };
     let (position, options) = match lens {

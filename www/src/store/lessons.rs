@@ -103,6 +103,7 @@ impl Stores {
             files: [].into(),
             minor: None,
             reconcilers: true,
+            random_taint_order: true,
         };
         self.open_scenario(file, ScenarioStart::InLens(None));
     }

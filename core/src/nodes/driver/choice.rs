@@ -83,6 +83,9 @@ impl Nodes {
             }
             return;
         }
+        if self.pass_awaits_tick(now) {
+            return;
+        }
         let remaining = lifecycle.unevaluated();
         let claimed = lifecycle.claimed_nodes();
         let in_flight = claimed.len();
@@ -174,10 +177,10 @@ impl Nodes {
                 lifecycle.prefer_evaluation(node)
                     && lifecycle.with_min_tries(|lifecycle| progress.evaluate(lifecycle, cx))
             }),
-            NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, _| {
+            NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, progress| {
                 let ends = lifecycle.unevaluated().is_empty() && lifecycle.claimed_nodes().len() == 0;
                 if ends {
-                    lifecycle.end_pass_in(cx, order);
+                    progress.end(lifecycle, cx, order);
                 }
                 ends
             }),

@@ -47,6 +47,10 @@ pub struct Nodes {
     next_pass: Time,
     /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
+    /// The value of [`Config::taint_during_pass`].
+    taint_during_pass: bool,
+    /// See [`Nodes::avoided_taints`].
+    avoided_taints: Vec<(Time, ZoneKey)>,
     /// The number of completed monitor passes.
     passes: u64,
     /// When the node state last changed. Routine heartbeats do not count.
@@ -75,6 +79,8 @@ impl Nodes {
             pending_zones: Vec::new(),
             next_pass: now,
             pass_progress: None,
+            taint_during_pass: config.taint_during_pass() == Some(true),
+            avoided_taints: Vec::new(),
             passes: 0,
             last_change: now,
             changes: 0,
@@ -235,7 +241,7 @@ impl Nodes {
                 }
                 for _ in 0..limit {
                     if !progress.evaluate(lifecycle, cx) {
-                        lifecycle.end_pass(cx);
+                        progress.end(lifecycle, cx, lifecycle.zone_order);
                         break;
                     }
                 }
@@ -381,6 +387,13 @@ impl Nodes {
         (self.next_pass, self.passes)
     }
 
+    /// When a monitor pass stopped a zone's evictions just before the taint loop would have tainted a node in it. See
+    /// [`Config::taint_during_pass`] for the other order.
+    #[doc(hidden)]
+    pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
+        &self.avoided_taints
+    }
+
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         if let Some(lifecycle) = &self.lifecycle {
             lifecycle.digest(cluster, digester);
@@ -398,6 +411,9 @@ impl Nodes {
         if let Some(progress) = &self.pass_progress {
             digester.signed(progress.start.0);
             digester.signed(progress.spent.0);
+            if let Some(until) = progress.open_until {
+                digester.signed(until.0);
+            }
         }
         for zone in &self.pending_zones {
             digester.name(&cluster.names, zone.region);

@@ -2,7 +2,7 @@
 
 use super::timing::TAINT_LOOP_PERIOD;
 use super::{NodeEnvironment, NodeWrites, Nodes};
-use crate::model::{ZoneKey, ZoneState};
+use crate::model::{ZoneKey, ZoneOrder, ZoneState};
 use crate::nodes::{NodeContext, NodeLifecycle};
 use crate::object::{Duration, Time};
 use alloc::vec::Vec;
@@ -21,6 +21,12 @@ pub(super) struct PassProgress {
     pub(super) spent: Duration,
     /// The zone states at the start of the pass.
     initial_zone_states: Vec<(ZoneKey, Option<ZoneState>)>,
+    /// Whether the pass stays open for the taint loop, the next time that it races with it.
+    yields: bool,
+    /// A zone in which the pass raced with the taint loop.
+    racing_zone: Option<ZoneKey>,
+    /// The run of the taint loop that the pass waits for.
+    pub(super) open_until: Option<Time>,
 }
 
 impl PassProgress {
@@ -38,6 +44,14 @@ impl PassProgress {
         }
         evaluated
     }
+
+    /// Ends the pass, unless it must first let the taint loop run.
+    pub(super) fn end(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>, order: ZoneOrder) {
+        self.racing_zone = lifecycle.racing_zone(cx.now);
+        if self.racing_zone.is_none() || !core::mem::take(&mut self.yields) {
+            lifecycle.end_pass_in(cx, order);
+        }
+    }
 }
 
 impl Nodes {
@@ -48,6 +62,17 @@ impl Nodes {
             .map_or(now, |progress| progress.time(now))
     }
 
+    /// Whether the current pass is kept open for a run of the taint loop that has not finished.
+    pub(super) fn pass_awaits_tick(&self, now: Time) -> bool {
+        let open_until = self
+            .pass_progress
+            .as_ref()
+            .and_then(|progress| progress.open_until);
+        open_until.is_some_and(|until| {
+            now < until || !self.pending_zones.is_empty() || self.next_tick(now).is_some_and(|due| due <= now)
+        })
+    }
+
     /// Calls `run` on the current monitor pass, or on a new one if it is due. `run` returns whether it did anything.
     pub(super) fn run_pass(
         &mut self,
@@ -55,6 +80,9 @@ impl Nodes {
         run: impl FnOnce(&mut NodeLifecycle, &mut NodeContext<'_>, &mut PassProgress) -> bool,
     ) -> Option<NodeWrites> {
         let now = env.now;
+        if self.pass_awaits_tick(now) {
+            return None;
+        }
         let mut progress = match self.pass_progress.take() {
             Some(progress) => progress,
             None if self.lifecycle.is_none() || now < self.next_pass => return None,
@@ -62,25 +90,35 @@ impl Nodes {
                 start: now,
                 spent: Duration::ZERO,
                 initial_zone_states: self.zone_states(),
+                yields: self.taint_during_pass,
+                racing_zone: None,
+                open_until: None,
             },
         };
         let writes = self.with_lifecycle(env, |lifecycle, cx| {
             cx.now = progress.time(now);
             run(lifecycle, cx, &mut progress)
         });
+        let ticks = (now - self.started).0.div_euclid(TAINT_LOOP_PERIOD.0);
+        let ran = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
         if self
             .lifecycle
             .as_ref()
             .is_some_and(NodeLifecycle::is_pass_in_progress)
         {
+            if progress.racing_zone.take().is_some() {
+                // Skip one run, which can come before the controller's cache shows the nodes as not ready.
+                self.last_tick = Some(ran + TAINT_LOOP_PERIOD);
+                progress.open_until = Some(ran + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
+            }
             self.pass_progress = Some(progress);
             return writes;
         }
         self.passes += 1;
+        self.avoided_taints
+            .extend(progress.racing_zone.map(|zone| (now, zone)));
         // Mark the taint loop's runs up to now as done. At one instant it runs before the pass (ND-4), so nodes queued
         // by this pass wait for its next run.
-        let ticks = (now - self.started).0.div_euclid(TAINT_LOOP_PERIOD.0);
-        let ran = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
         self.last_tick = self.last_tick.max(Some(ran));
         let spent = progress.spent.max(MIN_PASS_DURATION);
         self.next_pass = now.max(progress.start + spent) + self.config.flags.monitor_period;

@@ -45,7 +45,9 @@ impl Nodes {
                 NodeAction::TaintTick,
             ),
             (
-                lifecycle.is_some() && (self.pass_progress.is_some() || self.next_pass <= now),
+                lifecycle.is_some()
+                    && (self.pass_progress.is_some() || self.next_pass <= now)
+                    && !self.pass_awaits_tick(now),
                 NodeAction::Pass,
             ),
         ]
@@ -66,6 +68,9 @@ impl Nodes {
             lifecycle.and_then(NodeLifecycle::next_due_pod),
             self.next_tick(now),
             lifecycle.map(|_| self.next_pass),
+            self.pass_progress
+                .as_ref()
+                .and_then(|progress| progress.open_until),
         ]
         .into_iter()
         .flatten()

@@ -41,6 +41,7 @@ pub(super) fn resolve(
     })?;
     config.minor = minor;
     config.overrides.replace_switches(overrides);
+    config.set_random_taint_order(file.schedule == Some(Schedule::Random));
     let nodes = config.nodes.is_on();
     for draft in &mut file.collector.drafts {
         if config.is_snapshot() {

@@ -19,6 +19,7 @@ const MAX_SCRIPTED: usize = 50;
 pub fn SettingsForm(props: &StateProps) -> Html {
     let (lang, StateProps { state, send }) = (use_lang(), props);
     let (settings, base, compares) = (state.settings(), state.base_settings(), state.options.compares);
+    let taints_first = settings.taint_during_pass == Some(true);
     let duration = DURATIONS
         .into_iter()
         .find(|seconds| Time::from_secs(*seconds) == state.until());
@@ -39,6 +40,11 @@ pub fn SettingsForm(props: &StateProps) -> Html {
                 <code>{"NodeControllerLeaseCircuitBreaker"}</code>
             </label>
             <p class="note">{tr!(lang, nodes_breaker_about)}</p>
+            <label class="check">
+                <input type="checkbox" checked={taints_first} onchange={send.reform(move |_| Msg::Set(Settings { taint_during_pass: Some(!taints_first), ..settings }))} />
+                {tr!(lang, nodes_taint_during_pass)}
+            </label>
+            <p class="note">{tr!(lang, nodes_taint_during_pass_about)}</p>
             <label class="check">
                 <input type="checkbox" checked={compares} onchange={send.reform(move |_| Msg::Compare(!compares))} />
                 {tr!(lang, nodes_compare)}

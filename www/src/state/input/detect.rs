@@ -65,6 +65,7 @@ impl Inputs {
                 .collect(),
             minor: None,
             reconcilers: true,
+            random_taint_order: true,
         }))
     }
 }

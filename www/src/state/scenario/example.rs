@@ -91,6 +91,7 @@ impl ExampleScenario {
             files: [].into(),
             minor: None,
             reconcilers: true,
+            random_taint_order: true,
         }
     }
 }

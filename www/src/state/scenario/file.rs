@@ -20,6 +20,8 @@ pub struct ScenarioSource {
     pub minor: Option<u32>,
     /// Whether the reconcilers that the file selects run. Links and stored data of release 0.1.0 count steps without them.
     pub reconcilers: bool,
+    /// Whether a random schedule varies `taintDuringPass`. Links without this field count steps without that.
+    pub random_taint_order: bool,
 }
 
 impl ScenarioSource {
@@ -70,7 +72,7 @@ impl ScenarioSource {
             files.insert(name.clone(), std::str::from_utf8(bytes).ok()?.into());
         }
         Some(
-            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers }),
+            json!({ "name": &*self.name, "text": &*self.text, "files": files, "minor": self.minor, "reconcilers": self.reconcilers, "randomTaintOrder": self.random_taint_order }),
         )
     }
 
@@ -82,6 +84,7 @@ impl ScenarioSource {
             text: value["text"].as_str()?.into(),
             files: files.collect::<Option<Vec<_>>>()?.into(),
             reconcilers: value["reconcilers"] == true,
+            random_taint_order: value["randomTaintOrder"] == true,
             minor: value["minor"]
                 .as_u64()
                 .and_then(|minor| minor.try_into().ok())
@@ -109,7 +112,10 @@ impl ScenarioSource {
         } else {
             read_scenario_without_reconcilers
         };
-        let read = reader(text, &mut loader, Limits::default(), &choice);
+        let mut read = reader(text, &mut loader, Limits::default(), &choice);
+        if let (Ok(scenario), false) = (&mut read, self.random_taint_order) {
+            scenario.config.set_random_taint_order(false);
+        }
         read.map_err(|error| {
             let why = describe_error(&error, language);
             format!("{} {why}", tr!(language, open_failed, name = self.name))

@@ -116,6 +116,7 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
             files: [].into(),
             minor: None,
             reconcilers: true,
+            random_taint_order: true,
         };
         let mut played = open_scenario(scenario_file);
         let run = &played.open_scenario().unwrap().outcomes.impact;

@@ -39,6 +39,7 @@ pub fn scenario_file(
         files: [].into(),
         minor: None,
         reconcilers: true,
+        random_taint_order: true,
     })
 }
 

@@ -129,6 +129,7 @@ impl HashState {
                 files: [].into(),
                 minor: None,
                 reconcilers: true,
+                random_taint_order: true,
             })
         });
         LensState {
@@ -254,6 +255,7 @@ mod tests {
             files: [].into(),
             minor: None,
             reconcilers: true,
+            random_taint_order: true,
         };
         let result = run_scenario(&script.read(En).unwrap(), RunOptions::default());
         assert!(

@@ -61,6 +61,9 @@ pub fn scenario_file(state: &NodesState) -> String {
     if let Some(on) = changes.breaker {
         document["switches"]["node_lease_circuit_breaker"] = on.into();
     }
+    if let Some(on) = changes.taint_during_pass {
+        document["nodes"]["taintDuringPass"] = on.into();
+    }
     if let Some(until) = state.planned_end() {
         document["until"] = until.to_string().into();
     }

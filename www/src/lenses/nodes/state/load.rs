@@ -47,6 +47,7 @@ pub(super) fn script(text: &str) -> ScenarioSource {
         files: [].into(),
         minor: None,
         reconcilers: true,
+        random_taint_order: true,
     }
 }
 

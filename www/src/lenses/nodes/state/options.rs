@@ -63,6 +63,8 @@ impl TimedRequest {
 pub struct Changes {
     pub flags: BTreeMap<String, f32>,
     pub breaker: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub taint_during_pass: Option<bool>,
 }
 
 impl Changes {
@@ -75,6 +77,9 @@ impl Changes {
                 .map(|flag| (flag.name().to_owned(), flag.get(&settings)))
                 .collect(),
             breaker: Some(settings.breaker).filter(|on| *on != base.breaker),
+            taint_during_pass: settings
+                .taint_during_pass
+                .filter(|on| *on != (base.taint_during_pass == Some(true))),
         }
     }
 
@@ -88,6 +93,7 @@ impl Changes {
 
     pub fn apply(&self, mut base: Settings) -> Settings {
         base.breaker = self.breaker.unwrap_or(base.breaker);
+        base.taint_during_pass = self.taint_during_pass.or(base.taint_during_pass);
         self.valid_flags()
             .fold(base, |settings, (flag, value)| flag.set(settings, value))
     }

@@ -9,6 +9,8 @@ pub struct Settings {
     pub flags: NodeFlags,
     /// The feature gate `NodeControllerLeaseCircuitBreaker`.
     pub breaker: bool,
+    /// See [`Config::taint_during_pass`].
+    pub taint_during_pass: Option<bool>,
 }
 
 /// A flag of kube-controller-manager (K-1 to K-7).
@@ -29,6 +31,7 @@ impl Settings {
         let switches = Switches::of_minor(minor);
         Settings {
             flags: NodeFlags::of(switches),
+            taint_during_pass: None,
             breaker: switches.has(Switch::NodeLeaseCircuitBreaker),
         }
     }
@@ -37,6 +40,7 @@ impl Settings {
     pub fn from_config(config: &Config) -> Self {
         Settings {
             flags: config.nodes.flags,
+            taint_during_pass: config.taint_during_pass(),
             breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
         }
     }

@@ -76,6 +76,7 @@ impl RunRequest {
         };
         let config = &mut scenario.config;
         config.nodes.flags = self.settings.flags;
+        config.set_taint_during_pass(self.settings.taint_during_pass);
         config
             .overrides
             .set(Switch::NodeLeaseCircuitBreaker, self.settings.breaker);

@@ -1,0 +1,29 @@
+//! The race between the taint loop and the monitor pass that stops a zone's evictions (ND-4).
+//!
+//! Upstream queues nodes and updates their pods before it sets the zone's rate to 0. The taint loop runs every 100 ms
+//! meanwhile, and can use the one token of the zone's rate limiter.
+
+use super::NodeLifecycle;
+use super::lifecycle::eviction_rate_for;
+use crate::model::{ZoneKey, ZoneState};
+use crate::object::Time;
+
+impl NodeLifecycle {
+    /// A zone that can taint a node now, but whose evictions stop when the current pass ends.
+    pub(super) fn racing_zone(&self, now: Time) -> Option<ZoneKey> {
+        let counted = &self.pass.as_ref()?.counted;
+        let state_of = |&(ready, not_ready): &(u32, u32)| ZoneState::of(ready, not_ready, &self.flags);
+        let all_down = counted
+            .values()
+            .all(|counts| state_of(counts) == ZoneState::FullDisruption);
+        let racing = self.zones().iter().find(|zone| {
+            let stops = |counts: &(u32, u32)| {
+                let state = state_of(counts);
+                let rate = eviction_rate_for(&self.flags, state, counts.0 + counts.1);
+                all_down || zone.state != Some(state) && rate.is_some_and(|rate| rate.get() <= 0.0)
+            };
+            zone.can_taint_node(now) && counted.get(&zone.key).is_some_and(stops)
+        });
+        racing.map(|zone| zone.key)
+    }
+}

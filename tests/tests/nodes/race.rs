@@ -1,0 +1,111 @@
+//! The race between the taint loop and the monitor pass that stops a zone's evictions (ND-4). The expected values are
+//! what Kubernetes 1.34.3 does in `cargo xtask conformance nodes`.
+
+use super::{CONTROLLERS, read, run, seconds};
+use kubeloupe_core::sim::Schedule;
+use kubeloupe_formats::result::ScenarioResult;
+use kubeloupe_formats::scenario::{RunOptions, run_scenario};
+
+const THREE_OF_FOUR: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 3}}}]";
+const TWO_OF_FOUR: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 2}}}]";
+const ALL_ZONES: &str =
+    "[{at: 22s, fault: {zoneOutage: {zone: zone-a}}}, {at: 22s, fault: {zoneOutage: {zone: zone-b}}}]";
+const ON: &str = ", taintDuringPass: true";
+const OFF: &str = ", taintDuringPass: false";
+
+fn outage(actions: &str, setting: &str) -> String {
+    format!(
+        "kubeloupe: v1
+kubernetes: '1.34'
+{CONTROLLERS}
+generate: {{zones: 2, nodesPerZone: 4, podsPerNode: 5, tolerationSeconds: 30}}
+nodes: {{leaseRenewInterval: 1s{setting}}}
+until: 180s
+actions: {actions}
+"
+    )
+}
+
+/// The whole seconds at which NoExecute taints were added, and at which pods were evicted.
+fn taints_and_evictions(result: &ScenarioResult) -> (Vec<u32>, Vec<u32>) {
+    let is_no_execute =
+        |taint: &Option<String>| taint.as_ref().is_some_and(|taint| taint.ends_with("NoExecute"));
+    let taints = result
+        .nodes
+        .iter()
+        .filter(|change| change.change == "taint" && is_no_execute(&change.taint));
+    let evictions = result
+        .calls
+        .iter()
+        .filter(|call| (call.by, call.verb) == ("tainteviction", "delete"));
+    (
+        taints.map(|change| seconds(&change.at) as u32).collect(),
+        evictions.map(|call| seconds(&call.at) as u32).collect(),
+    )
+}
+
+fn is_noted(result: &ScenarioResult) -> bool {
+    result.notes.concat().contains("taintDuringPass")
+}
+
+#[test]
+fn setting_evicts_one_node_before_partial_disruption() {
+    let result = run(&outage(THREE_OF_FOUR, ON));
+    assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
+    assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
+    assert!(!is_noted(&result));
+}
+
+#[test]
+fn setting_evicts_one_node_of_each_zone_in_a_total_outage() {
+    let result = run(&outage(ALL_ZONES, ON));
+    assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
+}
+
+#[test]
+fn default_order_keeps_its_steps_and_notes_the_race() {
+    let result = run(&outage(THREE_OF_FOUR, ""));
+    assert_eq!(taints_and_evictions(&result), (vec![], vec![]));
+    assert!(
+        result.notes[0].starts_with("At 75.015s, evictions stop in zone zone-b"),
+        "{:?}",
+        result.notes
+    );
+    let chosen = run(&outage(THREE_OF_FOUR, OFF));
+    assert_eq!((&chosen.digest, chosen.steps), (&result.digest, result.steps));
+    assert!(!is_noted(&chosen) && is_noted(&run(&outage(ALL_ZONES, ""))));
+}
+
+#[test]
+fn nothing_changes_where_the_race_cannot_occur() {
+    // Before 1.34, a node is queued one pass after it becomes Unknown.
+    for (actions, version) in [(TWO_OF_FOUR, "1.34"), (THREE_OF_FOUR, "1.33")] {
+        let [default, on] = ["", ON].map(|setting| run(&outage(actions, setting).replace("1.34", version)));
+        assert_eq!((&default.digest, default.steps), (&on.digest, on.steps));
+        assert!(!is_noted(&default));
+    }
+}
+
+#[test]
+fn random_schedule_takes_both_orders() {
+    let evicted = |text: &str, schedule, seed| {
+        let options = RunOptions {
+            schedule,
+            seed: Some(seed),
+            ..RunOptions::default()
+        };
+        taints_and_evictions(&run_scenario(&read(text), options)).1.len()
+    };
+    let (fair, random) = (outage(THREE_OF_FOUR, ""), Some(Schedule::Random));
+    let in_file = format!("{fair}schedule: random");
+    assert_eq!([1, 3].map(|seed| evicted(&in_file, None, seed)), [0, 0]);
+    // As in a real cluster, the loop can waste its token on a node that its cache still shows as ready.
+    let seed = [2, 4, 6]
+        .into_iter()
+        .find(|&seed| evicted(&in_file, None, seed) == 5)
+        .unwrap();
+    assert_eq!(evicted(&fair, random, seed), 5);
+    assert_eq!(evicted(&fair, None, seed), 0);
+    assert_eq!(evicted(&in_file, Some(Schedule::Fair), seed), 0);
+    assert_eq!(evicted(&outage(THREE_OF_FOUR, OFF), random, seed), 0);
+}
