@@ -209,10 +209,7 @@ fn unsupported_commands_are_reported_and_change_nothing() {
         ("delete cm a && delete cm b", "not a shell"),
         ("delete cm 'a", "unclosed quote"),
         ("delete cm -l a=(", "column 3"),
-        (
-            "scale sts db --replicas=2",
-            "statefulset.apps/db is not simulated",
-        ),
+        ("scale index books --replicas=2", "books is not simulated"),
         ("scale deploy web --replicas=1001", "at most 1,000"),
         (r#"patch cm a -p {"metadata":{}}"#, "single quotes"),
         (
@@ -237,6 +234,22 @@ fn unsupported_commands_are_reported_and_change_nothing() {
             outcome.failed && outcome.actions.is_empty() && outcome.notes.concat().contains(note),
             "{line}: {outcome:?}"
         );
+    }
+}
+
+#[test]
+fn statefulsets_can_be_scaled() {
+    for line in [
+        "scale sts db --replicas=3",
+        r#"patch sts db -p '{"spec":{"replicas":3}}'"#,
+    ] {
+        let mut shell = Shell::new();
+        assert!(!shell.run(line).failed, "{line}");
+        let pods = shell.run("get pods -l app=db -o name").output;
+        assert_eq!(pods.trim(), "pod/db-0\npod/db-1\npod/db-2", "{line}");
+        assert!(shell.run("get sts db").output.contains(" 3/3 "), "{line}");
+        shell.run("scale sts db --replicas=0");
+        assert_eq!(shell.run("get pods -l app=db -o name").output.trim(), "");
     }
 }
 

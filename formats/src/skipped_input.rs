@@ -76,7 +76,7 @@ impl SkippedInput {
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
-                Issue::WatchEvents => return None,
+                Issue::WatchEvents | Issue::NotApplied(_) => return None,
                 Issue::DuplicateKey(_) => entry_at(&error.place, "duplicateKey", 1),
                 _ => entry_at(&error.place, "missing", 1),
             },

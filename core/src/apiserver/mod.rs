@@ -10,6 +10,7 @@ mod ip_address;
 mod labels;
 mod namespace;
 mod node_facts;
+mod pod_update;
 mod put;
 mod quota;
 mod references;

@@ -1,6 +1,6 @@
 use super::server::{ApiResult, Context};
-use super::{ApiServer, node_facts, references, validation};
-use crate::model::{Response, Rule, Target};
+use super::{ApiServer, node_facts, pod_update, references, validation};
+use crate::model::{Cluster, Response, Rule, Target};
 use crate::object::{DeploymentFacts, Facts, Name, Object, Reason, ReplicaSetFacts, RevisionOwnerFacts};
 use crate::versions::Switch;
 use alloc::sync::Arc;
@@ -56,8 +56,14 @@ impl ApiServer {
             object.meta.labels = sent.meta.labels.clone();
             object.meta.finalizers = sent.meta.finalizers.clone();
             object.meta.owner_references = references::deduplicated(cx.cluster, &sent.meta.owner_references);
-            object.facts = with_spec(&stored.facts, &sent.facts);
-            object.meta.generation += i64::from(bumps_generation(&stored.facts, &object.facts));
+            object.facts = match (&stored.facts, &sent.facts) {
+                (Facts::Pod(stored), Facts::Pod(sent)) => {
+                    pod_update::with_spec(stored, sent, self.tolerations_defaulted)
+                        .ok_or_else(|| Response::refused(Reason::Invalid))?
+                }
+                (stored, sent) => with_spec(stored, sent),
+            };
+            object.meta.generation += i64::from(bumps_generation(cx.cluster, &stored.facts, &object.facts));
         }
         let causes = validation::validate_update(cx.cluster, &stored, &object);
         if !causes.is_empty() {
@@ -124,15 +130,19 @@ fn with_spec(stored: &Facts, sent: &Facts) -> Facts {
                 status: stored.status,
             }))
         }
-        (Facts::Revision(_), Facts::Revision(_)) => sent.clone(),
+        (Facts::Revision(_), Facts::Revision(_)) | (_, Facts::Lease(_)) => sent.clone(),
         (Facts::Node(stored), Facts::Node(sent)) => node_facts::with_spec(stored, sent),
         _ => stored.clone(),
     }
 }
 
 /// Returns whether an update increments `generation`: the spec changed, or a Deployment's annotations did.
-fn bumps_generation(stored: &Facts, new: &Facts) -> bool {
+fn bumps_generation(cluster: &Cluster, stored: &Facts, new: &Facts) -> bool {
     match (stored, new) {
+        (Facts::Pod(stored), Facts::Pod(new)) => {
+            cluster.has(Switch::ApiPodGeneration)
+                && pod_update::tolerations(stored) != pod_update::tolerations(new)
+        }
         (Facts::ReplicaSet(stored), Facts::ReplicaSet(new)) => stored.spec != new.spec,
         (Facts::RevisedSet(stored), Facts::RevisedSet(new)) => stored.spec != new.spec,
         (Facts::Deployment(stored), Facts::Deployment(new)) => {

@@ -5,7 +5,7 @@ use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
 use crate::compat::detach_fields;
 use crate::controllers::{Gaps, Sync, kinds};
-use crate::model::{Body, Request, Response, Verb};
+use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{
     DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason, merge_fields,
 };
@@ -65,11 +65,24 @@ impl World {
 
     pub(super) fn client_request(&mut self, mut request: Request, fx: &mut Effects) {
         let mut fields = detach_fields(&self.cluster.names, &mut request);
-        if let (Verb::Patch(_), Some(changes)) = (&request.verb, fields) {
+        if let (Verb::Patch(_) | Verb::Update(_), Some(name)) = (&request.verb, fields) {
             let stored = self.api().get(&request.target.key());
-            let mut merged = stored.map(|object| self.fields(object)).unwrap_or_default();
-            merge_fields(&mut merged, &self.parse_fields(changes));
-            fields = Some(crate::apiserver::intern(&mut self.cluster, &merged.to_string()));
+            let stored = stored.map(|object| self.fields(object)).unwrap_or_default();
+            let sent = self.parse_fields(name);
+            let is_patch = matches!(request.verb, Verb::Patch(_));
+            let mut new = if is_patch {
+                stored.clone()
+            } else {
+                updated_fields(&stored, &sent)
+            };
+            if is_patch {
+                merge_fields(&mut new, &sent);
+            }
+            if stored.is_null() && new.as_object().is_some_and(serde_json::Map::is_empty) {
+                fields = None;
+            } else if is_patch || new != sent {
+                fields = Some(crate::apiserver::intern(&mut self.cluster, &new.to_string()));
+            }
         }
         let created = match &request.verb {
             Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
@@ -168,18 +181,54 @@ impl World {
             }
         }
         if let Some((group_version, fails)) = plan.discovery {
-            let mut groups = match &self.cluster.discovery_failure {
-                Some(DiscoveryFailure::Groups(groups)) => groups.to_vec(),
-                _ => Vec::new(),
-            };
-            groups.retain(|group| group.group_version != group_version);
-            groups.extend(fails.then_some(GroupFailure {
-                group_version,
-                error: GroupError::Stale,
-            }));
-            self.cluster.discovery_failure = DiscoveryFailure::from_groups(&self.cluster.names, groups);
-            self.record_change();
+            self.set_discovery_fails(group_version, fails);
         }
         Some(())
     }
+
+    fn set_discovery_fails(&mut self, group_version: Name, fails: bool) {
+        let mut groups = match &self.cluster.discovery_failure {
+            Some(DiscoveryFailure::Groups(groups)) => groups.to_vec(),
+            _ => Vec::new(),
+        };
+        groups.retain(|group| group.group_version != group_version);
+        groups.extend(fails.then_some(GroupFailure {
+            group_version,
+            error: GroupError::Stale,
+        }));
+        self.cluster.discovery_failure = DiscoveryFailure::from_groups(&self.cluster.names, groups);
+        self.record_change();
+    }
+
+    /// Ends the discovery failure of an APIService that `event` removes. If `apiservice-availability` runs, that is
+    /// left to its sync.
+    pub(super) fn unregister_api_service(&mut self, event: &WatchEvent) -> Option<()> {
+        let is_removed = matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))
+            && event.change == Change::Deleted
+            && self.cluster.is_kind(event.object.kind, kinds::API_SERVICE);
+        if is_removed
+            && !self
+                .config
+                .selected()
+                .unwrap_or_default()
+                .contains("apiservice-availability")
+        {
+            let names = &self.cluster.names;
+            let (version, group) = names.text(event.object.meta.name).split_once('.')?;
+            self.set_discovery_fails(names.find(&alloc::format!("{group}/{version}"))?, false);
+        }
+        Some(())
+    }
+}
+
+/// The fields after a PUT. It never changes the status, and an abbreviated body without a spec keeps the stored one.
+fn updated_fields(stored: &Value, sent: &Value) -> Value {
+    let mut fields = sent.as_object().cloned().unwrap_or_default();
+    fields.remove("status");
+    for key in ["spec", "status"] {
+        if let Some(value) = stored.get(key) {
+            fields.entry(key).or_insert_with(|| value.clone());
+        }
+    }
+    Value::Object(fields)
 }

@@ -395,6 +395,7 @@ impl World {
             self.informers.send(event, arrival);
             self.notify_controllers(event, false);
             self.retry_released(event);
+            self.unregister_api_service(event);
         }
     }
 

@@ -142,7 +142,7 @@ fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
 /// The fields of `spec` that the simulation can change.
 fn spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
     match object.facts {
-        Facts::Deployment(_) | Facts::ReplicaSet(_) => &["spec.replicas"],
+        _ if scale::is_scalable(world, object) => &["spec.replicas"],
         Facts::Node(_) => &["spec.taints", "spec.unschedulable"],
         _ if world.cluster().is_kind(object.kind, VOLUME) && world.config().runs_reconcilers() => {
             &["spec.persistentVolumeReclaimPolicy"]

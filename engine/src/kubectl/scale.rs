@@ -6,6 +6,7 @@ use super::select::select;
 use super::{Error, Result, invalid};
 use kubeloupe_core::controllers::kinds::{DEPLOYMENT, REPLICA_SET, REPLICATION_CONTROLLER, STATEFUL_SET};
 use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::sim::World;
 use serde_json::json;
 
 const MAX_REPLICAS: i64 = 1_000;
@@ -45,10 +46,24 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     Ok(())
 }
 
+/// Whether a running controller reads the object's `spec.replicas`.
+pub(super) fn is_scalable(world: &World, object: &Object) -> bool {
+    let runs = |controller| {
+        world
+            .config()
+            .selected()
+            .is_some_and(|set| set.contains(controller))
+    };
+    matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_))
+        || world.cluster().is_kind(object.kind, STATEFUL_SET)
+            && runs("statefulset")
+            && world.fields(object)["spec"]["template"].is_object()
+}
+
 /// Fails unless the simulation can give the object this many replicas.
 pub(super) fn check(client: &Client<'_>, object: &Object, replicas: i64) -> Result {
     let lang = client.context.lang;
-    if !matches!(object.facts, Facts::Deployment(_) | Facts::ReplicaSet(_)) {
+    if !is_scalable(client.context.world, object) {
         return Err(Error::Simulator(tr!(
             lang,
             kubectl_not_scalable,

@@ -52,6 +52,7 @@ issue_ids! {
     "<list-may-be-cut-off>" => ListMayBeCutOff,
     "<archive-not-ended>" => ArchiveNotEnded,
     "<logs-not-ended>" => LogsNotEnded,
+    "<not-applied>" => NotApplied(field),
     "<watch-events>" => WatchEvents,
 }
 

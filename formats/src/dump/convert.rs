@@ -21,6 +21,11 @@ pub(crate) fn fields_of(draft: &Draft, kind: KindId, names: &mut Names, kinds: &
     }
 }
 
+/// The part of a manifest or patch that controllers read, as JSON.
+pub(crate) fn allowed_fields(group: &str, kind: &str, body: &serde_json::Value) -> String {
+    Filter::of(group, kind).apply(body)
+}
+
 /// Converts a draft whose kind is resolved. For a CustomResourceDefinition, `defined` is the kind that it defines.
 pub(crate) fn object_of(
     draft: Draft,

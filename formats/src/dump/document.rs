@@ -454,7 +454,16 @@ impl PartialDocument {
             Some(_) => DraftFields::Final(context.names.intern(&json)),
             None => DraftFields::Provisional(json.into()),
         });
+        let is_deployment = context.names.text(self.kind) == "Deployment"
+            && context.names.text(self.api_version) == "apps/v1";
+        // The deletion cost of a pod is read from its JSON, even if it has no spec.
+        if class == KindClass::Pod && !annotations.is_empty() && parts.keeps_whole(context) {
+            parts.whole.get_or_insert_default();
+        }
         let whole = parts.whole.take().map(|mut whole| {
+            if is_deployment {
+                whole["kind"] = "Deployment".into();
+            }
             if !annotations.is_empty() {
                 whole["metadata"]["annotations"] = annotations.into();
             }

@@ -38,7 +38,7 @@ pub use reader::{DumpReader, Progress};
 pub(crate) use assemble::{Assembled, assemble};
 pub(crate) use bundle::resource_of as bundle_resource;
 pub(crate) use collector::Collector;
-pub(crate) use convert::{fields_of, object_of};
+pub(crate) use convert::{allowed_fields, fields_of, object_of};
 pub(crate) use definition::{CustomKind, define, group_of, plural_of};
 pub(crate) use document::{Document, is_cut_off};
 pub(crate) use draft::{Draft, DraftFacts};

@@ -62,6 +62,8 @@ pub enum Issue {
     LogsNotEnded,
     /// Warning: watch events were replayed.
     WatchEvents,
+    /// Warning: a scenario's action sets this field, but does not change it.
+    NotApplied(String),
 }
 
 impl Issue {
@@ -77,6 +79,7 @@ impl Issue {
                 | ArchiveNotEnded
                 | LogsNotEnded
                 | WatchEvents
+                | NotApplied(_)
         )
     }
 
@@ -85,7 +88,7 @@ impl Issue {
         use Issue::*;
         !matches!(
             self,
-            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents
+            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | NotApplied(_)
         )
     }
 
@@ -110,6 +113,7 @@ impl Issue {
             Issue::PagesMissing(count) => tr!(lang, note_objects_missing, count = count),
             Issue::ArchiveNotEnded => tr!(lang, note_archive_not_ended).to_owned(),
             Issue::LogsNotEnded => tr!(lang, note_logs_not_ended).to_owned(),
+            Issue::NotApplied(field) => tr!(lang, note_not_applied, field = field),
             Issue::WatchEvents => tr!(lang, note_watch_events).to_owned(),
         }
     }

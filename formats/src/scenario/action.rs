@@ -330,11 +330,32 @@ impl Seed for MetadataSeed {
         let mut metadata = Map::new();
         while let Some(key) = map.key()? {
             let value = match &*key {
-                "annotations" | "managedFields" => map.ignore().map(|()| Value::Null)?,
+                "annotations" => map.read(KeysSeed)?,
+                "managedFields" => map.ignore().map(|()| Value::Null)?,
                 _ => map.tree()?,
             };
             metadata.insert(key.into(), value);
         }
         Ok(Value::Object(metadata))
+    }
+}
+
+/// Reads the keys of a mapping, and skips its values.
+struct KeysSeed;
+
+impl Seed for KeysSeed {
+    type Value = Value;
+
+    fn token(self, _: Token<'_>) -> Result<Value, Failed> {
+        Ok(Value::Null)
+    }
+
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+        let mut keys = Map::new();
+        while let Some(key) = map.key()? {
+            keys.insert(key.into(), Value::Null);
+            map.ignore()?;
+        }
+        Ok(Value::Object(keys))
     }
 }

@@ -165,6 +165,11 @@ impl StatusFormatter<'_> {
             }
         }
         match causes.as_slice() {
+            // `Field` has no variant for a pod's spec, so a forbidden update to it has no cause.
+            [] if self.kind.graceful && matches!(self.request.verb, Verb::Update(_)) => format!(
+                "{subject} is invalid: spec: Forbidden: pod updates may not change spec.nodeName or \
+                 spec.terminationGracePeriodSeconds, and may only add to spec.tolerations or change tolerationSeconds"
+            ),
             [single] => format!("{subject} is invalid: {single}"),
             several => format!("{subject} is invalid: [{}]", several.join(", ")),
         }

@@ -51,7 +51,9 @@ fn read_node_spec(names: &mut Names, spec: &JsonField<'_>, patch: &mut Patch) ->
     } else if spec.find("taints").is_some_and(|taints| taints.is_null()) {
         patch.taints = Some(List::EMPTY);
     }
-    patch.unschedulable = spec.get("unschedulable").value.as_bool();
+    let unschedulable = spec.find("unschedulable");
+    patch.unschedulable =
+        unschedulable.and_then(|field| field.value.as_bool().or(field.is_null().then_some(false)));
     Ok(())
 }
 

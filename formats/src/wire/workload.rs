@@ -321,14 +321,15 @@ pub fn workload_facts(
     facts_of(names, epoch, &group, &kind_name, object).ok().flatten()
 }
 
-/// Checks the types of the fields of a ReplicaSet, Deployment or pod.
+/// Checks the types of the fields of a pod, a Deployment, or else a ReplicaSet. A Deployment is recognized by its
+/// `kind`.
 pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
-    let kind_names: &[&str] = if is_pod { &["Pod"] } else { &["ReplicaSet"] };
-    for kind_name in kind_names {
-        let group = if is_pod { "" } else { "apps" };
-        facts_of(names, Epoch::DEFAULT, group, kind_name, object)?;
-    }
-    Ok(())
+    let (group, kind) = match object["kind"].as_str() {
+        _ if is_pod => ("", "Pod"),
+        Some(kind @ "Deployment") => ("apps", kind),
+        _ => ("apps", "ReplicaSet"),
+    };
+    facts_of(names, Epoch::DEFAULT, group, kind, object).map(drop)
 }
 
 fn facts_of(

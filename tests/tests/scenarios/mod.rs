@@ -4,6 +4,7 @@ mod parsing;
 mod rate_limit;
 mod reporting;
 mod running;
+mod writes;
 
 use crate::support::data_path;
 use kubeloupe_formats::LoadError;

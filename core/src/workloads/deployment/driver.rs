@@ -36,11 +36,11 @@ impl Driver for DeploymentController {
             (Change::Deleted, _) => self.deployment_deleted(cluster, payload),
             _ => self.deployment_changed(cluster, object),
         };
-        report(events, cx);
+        report(events, self.queue(), cx);
     }
 
     fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>) {
-        let mut events = match response {
+        let events = match response {
             Some(response) => self.respond(cx.cluster, worker, response.clone(), cx.now),
             None => {
                 self.take(cx.cluster, cx.cache, worker, cx.now)
@@ -48,14 +48,20 @@ impl Driver for DeploymentController {
                     .1
             }
         };
-        if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
-            events.extend(self.settle(worker, *key, error.clone(), cx.now));
+        let ended = match events.last() {
+            Some(ControllerEvent::Did(key, SyncAction::Ends(error))) => Some((*key, error.clone())),
+            _ => None,
+        };
+        // Report first, because settling a sync changes its key's failure count.
+        report(events, self.queue(), cx);
+        if let Some((key, error)) = ended {
+            let events = self.settle(worker, key, error, cx.now);
+            report(events, self.queue(), cx);
         }
-        report(events, cx);
     }
 }
 
-fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
+fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
     use WorkloadWhat as What;
     let rule = Rule("DP-15");
     for event in events {
@@ -67,12 +73,12 @@ fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
             ControllerEvent::Forgot(key) => cx.report_forget(key, rule),
             ControllerEvent::Reported(error) => cx.report(Name::EMPTY, What::Reported(Arc::new(error)), rule),
             ControllerEvent::Failed(key, error) => cx.report(key, What::Failed(Arc::new(error)), rule),
-            ControllerEvent::Did(key, action) => report_action(key, action, cx),
+            ControllerEvent::Did(key, action) => report_action(key, action, queue, cx),
         }
     }
 }
 
-fn report_action(key: Name, action: SyncAction, cx: &mut DriverContext<'_>) {
+fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
     use WorkloadWhat as What;
     let why = QueueReason::ProgressDeadline;
     match action {
@@ -103,7 +109,9 @@ fn report_action(key: Name, action: SyncAction, cx: &mut DriverContext<'_>) {
         }
         SyncAction::EnqueuesAfter(delay) => cx.report_enqueued(key, Some(delay), None, why, Rule("DP-14")),
         SyncAction::EnqueuesRateLimited => {
-            cx.report_enqueued(key, Some(Duration::ZERO), Some(1), why, Rule("DP-14"));
+            let due = queue.delayed().find(|delayed| delayed.item == key);
+            let delay = due.map_or(Duration::ZERO, |delayed| delayed.due - cx.now);
+            cx.report_enqueued(key, Some(delay), Some(queue.failures(key)), why, Rule("DP-14"));
         }
         // The end of a sync is reported as a queue operation.
         SyncAction::Ends(_) => {}

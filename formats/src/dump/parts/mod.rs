@@ -176,7 +176,7 @@ impl Parts {
         self.read_other(key, map)
     }
 
-    fn keeps_whole(&self, context: &Context<'_>) -> bool {
+    pub(super) fn keeps_whole(&self, context: &Context<'_>) -> bool {
         context.workloads
             && matches!(
                 self.class,

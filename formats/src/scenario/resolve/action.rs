@@ -1,11 +1,13 @@
 //! Resolves actions to API requests.
 
+use super::unapplied::has_content;
 use super::{Resolver, drop_node_facts};
-use crate::dump::{Draft, DraftFacts, Note, define, fields_of, object_of};
+use crate::dump::{Draft, DraftFacts, Note, allowed_fields, define, fields_of, object_of};
 use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
 use crate::wire::read_patch;
 use kubeloupe_core::apiserver::{Create, Finalize, Patch, PatchForm, Request, Target, Verb};
+use kubeloupe_core::controllers::{attach_patch_fields, kinds};
 use kubeloupe_core::object::{KindId, List, Name};
 use kubeloupe_core::sim::{Action, ExtendedAction};
 use serde_json::{Value, json};
@@ -38,11 +40,11 @@ impl Resolver<'_> {
     ) -> Result<Action, LoadError> {
         let (target, verb) = match verb {
             DraftVerb::Create(draft) => {
-                let (target, create) = self.create(&format!("{prefix}create"), *draft, defined)?;
+                let (target, create) = self.create(&format!("{prefix}create"), *draft, defined, false)?;
                 (target, Verb::Create(Box::new(create)))
             }
             DraftVerb::Update(draft) => {
-                let (target, create) = self.create(&format!("{prefix}update"), *draft, None)?;
+                let (target, create) = self.create(&format!("{prefix}update"), *draft, None, true)?;
                 let target = Target {
                     name: create.object.meta.name,
                     ..target
@@ -101,6 +103,7 @@ impl Resolver<'_> {
         field: &str,
         draft: Draft,
         defined: Option<KindId>,
+        is_update: bool,
     ) -> Result<(Target, Create), LoadError> {
         let kind = self.kind(field, draft.api_version, draft.kind)?;
         let api_version = match draft.api_version {
@@ -112,9 +115,15 @@ impl Resolver<'_> {
         if let DraftFacts::Template(labels) = &mut draft.facts {
             template_labels = std::mem::take(labels).into();
         }
-        let fields = fields_of(&draft, kind, self.names, self.kinds).filter(|_| self.reconcilers);
+        self.note_unavailable_api(field, &draft);
+        let fields = fields_of(&draft, kind, self.names, self.kinds);
         let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
-        if let Some(fields) = fields {
+        let json = self.names.text(fields.unwrap_or_default()).to_owned();
+        self.note_unapplied_body(field, &object.facts, &json, is_update);
+        // An update without such fields removes the stored ones.
+        if self.reconcilers
+            && let Some(fields) = fields.or_else(|| is_update.then(|| self.names.intern("{}")))
+        {
             kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
         }
         if self.nodes.is_none() {
@@ -182,7 +191,8 @@ impl Resolver<'_> {
         let ignored = Note::patched_spec_ignored();
         for (key, value) in body["spec"].as_object().into_iter().flatten() {
             match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
-                ("Node", "taints" | "unschedulable") if !status => {}
+                ("Node", "taints") if patch.taints.is_some() => {}
+                ("Node", "unschedulable") if patch.unschedulable.is_some() => {}
                 ("PersistentVolume", "persistentVolumeReclaimPolicy") if self.reconcilers && !status => {
                     if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
                         let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
@@ -204,11 +214,42 @@ impl Resolver<'_> {
                 _ => self.notes.push(ignored.clone()),
             }
         }
+        if body.get("data").is_some() && self.names.text(self.kinds.get(kind).kind) == "ControllerRevision" {
+            self.note_unapplied(field, "data");
+        }
+        self.note_unapplied_metadata(field, &body["metadata"]);
+        if !body["status"].is_null() && !(status && self.patch_status(&mut patch, kind, &body["status"])) {
+            self.note_unapplied(field, "status");
+        }
         Ok(patch)
+    }
+
+    /// Adds a patch of the status subresource to `patch`. Returns whether all of it is applied.
+    fn patch_status(&mut self, patch: &mut Patch, kind: KindId, status: &Value) -> bool {
+        let kind = self.kinds.get(kind);
+        let (group, kind) = (self.names.text(kind.group), self.names.text(kind.kind));
+        if (group, kind) == kinds::POD {
+            let mut keys = status.as_object().into_iter().flatten();
+            return keys.all(|(key, _)| key == "phase");
+        }
+        // The status of these kinds is not, or not only, kept as JSON, into which a patch is merged.
+        let is_typed = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
+            || matches!((group, kind), ("", "Node" | "Namespace"));
+        let merges_list = patch.form == PatchForm::Strategic && !status["conditions"].is_null();
+        if is_typed || merges_list || !self.reconcilers {
+            return false;
+        }
+        let fields = allowed_fields(group, kind, &json!({ "status": status }));
+        if has_content(&serde_json::from_str::<Value>(&fields).unwrap_or_default()["status"]) {
+            let fields = self.names.intern(&fields);
+            attach_patch_fields(self.names, patch, fields);
+            patch.touches = true;
+        }
+        true
     }
 
     fn attach_spec_field(&mut self, patch: &mut Patch, key: &str, value: &Value) {
         let fields = self.names.intern(&json!({ "spec": { key: value } }).to_string());
-        kubeloupe_core::controllers::attach_patch_fields(self.names, patch, fields);
+        attach_patch_fields(self.names, patch, fields);
     }
 }

@@ -2,6 +2,7 @@
 
 mod action;
 mod fault;
+mod unapplied;
 
 use self::fault::KnownNodes;
 use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, plural_of};

@@ -1,0 +1,54 @@
+//! Updates to a pod's spec (upstream: `ValidatePodUpdate`).
+
+use super::tolerations::add_default_tolerations;
+use crate::object::{Facts, Name, PodFacts, Toleration};
+use alloc::sync::Arc;
+
+const DEFAULT_GRACE_PERIOD_S: i64 = 30;
+
+/// Applies the tolerations and the deletion cost of `sent`. Returns `None` if the update is forbidden: it changes the
+/// node or the grace period, or removes a toleration.
+///
+/// Scenarios abbreviate pods, so a body without a node keeps the stored one, and a body that sets none of these fields
+/// keeps the whole spec.
+pub(super) fn with_spec(stored: &PodFacts, sent: &PodFacts, adds_defaults: bool) -> Option<Facts> {
+    let mut pod = stored.clone();
+    let has_spec = sent.node != Name::EMPTY
+        || sent.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
+        || !tolerations(sent).is_empty();
+    let mut admitted = Facts::Pod(sent.clone());
+    add_default_tolerations(&mut admitted);
+    if let (Facts::Pod(admitted), true) = (&admitted, has_spec) {
+        let is_valid = [Name::EMPTY, stored.node].contains(&sent.node)
+            && sent.termination_grace_period_s == stored.termination_grace_period_s
+            && tolerations(stored)
+                .iter()
+                .all(|old| is_kept(old, tolerations(admitted)));
+        if !is_valid {
+            return None;
+        }
+        let new = tolerations(if adds_defaults { admitted } else { sent });
+        if new != tolerations(stored) {
+            Arc::make_mut(pod.detail.get_or_insert_default()).tolerations = new.iter().copied().collect();
+        }
+    }
+    let deletion_cost = |pod: &PodFacts| pod.detail.as_ref().map_or(0, |detail| detail.deletion_cost);
+    if deletion_cost(sent) != deletion_cost(stored) {
+        Arc::make_mut(pod.detail.get_or_insert_default()).deletion_cost = deletion_cost(sent);
+    }
+    Some(Facts::Pod(pod))
+}
+
+pub(super) fn tolerations(pod: &PodFacts) -> &[Toleration] {
+    pod.detail.as_deref().map_or(&[], |detail| &detail.tolerations)
+}
+
+/// Only `tolerationSeconds` of an existing toleration may change (upstream: `validateOnlyAddedTolerations`).
+fn is_kept(old: &Toleration, new: &[Toleration]) -> bool {
+    new.iter().any(|new| {
+        *new == Toleration {
+            seconds: new.seconds,
+            ..*old
+        }
+    })
+}

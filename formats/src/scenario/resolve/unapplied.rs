@@ -1,0 +1,101 @@
+//! Reports the fields of `create`, `update` and `patch` actions that have no effect.
+
+use super::Resolver;
+use crate::dump::{Draft, DraftFacts, Note};
+use crate::error::Issue;
+use kubeloupe_core::controllers::annotations_read;
+use kubeloupe_core::object::{Facts, NamespacePhase, PodPhase};
+use serde_json::Value;
+
+/// The keys of a patch's `metadata` that are applied, or that the API server ignores too.
+const PATCHED_METADATA: [&str; 11] = [
+    "creationTimestamp",
+    "deletionTimestamp",
+    "finalizers",
+    "generation",
+    "labels",
+    "managedFields",
+    "name",
+    "namespace",
+    "ownerReferences",
+    "resourceVersion",
+    "uid",
+];
+
+/// No further fields are reported once a scenario has this many notes.
+const MAX_NOTES: usize = 100;
+
+impl Resolver<'_> {
+    /// Adds a note that `action` does not apply `field`, unless an earlier action has one for that field.
+    pub(super) fn note_unapplied(&mut self, action: &str, field: &str) {
+        let error = self.error_at(action, Issue::NotApplied(field.to_owned()).into());
+        let is_same =
+            |note: &Note| matches!(note, Note::FileSkipped(other) if other.problem == error.problem);
+        if self.notes.len() < MAX_NOTES && !self.notes.iter().any(is_same) {
+            self.notes.push(Note::FileSkipped(error.into()));
+        }
+    }
+
+    /// Reports what a `create` or `update` with these facts and allow-listed `fields` does not apply.
+    pub(super) fn note_unapplied_body(&mut self, action: &str, facts: &Facts, fields: &str, is_update: bool) {
+        let has_status = match facts {
+            Facts::Pod(pod) => {
+                let has_details = pod.detail.as_deref().is_some_and(|detail| {
+                    !detail.conditions.is_empty() || detail.restarts > 0 || detail.sidecar_restarts > 0
+                });
+                pod.phase != PodPhase::Pending || is_update && has_details
+            }
+            Facts::Namespace(namespace) => {
+                namespace.phase != NamespacePhase::Active || !namespace.conditions.is_empty()
+            }
+            Facts::Node(node) => is_update && !node.conditions.is_empty(),
+            Facts::ReplicaSet(set) => set.status != Default::default(),
+            Facts::Deployment(deployment) => deployment.status != Default::default(),
+            Facts::RevisedSet(set) => set.status != Default::default(),
+            _ => false,
+        };
+        let fields: Value = serde_json::from_str(fields).unwrap_or_default();
+        if has_status || is_update && has_content(&fields["status"]) {
+            self.note_unapplied(action, "status");
+        }
+        let fixed = match facts {
+            Facts::Namespace(namespace) if !namespace.spec_finalizers.is_empty() => "spec.finalizers",
+            Facts::Crd(_) => "spec",
+            Facts::IpAddress(_) => "spec.parentRef",
+            _ => return,
+        };
+        if is_update {
+            self.note_unapplied(action, fixed);
+        }
+    }
+
+    /// Only an APIService among the initial objects makes discovery fail.
+    pub(super) fn note_unavailable_api(&mut self, action: &str, draft: &Draft) {
+        if matches!(draft.facts, DraftFacts::UnavailableApiService { .. }) {
+            self.note_unapplied(action, "status");
+        }
+    }
+
+    /// Reports the keys of a patch's `metadata` that are not applied. Annotations count only if a controller reads them.
+    pub(super) fn note_unapplied_metadata(&mut self, action: &str, metadata: &Value) {
+        for (key, value) in metadata.as_object().into_iter().flatten() {
+            if key != "annotations" {
+                if !PATCHED_METADATA.contains(&key.as_str()) {
+                    self.note_unapplied(action, &format!("metadata.{key}"));
+                }
+                continue;
+            }
+            let is_read = |key: &String| {
+                annotations_read().any(|read| read == key) || crate::wire::is_workload_annotation(key)
+            };
+            if value.as_object().is_none_or(|keys| keys.keys().any(is_read)) {
+                self.note_unapplied(action, "metadata.annotations");
+            }
+        }
+    }
+}
+
+/// Whether `value` is a mapping with at least one key.
+pub(super) fn has_content(value: &Value) -> bool {
+    value.as_object().is_some_and(|fields| !fields.is_empty())
+}

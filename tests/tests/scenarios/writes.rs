@@ -1,0 +1,414 @@
+//! `create`, `update` and `patch` either apply each field that a controller reads, or report that they do not.
+
+use super::{error, read, run, try_read};
+use kubeloupe_core::controllers::{ControllerSet, annotations_read, fields_read};
+use kubeloupe_core::object::{Facts, Names, builtin_kinds, merge_fields};
+use kubeloupe_core::sim::Effect;
+use kubeloupe_formats::scenario::Scenario;
+use serde_json::{Value, json};
+
+/// Selects the controllers that read [`Facts`], and no reconciler.
+const TYPED_CONTROLLERS: &[&str] = &["nodelifecycle", "tainteviction", "replicaset", "deployment"];
+
+/// A field, as the bodies of two objects that differ only in it.
+struct Case {
+    api_version: String,
+    kind: &'static str,
+    namespaced: bool,
+    bodies: [Value; 2],
+    /// Whether controllers read the field from [`Facts`] instead of from the allow-listed JSON.
+    typed: bool,
+}
+
+#[derive(PartialEq, Debug)]
+enum Outcome {
+    Applied,
+    Reported,
+    Dropped,
+}
+
+impl Case {
+    fn new((group, kind): (&str, &'static str), bodies: [Value; 2], typed: bool) -> Self {
+        let names = &mut Names::default();
+        let kinds = builtin_kinds(names, 37);
+        let known = kinds
+            .find_by_group(names.intern(group), names.intern(kind))
+            .map(|id| kinds.get(id));
+        Case {
+            api_version: known.map_or(format!("{group}/v1"), |known| {
+                names.text(known.preferred()).to_owned()
+            }),
+            kind,
+            namespaced: known.is_none_or(|known| known.is_namespaced()),
+            bodies,
+            typed,
+        }
+    }
+
+    /// The object `name` with the first or second body.
+    fn object(&self, name: &str, body: usize) -> Value {
+        let mut object =
+            json!({ "apiVersion": self.api_version, "kind": self.kind, "metadata": { "name": name } });
+        if self.namespaced {
+            object["metadata"]["namespace"] = "default".into();
+        }
+        if self.api_version == "apps/v1" && self.kind != "ControllerRevision" {
+            let (labels, containers) = (json!({ "a": "b" }), json!([{ "name": "c", "image": "a" }]));
+            let template = json!({ "metadata": { "labels": labels }, "spec": { "containers": containers } });
+            object["spec"] = json!({ "selector": { "matchLabels": labels }, "template": template });
+        }
+        merge_fields(&mut object, &self.bodies[body]);
+        object
+    }
+
+    fn patch(&self, name: &str, body: usize, subresource: Option<&str>) -> Value {
+        let mut patch = self.bodies[body].clone();
+        merge_fields(
+            &mut patch,
+            &json!({ "apiVersion": self.api_version, "kind": self.kind, "name": name }),
+        );
+        if self.namespaced {
+            patch["namespace"] = "default".into();
+        }
+        if let Some(subresource) = subresource {
+            patch["subresource"] = subresource.into();
+        }
+        patch
+    }
+
+    fn scenario(&self, objects: Vec<Value>, actions: Vec<Value>) -> Option<Scenario> {
+        let is_revisioned = ["StatefulSet", "DaemonSet", "ControllerRevision"].contains(&self.kind);
+        let controllers = if self.typed && !is_revisioned {
+            TYPED_CONTROLLERS.to_vec()
+        } else {
+            // With the node controllers, conditions are kept only as `Facts`.
+            let names = ControllerSet::all().names();
+            names
+                .filter(|name| !TYPED_CONTROLLERS[..2].contains(name))
+                .collect()
+        };
+        let file =
+            json!({ "kubeloupe": "v1", "controllers": controllers, "objects": objects, "actions": actions });
+        try_read(&file.to_string()).ok()
+    }
+
+    /// Runs only the actions. Returns whether the objects `a` and `b` then differ, or `None` if one is refused.
+    fn differs(&self, scenario: &Scenario) -> Option<bool> {
+        let mut world = scenario.world(1);
+        for timed in &scenario.actions {
+            let is_refusal =
+                |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.as_object().is_none());
+            if world.apply(&timed.action).unwrap().effects.iter().any(is_refusal) {
+                return None;
+            }
+        }
+        let state = |name: &str| -> (Facts, Value) {
+            let mut objects = world.api().objects();
+            let object = objects
+                .find(|object| world.cluster().names.text(object.meta.name) == name)
+                .unwrap();
+            match self.typed {
+                true => (object.facts.clone(), Value::Null),
+                false => (Facts::None, world.fields(object)),
+            }
+        };
+        Some(state("a") != state("b"))
+    }
+
+    /// Whether the simulation can tell the two bodies apart when it loads them.
+    fn is_read(&self) -> bool {
+        let scenario = self.scenario(vec![self.object("a", 0), self.object("b", 1)], Vec::new());
+        scenario.is_some_and(|scenario| self.differs(&scenario) == Some(true))
+    }
+
+    /// Writes the first body to `a` and the second to `b`.
+    fn write(&self, verb: &str, subresource: Option<&str>) -> Outcome {
+        let initial = [self.object("a", 0), self.object("b", 0)];
+        let objects = if verb == "create" {
+            Vec::new()
+        } else {
+            initial.to_vec()
+        };
+        let actions = [("a", 0), ("b", 1)].map(|(name, body)| match verb {
+            "patch" => json!({ verb: self.patch(name, body, subresource) }),
+            _ => json!({ verb: self.object(name, body) }),
+        });
+        let Some(scenario) = self.scenario(objects.clone(), actions.to_vec()) else {
+            return Outcome::Reported;
+        };
+        let other_notes = self.scenario(objects, Vec::new()).unwrap().notes.len();
+        match self.differs(&scenario) {
+            Some(true) => Outcome::Applied,
+            Some(false) if scenario.notes.len() == other_notes => Outcome::Dropped,
+            _ => Outcome::Reported,
+        }
+    }
+
+    /// The actions that lose the field without a report.
+    fn silent_losses(&self) -> Vec<String> {
+        let writes = [
+            ("create", None),
+            ("update", None),
+            ("patch", None),
+            ("patch", Some("status")),
+        ];
+        let lost = writes
+            .into_iter()
+            .filter(|&(verb, subresource)| self.write(verb, subresource) == Outcome::Dropped);
+        lost.map(|write| format!("{write:?} of {} {}", self.kind, self.bodies[1]))
+            .collect()
+    }
+}
+
+/// `value` at a dotted path. The keys whose index is a set bit of `lists` hold a list.
+fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
+    keys.iter()
+        .enumerate()
+        .rev()
+        .fold(value, |value, (index, key)| match lists >> index & 1 {
+            1 => json!({ *key: [value] }),
+            _ => json!({ *key: value }),
+        })
+}
+
+/// A declaration has no types, so this searches for two values that are valid and read as different.
+fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
+    let pairs = [
+        [json!("Delete"), json!("Retain")],
+        [json!(1), json!(2)],
+        [json!(false), json!(true)],
+        [json!("2026-01-01T00:00:00Z"), json!("2026-01-02T00:00:00Z")],
+        [Value::Null, json!({ "a": "b" })],
+        [
+            json!({ "type": "Recreate" }),
+            json!({ "matchLabels": { "a": "b" } }),
+        ],
+        [Value::Null, json!([{ "key": "a", "name": "a" }])],
+        [Value::Null, json!(["a"])],
+    ];
+    // A field with the suffix `?` is kept only beside another, and a volume is the only such case.
+    let beside = |body: Value| match keys {
+        [parents @ .., "volumes", "name"] if body.to_string().contains("[{") => {
+            let name = body
+                .pointer(&format!("/{}/volumes/0/name", parents.join("/")))
+                .cloned();
+            let volumes =
+                json!({ "volumes": [{ "name": name, "persistentVolumeClaim": { "claimName": "c" } }] });
+            nested(parents, 0, volumes)
+        }
+        _ => body,
+    };
+    let may_be_list = |index: &usize| !["spec", "status"].contains(&keys[*index]);
+    let lists = (0..keys.len() - 1).filter(may_be_list).map(|index| 1 << index);
+    let candidates = [0].into_iter().chain(lists).flat_map(|lists| {
+        let bodies = pairs
+            .iter()
+            .map(move |pair| pair.clone().map(|value| beside(nested(keys, lists, value))));
+        bodies.map(|bodies| Case::new(kind, bodies, false))
+    });
+    candidates.into_iter().find(Case::is_read)
+}
+
+#[test]
+fn declared_fields_are_applied_or_reported() {
+    let mut fields: Vec<_> = fields_read()
+        .map(|(kind, path)| {
+            (
+                kind,
+                path.trim_end_matches(['!', '?']).split('.').collect::<Vec<_>>(),
+            )
+        })
+        .collect();
+    fields.extend(annotations_read().map(|key| (("", "ConfigMap"), vec!["metadata", "annotations", key])));
+    fields.sort();
+    fields.dedup();
+    let mut failures = Vec::new();
+    for (kind, keys) in fields {
+        match declared_case(kind, &keys) {
+            Some(case) => failures.extend(case.silent_losses()),
+            // Scenarios keep a node's conditions only as `Facts`, which `TYPED_FIELDS` covers.
+            None if kind.1 == "Node" && keys.starts_with(&["status", "conditions"]) => {}
+            None => failures.push(format!("no values were found for {keys:?} of {kind:?}")),
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+/// The fields of [`Facts`], whose structs cannot grow: group, kinds, path and two values.
+#[rustfmt::skip]
+const TYPED_FIELDS: &[(&str, &str, &str, &str)] = &[
+    ("", "Pod", "spec.nodeName", r#"["n1", "n2"]"#),
+    ("", "Pod", "spec.terminationGracePeriodSeconds", "[10, 20]"),
+    ("", "Pod", "spec.tolerations", r#"[[{"key": "k", "tolerationSeconds": 1}], [{"key": "k"}]]"#),
+    ("", "Pod", "spec.tolerations", r#"[[{"key": "k"}], [{"key": "other"}]]"#),
+    ("", "Pod", "metadata.annotations", r#"[{}, {"controller.kubernetes.io/pod-deletion-cost": "5"}]"#),
+    ("", "Pod", "status.phase", r#"["Running", "Failed"]"#),
+    ("", "Pod", "status.conditions", r#"[[], [{"type": "Ready", "status": "True"}]]"#),
+    ("", "Pod", "status.containerStatuses", r#"[[], [{"name": "c", "restartCount": 2}]]"#),
+    ("", "Node", "spec.taints", r#"[[], [{"key": "k", "effect": "NoExecute"}]]"#),
+    ("", "Node", "spec.unschedulable", "[true, null]"),
+    ("", "Node", "status.conditions", r#"[[], [{"type": "Ready", "status": "False"}]]"#),
+    ("", "Namespace", "spec.finalizers", r#"[["kubernetes"], ["kubernetes", "example.com/a"]]"#),
+    ("", "Namespace", "status.phase", r#"["Active", "Terminating"]"#),
+    ("", "Namespace", "status.conditions", r#"[[], [{"type": "NamespaceContentRemaining", "status": "True"}]]"#),
+    ("coordination.k8s.io", "Lease", "spec.renewTime", r#"["2026-01-01T00:00:00Z", "2026-01-01T00:00:09Z"]"#),
+    ("networking.k8s.io", "IPAddress", "spec.parentRef", r#"[{"resource": "services", "namespace": "n", "name": "x"}, {"resource": "services", "namespace": "n", "name": "y"}]"#),
+    ("apps", "ReplicaSet Deployment", "spec.replicas", "[1, 2]"),
+    ("apps", "ReplicaSet Deployment", "spec.minReadySeconds", "[1, 2]"),
+    ("apps", "ReplicaSet Deployment StatefulSet DaemonSet", "spec.selector.matchLabels.a", r#"["b", "c"]"#),
+    ("apps", "ReplicaSet Deployment StatefulSet DaemonSet", "spec.template.spec.containers", r#"[[{"name": "c", "image": "a"}], [{"name": "c", "image": "b"}]]"#),
+    ("apps", "ReplicaSet Deployment StatefulSet DaemonSet", "status.observedGeneration", "[1, 2]"),
+    ("apps", "ReplicaSet Deployment", "metadata.annotations", r#"[{}, {"deployment.kubernetes.io/max-replicas": "5"}]"#),
+    ("apps", "ReplicaSet Deployment", "status.availableReplicas", "[1, 2]"),
+    ("apps", "ReplicaSet Deployment", "status.conditions", r#"[[], [{"type": "ReplicaFailure", "status": "True"}]]"#),
+    ("apps", "Deployment", "spec.strategy.type", r#"["RollingUpdate", "Recreate"]"#),
+    ("apps", "Deployment", "spec.strategy.rollingUpdate.maxSurge", "[1, 2]"),
+    ("apps", "Deployment", "spec.strategy.rollingUpdate.maxUnavailable", "[1, 2]"),
+    ("apps", "Deployment", "spec.paused", "[false, true]"),
+    ("apps", "Deployment", "spec.progressDeadlineSeconds", "[1, 2]"),
+    ("apps", "Deployment StatefulSet DaemonSet", "spec.revisionHistoryLimit", "[1, 2]"),
+    ("apps", "Deployment StatefulSet DaemonSet", "status.collisionCount", "[1, 2]"),
+    ("apps", "StatefulSet", "status.currentRevision", r#"["a", "b"]"#),
+    ("apps", "ControllerRevision", "revision", "[1, 2]"),
+    ("apps", "ControllerRevision", "data.spec.template.spec.hostname", r#"["a", "b"]"#),
+];
+
+#[test]
+fn typed_fields_are_applied_or_reported() {
+    let mut failures = Vec::new();
+    for &(group, kinds, path, values) in TYPED_FIELDS {
+        let keys: Vec<_> = path.split('.').collect();
+        let values: [Value; 2] = serde_json::from_str(values).unwrap();
+        for kind in kinds.split(' ') {
+            let case = Case::new(
+                (group, kind),
+                values.clone().map(|value| nested(&keys, 0, value)),
+                true,
+            );
+            if !case.is_read() {
+                failures.push(format!("{path} of {kind} is not read"));
+            }
+            failures.extend(case.silent_losses());
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn pod_update_may_only_add_tolerations_or_change_their_seconds() {
+    let pod = |spec: &str| {
+        format!(
+            "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: d, uid: p}}, spec: {{{spec}}}}}"
+        )
+    };
+    let stored = pod("nodeName: n1, tolerations: [{key: a, effect: NoExecute, tolerationSeconds: 5}]");
+    for (spec, is_refused) in [
+        ("", false),
+        ("tolerations: [{key: a, effect: NoExecute}, {key: b}]", false),
+        (
+            "nodeName: n1, tolerations: [{key: a, effect: NoExecute, tolerationSeconds: 9}]",
+            false,
+        ),
+        ("nodeName: n1", true),
+        ("tolerations: [{key: a, effect: NoSchedule}]", true),
+        ("nodeName: n2, tolerations: [{key: a, effect: NoExecute}]", true),
+    ] {
+        let update = pod(spec);
+        let result = run(&format!(
+            "kubeloupe: v1\ncontrollers: [tainteviction]\nobjects: [{stored}]\nactions: [{{update: {update}}}]"
+        ));
+        let refusals: Vec<_> = result
+            .refused
+            .iter()
+            .map(|refusal| (refusal.code, refusal.message.contains("spec.tolerations")))
+            .collect();
+        assert_eq!(
+            refusals,
+            Vec::from_iter(is_refused.then_some((422, true))),
+            "{spec}"
+        );
+    }
+}
+
+#[test]
+fn update_keeps_the_status_and_removes_omitted_annotations() {
+    let scenario = read(
+        "kubeloupe: v1
+controllers: [job]
+objects:
+- apiVersion: batch/v1
+  kind: Job
+  metadata: {name: j, namespace: d, annotations: {deployment.kubernetes.io/revision: '1'}}
+  spec: {parallelism: 1}
+  status: {succeeded: 1}
+actions:
+- update: {apiVersion: batch/v1, kind: Job, metadata: {name: j, namespace: d}, spec: {parallelism: 2}}
+- patch: {kind: Job, namespace: d, name: j, subresource: status, status: {failed: 3}}",
+    );
+    let mut world = scenario.world(1);
+    for timed in &scenario.actions {
+        world.apply(&timed.action).unwrap();
+    }
+    let fields = world.fields(world.api().objects().next().unwrap());
+    assert_eq!(
+        fields,
+        json!({ "spec": { "parallelism": 2 }, "status": { "succeeded": 1, "failed": 3 } })
+    );
+}
+
+#[test]
+fn note_names_the_action_and_its_field() {
+    let result = run("kubeloupe: v1
+objects: [{apiVersion: v1, kind: Node, metadata: {name: n1, uid: n1}}]
+actions:
+- patch: {kind: Node, name: n1, metadata: {annotations: {example.com/unread: a}}}
+- patch: {kind: Node, name: n1, subresource: status, status: {conditions: []}}");
+    let [note] = &result.notes[..] else {
+        panic!("{:?}", result.notes)
+    };
+    assert!(
+        note.contains("actions[1].patch") && note.contains("does not apply status"),
+        "{note}"
+    );
+    assert_eq!(result.left_out, []);
+}
+
+#[test]
+fn deleting_an_unavailable_api_service_lets_a_namespace_finish() {
+    for settings in ["", "controllers: ['*']", "controllers: ['*']\nsnapshot: true"] {
+        for (api, fate) in [
+            ("v1beta1.metrics.k8s.io", "deleted"),
+            ("v1.other.example.com", "stuck"),
+        ] {
+            let result = run(&format!(
+                "kubeloupe: v1
+{settings}
+objects:
+- {{apiVersion: v1, kind: Namespace, metadata: {{name: shop}}, spec: {{finalizers: [kubernetes]}}}}
+- {{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {{name: v1.other.example.com}}}}
+- apiVersion: apiregistration.k8s.io/v1
+  kind: APIService
+  metadata: {{name: v1beta1.metrics.k8s.io}}
+  spec: {{group: metrics.k8s.io, version: v1beta1, service: {{namespace: kube-system, name: metrics}}}}
+  status: {{conditions: [{{type: Available, status: 'False', reason: ServiceNotFound}}]}}
+actions:
+- delete: {{kind: Namespace, name: shop}}
+- {{at: 60s, delete: {{kind: APIService, name: {api}}}}}
+expect:
+  objects: [{{ref: Namespace shop, fate: {fate}{}}}]",
+                if fate == "deleted" { ", at: '>= 60s'" } else { "" }
+            ));
+            assert!(result.is_ok(), "{settings} {api}: {:?}", result.expectations);
+        }
+    }
+}
+
+#[test]
+fn deployment_fields_of_the_wrong_type_are_rejected() {
+    let error = error(
+        "kubeloupe: v1
+controllers: [deployment]
+objects: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: d}, spec: {paused: [1], template: {spec: {containers: [{name: c}]}}}}]",
+    );
+    assert!(error.to_string().contains("spec.paused"), "{error}");
+}
