@@ -33,6 +33,14 @@ test("an upload suggests deletions, data loss stays visible, and a link keeps th
   await shows(page, ".object-row:first-child", "Reclaim policy Delete destroys the data");
   await assertAccessible(page);
 
+  const inUse = await previewDeletion(page, "kind:configmap web-config");
+  await shows(page, ".data-loss", "Stops working 1 (Deployment store/web)");
+  await shows(inUse, ".outages", /still refers to ConfigMap store\/web-config/);
+  await assertAccessible(page);
+  await previewDeletion(page, "kind:node worker-2");
+  await shows(page, ".forecast-warning", "Not simulated: node capacity");
+  await previewDeletion(page, "kind:statefulset redis");
+
   await chooseSource(page, "Kubernetes version");
   await page.locator(".controller-picker summary").click();
   await page.getByRole("checkbox", { name: "pvc-protection" }).uncheck();

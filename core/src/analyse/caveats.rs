@@ -72,6 +72,8 @@ pub enum Concern {
     VolumeNotReclaimed,
     /// The new pod cannot be scheduled.
     Unschedulable,
+    /// The new pod is on a node whose kubelet does not respond.
+    NodeUnresponsive,
     /// No node that fits the new pod can reach its volume.
     VolumeUnreachable,
     /// The new pod needs a ConfigMap or Secret that is deleted.
@@ -80,6 +82,8 @@ pub enum Concern {
     TemplateStalled,
     /// The claim's data is stored on a Node that is deleted.
     VolumeStranded,
+    /// A pod on a deleted Node uses the claim, and the snapshot lacks its volume.
+    VolumeMayBeLocal,
     /// An operator's finalizer appears to delete the claim.
     OperatorMayDeleteClaim,
 }
@@ -102,6 +106,7 @@ impl Caveat {
                     Concern::DiscoveryBroken
                         | Concern::DataLossDeferred
                         | Concern::VolumeStranded
+                        | Concern::VolumeMayBeLocal
                         | Concern::OperatorMayDeleteClaim,
                     _
                 )
@@ -114,6 +119,7 @@ impl Caveat {
         match *self {
             Caveat::About(
                 Concern::Unschedulable
+                | Concern::NodeUnresponsive
                 | Concern::VolumeUnreachable
                 | Concern::ConfigurationMissing
                 | Concern::TemplateStalled,
@@ -133,6 +139,7 @@ impl Caveat {
                 | Concern::ClaimUsersUnknown
                 | Concern::VolumeUnknown
                 | Concern::VolumeStranded
+                | Concern::VolumeMayBeLocal
                 | Concern::OperatorMayDeleteClaim
                 | Concern::VolumeNotReclaimed,
                 claim,
@@ -187,6 +194,7 @@ fn startup_concern(cx: &mut Sync<'_>, key: ObjectKey) -> Option<Concern> {
         .active(key)
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
     Some(match startup::obstacle(cx, pod) {
+        None if pods::node(pod) != Name::EMPTY => Concern::NodeUnresponsive,
         None | Some(Obstacle::Unschedulable) => Concern::Unschedulable,
         Some(Obstacle::VolumeUnreachable) => Concern::VolumeUnreachable,
         Some(Obstacle::ConfigurationMissing) => Concern::ConfigurationMissing,

@@ -38,15 +38,23 @@ pub(super) fn add_endangered_claims(
     }
     for pod in &changes.deleted {
         for mount in volumes::mounts(cx, pod) {
-            let Some(claim) = cx.active(mount.claim).filter(|claim| cx.is_from_snapshot(claim)) else {
+            let claim = cx.last_known(mount.claim);
+            // The claims that the deletion itself deletes are reported as such.
+            if mount.template.is_some()
+                || claim.is_some_and(|claim| cx.active(claim.key()).is_none() || !cx.is_from_snapshot(claim))
+            {
                 continue;
-            };
-            let spec = startup::volume_of(cx, claim)
-                .map(|volume| cx.fields(volume))
-                .unwrap_or_default();
-            let spec = &spec["spec"];
-            if spec["hostPath"].is_object() && nodes.iter().any(|node| node.meta.name == pods::node(pod)) {
-                concerns.insert((Concern::VolumeStranded, mount.claim));
+            }
+            let volume = claim.and_then(|claim| startup::volume_of(cx, claim));
+            let spec = &volume.map(|volume| cx.fields(volume)).unwrap_or_default()["spec"];
+            if nodes.iter().any(|node| node.meta.name == pods::node(pod)) {
+                if spec["hostPath"].is_object() {
+                    concerns.insert((Concern::VolumeStranded, mount.claim));
+                } else if spec.is_null()
+                    && claim.is_none_or(|claim| cx.fields(claim)["status"]["phase"] != "Pending")
+                {
+                    concerns.insert((Concern::VolumeMayBeLocal, mount.claim));
+                }
             }
             if operated.contains(&pod.meta.namespace) && spec["persistentVolumeReclaimPolicy"] != "Retain" {
                 concerns.insert((Concern::OperatorMayDeleteClaim, mount.claim));

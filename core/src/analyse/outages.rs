@@ -97,17 +97,21 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
     if namespaces.contains(&Name::EMPTY) {
         namespaces.retain(|namespace| *namespace == Name::EMPTY);
     }
+    let mut reported = Set::default();
     for &namespace in namespaces.iter() {
         for kind in WORKLOADS.into_iter().chain([CLAIM]) {
             for object in cx.list(kind, Some(namespace).filter(|name| *name != Name::EMPTY)) {
                 if !makes_pods(cx, object) {
                     continue;
                 }
-                let first = outages.len();
+                // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer does.
+                let referrer = cx
+                    .self_or_controller(object, DEPLOYMENT)
+                    .filter(|key| cx.active(*key).is_some());
+                let referrer = referrer.unwrap_or(object.key());
                 for (missing, need) in references::required(cx, object, None) {
-                    let outage = Outage::of_reference(object.key(), need, missing, true);
-                    if removed.contains(&missing) && !outages[first..].contains(&outage) {
-                        outages.push(outage);
+                    if removed.contains(&missing) && reported.insert((referrer, missing)) {
+                        outages.push(Outage::of_reference(referrer, need, missing, true));
                     }
                 }
             }
@@ -115,16 +119,11 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
     }
 }
 
-/// Whether the object's references are in use. Those of a Deployment's ReplicaSets count as the Deployment's.
+/// Whether the object remains and uses its references, unlike a finished Job or a ReplicaSet without replicas.
 fn makes_pods(cx: &mut Sync<'_>, object: &Object) -> bool {
-    let deployment = cx
-        .self_or_controller(object, DEPLOYMENT)
-        .filter(|_| cx.is(object.kind, REPLICA_SET));
     cx.active(object.key()).is_some()
         && !cx.is_terminating(object.meta.namespace)
-        && deployment
-            .and_then(|key| cx.get(key))
-            .is_none_or(|owner| cx.fields(owner)["spec"].is_null())
+        && !(cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0)
         && !(cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object)))
 }
 

@@ -331,9 +331,11 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                 Concern::ClaimsNotDumped => tr!(lang, forecast_claims_not_dumped, object = object),
                 Concern::VolumeNotReclaimed => tr!(lang, forecast_volume_not_reclaimed, object = object),
                 Concern::Unschedulable => tr!(lang, forecast_unschedulable, object = object),
+                Concern::NodeUnresponsive => tr!(lang, outage_node_unresponsive, object = object),
                 Concern::VolumeUnreachable => tr!(lang, outage_volume_unreachable, object = object),
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
                 Concern::TemplateStalled => tr!(lang, outage_template_stalled, object = object),
+                Concern::VolumeMayBeLocal => tr!(lang, outage_volume_may_be_local, object = object),
                 Concern::VolumeStranded => tr!(lang, outage_volume_stranded, object = object),
                 Concern::OperatorMayDeleteClaim => {
                     tr!(lang, outage_operator_may_delete_claim, object = object)

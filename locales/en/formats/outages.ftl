@@ -27,6 +27,7 @@ outage_created_not_ready = { $count } ({ $pods ->
     [one] { $pods } pod does
    *[other] { $pods } pods do
 } not become ready)
+outage_node_unresponsive = The new { $object } stays Pending: it is assigned to a node whose kubelet does not respond.
 outage_volume_unreachable = The new { $object } stays Pending: no remaining node that fits it matches the node affinity of its volume.
 outage_configuration_missing = The new { $object } does not start: a ConfigMap or Secret that it needs is deleted.
 outage_template_stalled = The new { $object } is assumed not to become ready, because no existing pod of the same template is ready.
@@ -34,4 +35,5 @@ outage_template_stalled = The new { $object } is assumed not to become ready, be
 ## Data at risk
 
 outage_volume_stranded = The data of { $object } is stored on a deleted Node. It is unreachable unless that Node returns, and lost if the machine is removed.
+outage_volume_may_be_local = A pod on a deleted Node uses { $object }, whose volume is not in the input. If the volume is local, its data is on that Node.
 outage_operator_may_delete_claim = An operator may delete { $object } and its data: a deleted object has a finalizer whose name mentions claims.

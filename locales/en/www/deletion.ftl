@@ -15,8 +15,8 @@ policy_target_gone = { $count ->
 policy_never_ends = never completes
 policy_rejected = rejected
 policy_outages = { $count ->
-    [one] { $count } stops working
-   *[other] { $count } stop working
+    [one] causes { $count } outage
+   *[other] causes { $count } outages
 }
 policy_volumes_destroyed = { $count ->
     [one] destroys { $count } volume

@@ -27,6 +27,7 @@ forecast_released = These volumes lose their claim and keep their data.
 data_loss_named = { $count } ({ $names })
 data_loss_abbreviated = { $count } ({ $names } and { $more } more)
 data_loss_later = { $now }, and { $later } more once operators remove their finalizers
+forecast_not_simulated = Not simulated:
 forecast_warnings = Warnings
 forecast_warning_count = { $count ->
     [one] Warning:

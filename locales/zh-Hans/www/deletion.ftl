@@ -11,7 +11,7 @@ policy_container_about = 无论采用哪种策略，命名空间或 CRD 都在�
 policy_target_gone = { $count } 个目标在 { $time }时消失
 policy_never_ends = 无法完成
 policy_rejected = 被拒绝
-policy_outages = { $count } 个停止工作
+policy_outages = 造成 { $count } 处中断
 policy_volumes_destroyed = 销毁 { $count } 个卷
 policy_deleted_later = 终结后删除 { $count } 个
 

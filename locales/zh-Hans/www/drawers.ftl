@@ -21,6 +21,7 @@ forecast_released = 这些卷失去申领，但数据会保留。
 data_loss_named = { $count }（{ $names }）
 data_loss_abbreviated = { $count }（{ $names } 及另外 { $more } 个）
 data_loss_later = { $now }，Operator 移除 finalizer 后另有 { $later } 个
+forecast_not_simulated = 未模拟：
 forecast_warnings = 警告
 forecast_warning_count = { $count } 条警告：
 

@@ -68,6 +68,13 @@ fn pods_on_a_failed_node_do_not_show_a_stall() {
 }
 
 #[test]
+fn a_new_pod_on_an_unresponsive_node_does_not_start() {
+    let dump = read(&read_data("dumps/stuck-cluster/everything.json"));
+    let forecast = forecast(&dump, "pod/shop/web-58c44d967-mrlgp");
+    assert_mentions(&forecast["warnings"], "a node whose kubelet does not respond");
+}
+
+#[test]
 fn losing_the_last_ready_pods_is_an_outage() {
     let (dump, target) = (
         case("141-last-ready-pods-go-without-a-warning"),
@@ -132,6 +139,12 @@ fn only_storage_on_the_node_itself_is_at_risk() {
     ];
     for (replacements, targets, loses_data, causes_outage) in [
         (&[csi][..], "node/w2", true, true),
+        (
+            &[("kind: PersistentVolume\n", "kind: Other\n")],
+            "node/w2",
+            true,
+            false,
+        ),
         (&zonal, "node/w2", false, false),
         (&zonal, "node/w1 node/w2", false, true),
         (&host_path, "node/w2", true, false),
@@ -265,6 +278,26 @@ fn references_in_containers_are_found_unless_optional() {
             is_outage,
             "{fields}"
         );
+    }
+}
+
+#[test]
+fn references_of_an_old_replica_set_count_while_it_has_pods() {
+    for (replicas, expected) in [
+        (0, &[][..]),
+        (1, &["pods-cannot-start Deployment store/web ConfigMap store/old"]),
+    ] {
+        let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
+        for set in objects
+            .iter_mut()
+            .filter(|object| object["metadata"]["name"] == "web-54d89748")
+        {
+            set["spec"]["replicas"] = replicas.into();
+            set["spec"]["template"]["spec"]["volumes"] = json!([{ "configMap": { "name": "old" } }]);
+        }
+        objects.push(json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "old", "namespace": "store" } }));
+        let dump = read(json!({ "kind": "List", "items": objects }).to_string().as_bytes());
+        assert_eq!(outages(&forecast(&dump, "cm/old")), expected);
     }
 }
 

@@ -83,9 +83,10 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough.
+/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough. CRDs are an
+/// exception: their schemas are too large to request for the one limit that reads a field of theirs.
 pub fn needs_body(group: &str, kind: &str) -> bool {
-    fields_read().any(|(read, _)| read == (group, kind))
+    (group, kind) != super::kinds::CRD && fields_read().any(|(read, _)| read == (group, kind))
 }
 
 /// Whether a selected reconciler is responsible for this finalizer.

@@ -68,7 +68,7 @@ pub static LIMITS: &[Limit] = &[
     ),
     limit(
         "webhook-backend",
-        "`webhooks.clientConfig.service`; a CRD's `spec.conversion.webhook`",
+        "`webhooks.clientConfig.service`; in dump files, a CRD's `spec.conversion.webhook`",
         "k8s.io/apiserver/pkg/util/webhook",
         Check::Remaining(admission::KINDS_WITH_BACKEND, admission::loses_backend),
     ),

@@ -184,11 +184,10 @@ impl<'a> Sync<'a> {
                 .and_then(|lists| lists.get(&key.namespace))
                 .into_iter()
                 .flatten();
-            gaps.listed.contains(&key.kind)
-                || keys.any(|key| {
-                    let entry = &self.cache.entries[key];
-                    entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
-                })
+            keys.any(|key| {
+                let entry = &self.cache.entries[key];
+                entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
+            })
         };
         self.gone(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
     }

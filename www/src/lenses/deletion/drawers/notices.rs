@@ -35,8 +35,8 @@ pub fn Notices(DrawerProps { on_open, .. }: &DrawerProps) -> Html {
             }
             if let Some(first) = warnings.first() {
                 <button type="button" class={classes!("forecast-warning", spoiler)} aria-haspopup="dialog" onclick={on_open.reform(|_| Some(DrawerKind::Forecast))}>
-                    if let Some((label, names)) = limits {
-                        <span class="limits"><b>{*label}</b>{" "}{names}</span>
+                    if let Some((_, names)) = limits {
+                        <span class="limits"><b>{tr!(lang, forecast_not_simulated)}</b>{" "}{names}</span>
                     }
                     <b>{tr!(lang, forecast_warning_count, count = warnings.len())}</b>{" "}{first}
                 </button>
