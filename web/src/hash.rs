@@ -6,8 +6,10 @@ use crate::sources::budget_bytes;
 use crate::value::report_to_js;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::hash::analyse::DEFAULT_MAX_COLLISION_COUNT;
+use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{safe_decode, safe_encode};
 use kubeloupe_formats::dump::Note;
+use kubeloupe_formats::forecast::with_skipped_input;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::template::{
     CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
@@ -81,7 +83,14 @@ impl HashAnswer {
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        self.provenance.annotate_text(self.report.text(lang), lang)
+        let report = with_skipped_input(
+            self.report.text(lang),
+            &self.notes,
+            &Cluster::default(),
+            lang,
+            false,
+        );
+        self.provenance.annotate_text(report, lang)
     }
 
     /// The report as a plain object.
@@ -89,9 +98,11 @@ impl HashAnswer {
         report_to_js(&self.report, &self.provenance, || Ok(self.json()))
     }
 
-    /// Appends the inferred version, if there is one, to a report.
+    /// Appends the skipped input and the inferred version to a Markdown report.
     pub fn annotate(&self, report: String, language: &str) -> String {
-        self.provenance.annotate_text(report, Lang::of_tag(language))
+        let lang = Lang::of_tag(language);
+        let report = with_skipped_input(report, &self.notes, &Cluster::default(), lang, true);
+        self.provenance.annotate_text(report, lang)
     }
 
     /// Notes about the input and the report, one per line.
@@ -109,7 +120,7 @@ impl HashAnswer {
         self.report.has_errors()
     }
 
-    /// Whether every template could be hashed, and some Kubernetes version reproduces each ReplicaSet's hash label.
+    /// Whether every template could be hashed, and some Kubernetes version reproduces each hash label that can be checked.
     #[wasm_bindgen(js_name = isExplained)]
     pub fn is_explained(&self) -> bool {
         self.report.is_explained()
@@ -129,15 +140,8 @@ pub fn compute_hashes(
     explained: bool,
 ) -> Result<HashAnswer, JsValue> {
     let lang = sources.lang;
-    let minors = minors_of(kubernetes.as_deref()).ok_or_else(|| {
-        let known = ["1.8 … 1.37", "all"];
-        invalid_option(
-            "kubernetes",
-            kubernetes.as_deref().unwrap_or_default(),
-            &known,
-            lang,
-        )
-    })?;
+    let minors = minors_of(kubernetes.as_deref())
+        .ok_or_else(|| invalid_version(kubernetes.as_deref(), &["all"], lang))?;
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());
     let question = HashOptions {
@@ -154,6 +158,13 @@ pub fn compute_hashes(
         report: HashReport::of_templates(&templates, &question, |error| describe_hash_error(error, lang)),
         notes: templates.notes().to_vec(),
     })
+}
+
+/// The error for an unsupported value of `kubernetes`. `others` are the valid values besides versions.
+fn invalid_version(given: Option<&str>, others: &[&str], lang: Lang) -> JsValue {
+    let range = format!("1.{OLDEST_MINOR} … 1.{NEWEST_MINOR}");
+    let known = [&[range.as_str()], others].concat();
+    invalid_option("kubernetes", given.unwrap_or_default(), &known, lang)
 }
 
 /// Whether the input is complete, and its version unless one was given.
@@ -190,7 +201,14 @@ impl CollisionAnswer {
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        self.provenance.annotate_text(self.report.text(lang), lang)
+        let report = with_skipped_input(
+            self.report.text(lang),
+            &self.notes,
+            &Cluster::default(),
+            lang,
+            false,
+        );
+        self.provenance.annotate_text(report, lang)
     }
 }
 
@@ -205,12 +223,7 @@ pub fn search_for_collision(
     let lang = sources.lang;
     let minors = minors_of(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
-        return Err(invalid_option(
-            "kubernetes",
-            kubernetes.as_deref().unwrap_or_default(),
-            &["1.8 … 1.37"],
-            lang,
-        ));
+        return Err(invalid_version(kubernetes.as_deref(), &[], lang));
     };
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());

@@ -1,9 +1,9 @@
 //! The full impact of a deletion: the forecast, what happens after operators remove their finalizers, and caveats.
 
-use super::caveats::{Caveat, caveats};
+use super::caveats::{Caveat, assess};
 use super::object_id::ObjectId;
 use super::operators::{abandoned, removed_operators};
-use super::{Baseline, Fate, Forecast, ForecastRun, Verdict};
+use super::{Baseline, Fate, Forecast, ForecastRun, Outage, Reason, Verdict};
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
@@ -24,6 +24,12 @@ pub struct Impact {
     pub if_finalized: Vec<Verdict>,
     /// Warnings, and assumptions about what the snapshot does not show.
     pub caveats: Vec<Caveat>,
+    /// What stops working.
+    #[doc(hidden)]
+    pub outages: Vec<Outage>,
+    /// The id of each [limit](crate::controllers::LIMITS) that affects the result, with the objects involved.
+    #[doc(hidden)]
+    pub limits: Vec<(&'static str, Vec<ObjectKey>)>,
 }
 
 impl Impact {
@@ -34,6 +40,8 @@ impl Impact {
             forecast,
             if_finalized: Vec::new(),
             caveats: Vec::new(),
+            outages: Vec::new(),
+            limits: Vec::new(),
         }
     }
 
@@ -87,6 +95,25 @@ impl Verdict {
     /// Whether this is a PersistentVolume that loses its claim and keeps its data.
     pub fn releases_volume(&self) -> bool {
         self.follows(Rule("CTL-14")) && !self.destroys_data()
+    }
+
+    /// Whether the object is [`Fate::Orphaned`], but still has one of its owners.
+    #[doc(hidden)]
+    pub fn keeps_an_owner(&self) -> bool {
+        if self.fate != Fate::Orphaned {
+            return false;
+        }
+        let references = self.object.meta.owner_references.iter();
+        let mut owners: Vec<Name> = references.map(|owner| owner.uid).collect();
+        for step in self.why.iter().filter(|step| step.of.is_none()) {
+            let is_named = |uid: &Name| step.refs.iter().any(|owner| owner.uid == *uid);
+            match step.reason {
+                Reason::ReferencesStripped => owners.retain(is_named),
+                Reason::OrphanedByOwner | Reason::RECONCILED => owners.retain(|uid| !is_named(uid)),
+                _ => {}
+            }
+        }
+        !owners.is_empty() && owners.len() < self.object.meta.owner_references.len()
     }
 
     /// Whether `rule` explains a step of the object itself, as opposed to a step of one of its owners.
@@ -163,8 +190,9 @@ impl ImpactRun {
         };
         if self.run.world().config().is_snapshot() {
             impact.caveats = removed_operators(self.run.view().start, &impact);
-            let further = caveats(self.run.resume(), &impact);
-            impact.caveats.extend(further);
+            assess(self.run.resume(), &mut impact);
+            let exemptions = super::gitops::caveats(self.run.resume(), &impact);
+            impact.caveats.extend(exemptions);
             impact.cluster = self.run.initial_cluster();
         }
         impact

@@ -45,12 +45,14 @@ issue_ids! {
     "<repeated-key>" => RepeatedKey(key),
     "<piece-too-large>" => DocumentTooLarge(limit),
     "<zip-too-large>" => ZipTooLarge(limit),
+    "<fixed-switch>" => FixedSwitch(name),
     "<duplicate-key>" => DuplicateKey(key),
     "<request-failed>" => RequestFailed(text),
     "<pages-missing>" => PagesMissing(count),
     "<list-may-be-cut-off>" => ListMayBeCutOff,
     "<archive-not-ended>" => ArchiveNotEnded,
     "<logs-not-ended>" => LogsNotEnded,
+    "<not-applied>" => NotApplied(field),
     "<watch-events>" => WatchEvents,
 }
 

@@ -46,6 +46,8 @@ pub enum Issue {
     DocumentTooLarge(u64),
     /// A zip archive exceeds this many MiB.
     ZipTooLarge(u64),
+    /// This switch follows the Kubernetes version and cannot be set.
+    FixedSwitch(String),
     /// Warning: a dump repeats this key.
     DuplicateKey(String),
     /// Warning: this error message appears among the objects.
@@ -60,6 +62,8 @@ pub enum Issue {
     LogsNotEnded,
     /// Warning: watch events were replayed.
     WatchEvents,
+    /// Warning: a scenario's action sets this field, but does not change it.
+    NotApplied(String),
 }
 
 impl Issue {
@@ -75,6 +79,7 @@ impl Issue {
                 | ArchiveNotEnded
                 | LogsNotEnded
                 | WatchEvents
+                | NotApplied(_)
         )
     }
 
@@ -83,7 +88,7 @@ impl Issue {
         use Issue::*;
         !matches!(
             self,
-            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents
+            DescribeOutput | Table | NoResources | DuplicateKey(_) | WatchEvents | NotApplied(_)
         )
     }
 
@@ -101,12 +106,14 @@ impl Issue {
             Issue::RepeatedKey(key) => tr!(lang, error_repeated_key, key = key),
             Issue::DocumentTooLarge(max) => tr!(lang, error_piece_too_large, max = max),
             Issue::ZipTooLarge(max) => tr!(lang, error_zip_too_large, max = max),
+            Issue::FixedSwitch(name) => tr!(lang, error_fixed_switch, name = name),
             Issue::DuplicateKey(key) => tr!(lang, note_duplicate_key, key = key),
             Issue::RequestFailed(message) => tr!(lang, note_request_failed, message = message),
             Issue::PagesMissing(0) => tr!(lang, note_pages_missing).to_owned(),
             Issue::PagesMissing(count) => tr!(lang, note_objects_missing, count = count),
             Issue::ArchiveNotEnded => tr!(lang, note_archive_not_ended).to_owned(),
             Issue::LogsNotEnded => tr!(lang, note_logs_not_ended).to_owned(),
+            Issue::NotApplied(field) => tr!(lang, note_not_applied, field = field),
             Issue::WatchEvents => tr!(lang, note_watch_events).to_owned(),
         }
     }

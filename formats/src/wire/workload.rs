@@ -16,6 +16,7 @@ use kubeloupe_core::object::{
     ReplicaSetSpec, ReplicaSetStatus, Strategy, StrategyKind, Time, WorkloadCondition,
 };
 use kubeloupe_core::object::{Facts, KindId, Kinds};
+use kubeloupe_core::versions::DEFAULT_MINOR;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
@@ -292,9 +293,6 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
 /// The key of an extra top-level field, not part of the API, that selects the minor version for hashing.
 pub(crate) const MINOR: &str = "minor";
 
-/// The minor version used if [`MINOR`] is absent. The template is then only validated, so any version would do.
-const NEWEST_MINOR: u32 = 37;
-
 /// Whether a workload controller reads the annotation `key`. Only those annotations are kept.
 pub fn is_workload_annotation(key: &str) -> bool {
     matches!(
@@ -323,14 +321,15 @@ pub fn workload_facts(
     facts_of(names, epoch, &group, &kind_name, object).ok().flatten()
 }
 
-/// Checks the types of the fields of a ReplicaSet, Deployment or pod.
+/// Checks the types of the fields of a pod, a Deployment, or else a ReplicaSet. A Deployment is recognized by its
+/// `kind`.
 pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
-    let kind_names: &[&str] = if is_pod { &["Pod"] } else { &["ReplicaSet"] };
-    for kind_name in kind_names {
-        let group = if is_pod { "" } else { "apps" };
-        facts_of(names, Epoch::DEFAULT, group, kind_name, object)?;
-    }
-    Ok(())
+    let (group, kind) = match object["kind"].as_str() {
+        _ if is_pod => ("", "Pod"),
+        Some(kind @ "Deployment") => ("apps", kind),
+        _ => ("apps", "ReplicaSet"),
+    };
+    facts_of(names, Epoch::DEFAULT, group, kind, object).map(drop)
 }
 
 fn facts_of(
@@ -343,7 +342,7 @@ fn facts_of(
     let minor = object[MINOR]
         .as_u64()
         .and_then(|minor| u32::try_from(minor).ok())
-        .unwrap_or(NEWEST_MINOR);
+        .unwrap_or(DEFAULT_MINOR);
     let mut reader = WorkloadReader {
         names,
         epoch,

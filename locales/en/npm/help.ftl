@@ -12,7 +12,7 @@ help_program =
 
 help_options = Options:
 help_file_input = Inputs are JSON or YAML, optionally in a gzip, tar or zip file. Use - for standard input.
-help_live_input = The cluster is read through kubectl with GET requests only. To read a dump, use kubeloupe.
+help_live_input = The cluster is read through kubectl with GET requests only. To read files, use kubeloupe.
 dump_details =
     DUMP is kubectl's JSON or YAML output, a folder, tar or zip archive of such files, or - for standard input;
     gzip is supported. Skipped files are reported. This command covers the built-in controllers; add your custom
@@ -39,6 +39,7 @@ forecast_details =
       deployment.apps/shop/web
       all,pvc -l 'app=web,tier in (cache,db)'
       -f manifest.yaml
+      -f release.yaml --helm-uninstall -n shop
 
     Without --cascade, all policies are compared. kubectl delete uses background; default is a DELETE request without a
     policy, for which the API server chooses one by kind.
@@ -46,7 +47,7 @@ forecast_details =
     Each object has one outcome:
       ✕ deleted        it is removed
       + created        a controller creates it
-      ◆ orphaned       it remains and loses an owner
+      ◆ orphaned       it remains without an owner, or loses one of its owners
       ~ changed        it is modified, for example adopted or released
       ■ stuck          it stays in Terminating
       ◐ deleting       its deletion is still in progress when the simulation ends
@@ -59,6 +60,7 @@ forecast_details =
     Exit code 1 means that a --fail-on condition is met under one of the simulated policies:
       data-loss  a volume is destroyed, or a claim's data is at risk
       stuck      an object stays in Terminating, or waits for an operator's finalizer
+      outage     a workload is left without a ready pod or refers to a deleted object, or a Job fails
 
 diagnose_summary = Finds the root causes of stuck deletions, pods on failed nodes and invalid owner references.
 diagnose_details =
@@ -102,8 +104,8 @@ hash_details =
     files, or - for standard input. API server defaults are applied to manifests.
     Objects from a cluster are hashed unchanged.
 
-    --kubernetes all shows the hashes for 1.8 to 1.37, grouped by value. For a ReplicaSet, the report lists the versions
-    and collisionCount values that reproduce its label.
+    --kubernetes all shows the hashes for every version since 1.8, grouped by value. For a ReplicaSet, the report lists
+    the versions and collisionCount values that reproduce its label.
 
     What --explain shows depends on the input:
       a dump            the fields that changed between each Deployment's consecutive ReplicaSets
@@ -116,11 +118,12 @@ hash_details =
     --encode and --decode need no file.
 
     Exit code 1 means that no version reproduces a ReplicaSet's label. Exit code 2 means that a template cannot be hashed.
+    If a Node in FILE shows that the cluster is newer than every supported version, such a label is reported as unchecked.
 
 versions_summary = Lists how controller behaviour differs between Kubernetes versions.
 versions_details =
     Without arguments, lists every version-dependent behaviour by name. To turn one on or off in any version, pass
-    --switch NAME=on|off to another command.
+    --switch NAME=on|off to another command. Those that are new since 1.38 follow only the version.
 
     With two versions, such as 1.33 1.37, lists the changes from the first to the second. Changes that affect which objects
     exist come before those that affect only requests, Events or messages.
@@ -148,7 +151,8 @@ option_delete = an object to delete; may be repeated
 option_all = select all objects of the given kinds
 option_passed_to_kubectl = passed to kubectl
 option_selector = select by label: =, ==, !=, in, notin, <, >, KEY, !KEY
-option_filename = a manifest, a folder of manifests, or -; may be repeated
+option_filename = a manifest, a folder of manifests, the output of kubectl apply --prune --dry-run, or -; may be repeated
+option_helm_uninstall = forecast helm uninstall, which keeps some objects; -f is the output of helm get manifest
 option_ignore_not_found = skip targets that do not exist
 option_namespace = the default namespace of the targets
 option_all_namespaces = look for targets in all namespaces

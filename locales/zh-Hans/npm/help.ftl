@@ -11,7 +11,7 @@ help_program =
 
 help_options = 选项：
 help_file_input = 输入为 JSON 或 YAML，可以放在 gzip、tar 或 zip 文件中。用 - 表示标准输入。
-help_live_input = 通过 kubectl 读取集群，只发送 GET 请求。要读取转储文件，请使用 kubeloupe。
+help_live_input = 通过 kubectl 读取集群，且只发送 GET 请求。要读取文件，请使用 kubeloupe。
 dump_details =
     DUMP 是 kubectl 的 JSON 或 YAML 输出、包含这类文件的目录、tar 或 zip 归档，或 -（标准输入）；支持 gzip。
     跳过的文件会在报告中列出。以下命令涵盖内置控制器所需的资源，请再加上你的定制资源：
@@ -37,6 +37,7 @@ forecast_details =
       deployment.apps/shop/web
       all,pvc -l 'app=web,tier in (cache,db)'
       -f manifest.yaml
+      -f release.yaml --helm-uninstall -n shop
 
     未指定 --cascade 时对比所有级联删除策略。kubectl delete 使用 background；default 表示不带策略的
     DELETE 请求，由 API 服务器按对象类别选择策略。
@@ -44,7 +45,7 @@ forecast_details =
     每个对象有一种结果：
       ✕ 被删除
       + 由控制器创建
-      ◆ 失去属主，成为孤立对象
+      ◆ 失去全部属主而被孤立，或失去部分属主
       ~ 被修改，例如被收养或释放
       ■ 卡在 Terminating 状态
       ◐ 模拟结束时仍在删除中
@@ -57,6 +58,7 @@ forecast_details =
     退出码 1 表示在某个模拟的策略下满足了 --fail-on 条件：
       data-loss  有卷被销毁，或 PVC 的数据可能丢失
       stuck      有对象卡在 Terminating 状态，或在等待 Operator 移除 Finalizer
+      outage     有工作负载失去全部就绪 Pod 或仍引用被删除的对象，或有 Job 失败
 
 diagnose_summary = 查找删除卡住、Pod 滞留在故障节点上以及属主引用无效的根本原因。
 diagnose_details =
@@ -98,7 +100,7 @@ hash_details =
     FILE 是清单、`kubectl get deploy,rs,ds,sts` 的 JSON 或 YAML 输出、包含这类文件的目录、tar 或 zip 归档，或 -（标准输入）。
     清单会先补上 API 服务器的默认值；来自集群的对象按原样计算哈希。
 
-    --kubernetes all 显示 1.8 到 1.37 的哈希，相同的值归为一组。对于 ReplicaSet，报告会列出能够重现其标签的
+    --kubernetes all 显示 1.8 起各版本的哈希，相同的值归为一组。对于 ReplicaSet，报告会列出能够重现其标签的
     版本和 collisionCount。
 
     --explain 显示的内容取决于输入：
@@ -112,10 +114,12 @@ hash_details =
     --encode 和 --decode 不需要文件。
 
     退出码 1 表示没有版本能重现某个 ReplicaSet 的标签。退出码 2 表示无法计算某个模板的哈希。
+    如果 FILE 中的节点表明集群比所有受支持的版本都新，这样的标签会报告为未检查。
 
 versions_summary = 列出各 Kubernetes 版本之间控制器行为的差异。
 versions_details =
     不带参数时，按名称列出所有随版本变化的行为。向其他命令传入 --switch NAME=on|off，可以在任意版本中开关某个行为。
+    1.38 起新增的行为只由版本决定。
 
     指定两个版本（如 1.33 1.37）时，列出从前者到后者的变化。影响对象存留的变化排在前面，
     只影响请求、事件或消息的变化排在后面。
@@ -143,7 +147,8 @@ option_delete = 要删除的对象；可重复指定
 option_all = 选择指定种类的所有对象
 option_passed_to_kubectl = 传递给 kubectl
 option_selector = 按标签选择：=、==、!=、in、notin、<、>、KEY、!KEY
-option_filename = 清单、清单目录或 -；可重复指定
+option_filename = 清单、清单目录、kubectl apply --prune --dry-run 的输出或 -；可重复指定
+option_helm_uninstall = 预测 helm uninstall（它会保留部分对象）；-f 为 helm get manifest 的输出
 option_ignore_not_found = 跳过不存在的目标
 option_namespace = 删除目标的默认命名空间
 option_all_namespaces = 在所有命名空间中查找目标

@@ -6,6 +6,12 @@ run_quiescent = { $time } 后达到稳定状态，共 { $steps } 步
 run_stopped = 模拟在 { $time } 停止，共 { $steps } 步
 run_checks = { $total } 项检查中有 { $passed } 项通过
 run_mismatch = { $ref }：预期为 { $expected }，实际为 { $actual }
+run_keeps_an_owner = 失去部分属主
+run_zone_stopped = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为 0，因此没有 NoExecute 污点的节点上的 Pod 不会被驱逐。
+run_zone_rate = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为每秒 { $rate } 个节点。
+run_evicted = { $ref } 在 { $time } 被驱逐。
+run_peak = Pod 数量在 { $time } 达到峰值 { $count }。其中包括终止中的 Pod，它们不计入 Deployment 的 maxSurge。
+run_more = 其余 { $count } 项见 JSON 输出。
 run_outcome = { $fate ->
         [deleted] 被删除
         [orphaned] 被孤立
@@ -30,7 +36,8 @@ run_notes_heading = 说明
 hash_heading = 模板哈希
 hash_columns = 对象 | Kubernetes | 哈希 | ReplicaSet
 hash_label_matches = 标签 { $label } 与 { $versions } 计算出的哈希一致。
-hash_label_unexplained = collisionCount 不超过 { $max } 时，没有 Kubernetes 版本会由此模板生成标签 { $label }。
+hash_label_unexplained = collisionCount 不超过 { $max } 时，没有受支持的 Kubernetes 版本会由此模板生成标签 { $label }。更新版本集群的标签无法检查。
+hash_label_newer_cluster = 无法检查标签 { $label }，因为集群运行的是 Kubernetes { $version }，比所有受支持的版本都新。
 hash_version_with_count = Kubernetes { $version }（collisionCount 为 { $count }）
 hash_comparison = { $first } 与 { $second } 对比
 hash_comparison_columns = 字段 | 第一个模板 | 第二个模板

@@ -2,7 +2,9 @@
 
 mod parsing;
 mod rate_limit;
+mod reporting;
 mod running;
+mod writes;
 
 use crate::support::data_path;
 use kubeloupe_formats::LoadError;

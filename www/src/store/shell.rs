@@ -6,7 +6,7 @@ use crate::browser::{
 };
 use crate::host::Host;
 use crate::state::{Busy, Lens, Sheet, Theme, is_site_route};
-use kubeloupe_core::versions::COMPARED_MINORS;
+use kubeloupe_core::versions::{COMPARED_MINORS, DEFAULT_MINOR};
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 use std::cell::{Cell, RefCell};
@@ -199,12 +199,12 @@ impl ShellStore {
         self.progress.set(progress);
     }
 
-    /// The version that the user last chose on the page, otherwise the newest.
+    /// The version that the user last chose on the page, otherwise the default.
     pub(super) fn preferred_minor(&self) -> u32 {
         stored_setting(VERSION_KEY)
             .and_then(|text| text.strip_prefix("1.")?.parse().ok())
             .filter(|minor| self.host.is_page() && COMPARED_MINORS.contains(minor))
-            .unwrap_or(*COMPARED_MINORS.end())
+            .unwrap_or(DEFAULT_MINOR)
     }
 
     pub(super) fn set_preferred_minor(&self, minor: u32) {

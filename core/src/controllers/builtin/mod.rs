@@ -2,17 +2,23 @@
 //! relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;
+mod attachments;
 mod binder;
 mod daemon_set;
 mod endpoints;
 mod evidence;
-mod job;
+pub(crate) mod job;
+mod job_cleanup;
+mod job_policy;
+mod matching;
 mod namespace_defaults;
 pub(crate) mod operators;
-pub(super) mod placement;
+pub(crate) mod placement;
 mod pod_gc;
-mod pods;
+pub(crate) mod pods;
+pub(crate) mod references;
 mod replication_controller;
+pub(crate) mod startup;
 pub(crate) mod stateful_set;
 pub(crate) mod volumes;
 
@@ -36,6 +42,9 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
     namespace_defaults::ROOT_CA_PUBLISHER,
     api_services::CRD_REGISTRATION,
     api_services::AVAILABILITY,
+    attachments::ATTACH_DETACH,
+    job_cleanup::TTL_AFTER_FINISHED,
+    job_cleanup::CRON_JOBS,
 ];
 
 /// All reconcilers, including the one for operators, which cannot be selected by name.
@@ -58,7 +67,10 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     let reads = declarations()
         .flat_map(|one| one.reads)
         .chain(pods::READS)
-        .chain(evidence::READS);
+        .chain(evidence::READS)
+        .chain(references::READS)
+        .chain(startup::READS)
+        .chain(super::limits::READS);
     reads.flat_map(|(kind, paths)| paths.iter().map(|path| (*kind, *path)))
 }
 
@@ -67,12 +79,14 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
     declarations()
         .flat_map(|one| one.annotations)
         .chain(pods::ANNOTATIONS)
+        .chain(&[super::limits::AUTO_UPDATE])
         .copied()
 }
 
-/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough.
+/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough. CRDs are an
+/// exception: their schemas are too large to request for the one limit that reads a field of theirs.
 pub fn needs_body(group: &str, kind: &str) -> bool {
-    fields_read().any(|(read, _)| read == (group, kind))
+    (group, kind) != super::kinds::CRD && fields_read().any(|(read, _)| read == (group, kind))
 }
 
 /// Whether a selected reconciler is responsible for this finalizer.

@@ -1,5 +1,6 @@
-use super::cache::{Cache, Gaps};
-use super::kinds::{GroupKind, NAMESPACE};
+use super::Reconciler;
+use super::cache::{Cache, Gaps, Task};
+use super::kinds::{GroupKind, NAMESPACE, POD};
 use crate::model::{Cluster, Create, DeleteOptions, Patch, Request, Rule, Target, Verb};
 use crate::object::{Facts, KindId, List, Name, Object, ObjectKey, ObjectMeta, Time};
 use crate::workloads::controller_of;
@@ -18,11 +19,14 @@ pub(crate) struct Sync<'a> {
     pub(crate) gaps: Option<&'a Gaps>,
     /// Uids of the objects that operators do not finalize.
     pub(crate) abandoned: &'a Set<Name>,
+    /// The objects that name each Argo CD Application in their tracking id. It is built on first use.
+    pub(crate) tracked: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
     /// The parsed form of each interned JSON string that was read.
     pub(super) parsed: &'a mut Map<Name, Arc<Value>>,
+    pub(super) running: &'a [(&'static Reconciler, Name)],
     /// The index of the reconciler among the running ones.
     pub(super) reconciler: usize,
 }
@@ -55,6 +59,25 @@ pub(crate) fn items(value: &Value) -> &[Value] {
 /// The content of a JSON string, or an empty string for any other value.
 pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
+}
+
+/// The values at a dotted path, which passes through arrays.
+pub(crate) fn select<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
+    let mut found = alloc::vec![value];
+    for key in path.split_terminator('.') {
+        for parent in core::mem::take(&mut found) {
+            let elements = parent
+                .as_array()
+                .map_or(core::slice::from_ref(parent), Vec::as_slice);
+            found.extend(
+                elements
+                    .iter()
+                    .filter_map(|element| element.get(key))
+                    .filter(|value| !value.is_null()),
+            );
+        }
+    }
+    found
 }
 
 /// Methods that read the cache.
@@ -153,6 +176,22 @@ impl<'a> Sync<'a> {
         }
     }
 
+    /// Whether the object was deleted, or a snapshot lacks it although it has its kind in that namespace.
+    pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
+        let is_covered = |gaps: &Gaps| {
+            let lists = self.cache.lists.get(&key.kind);
+            let mut keys = lists
+                .and_then(|lists| lists.get(&key.namespace))
+                .into_iter()
+                .flatten();
+            keys.any(|key| {
+                let entry = &self.cache.entries[key];
+                entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
+            })
+        };
+        self.gone(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
+    }
+
     /// Whether the object comes from a snapshot, so that the real controllers have already synced it.
     pub(crate) fn is_from_snapshot(&self, object: &Object) -> bool {
         self.gaps.is_some()
@@ -216,17 +255,34 @@ impl<'a> Sync<'a> {
 
     /// The existing objects that this reconciler maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.indexed(key, false)
+        self.indexed((self.reconciler, key), false)
     }
 
     /// Like [`Sync::related`], including deleted objects.
     pub(crate) fn related_ever(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.indexed(key, false).chain(self.indexed(key, true))
+        self.related(key)
+            .chain(self.indexed((self.reconciler, key), true))
     }
 
-    fn indexed(&self, key: ObjectKey, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
+    /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
+    /// run, these are all pods in the key's namespace.
+    pub(crate) fn pods_related_by(
+        &self,
+        reconciler: &str,
+        key: ObjectKey,
+    ) -> Box<dyn Iterator<Item = &'a Object> + 'a> {
+        match self.running.iter().position(|(one, _)| one.name == reconciler) {
+            Some(position) => Box::new(
+                self.indexed((position, key), false)
+                    .filter(|one| matches!(one.facts, Facts::Pod(_))),
+            ),
+            None => Box::new(self.list(POD, Some(key.namespace))),
+        }
+    }
+
+    fn indexed(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        let keys = cache.related[usize::from(deleted)].get(&(self.reconciler, key));
+        let keys = cache.related[usize::from(deleted)].get(&task);
         keys.into_iter()
             .flat_map(Set::iter)
             .map(|key| &*cache.entries[key].object)
@@ -245,6 +301,21 @@ impl<'a> Sync<'a> {
             .map(|entry| entry.fields)
             .or_else(|| names.fields_name(object.meta.uid))
             .unwrap_or_default();
+        self.parse(json)
+    }
+
+    /// The [`Sync::fields`] that the object had when it was loaded.
+    pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
+        self.parse(
+            self.cluster
+                .names
+                .fields_name(object.meta.uid)
+                .unwrap_or_default(),
+        )
+    }
+
+    fn parse(&mut self, json: Name) -> Arc<Value> {
+        let names = &self.cluster.names;
         let parse = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
         self.parsed.entry(json).or_insert_with(parse).clone()
     }
@@ -343,6 +414,22 @@ impl Sync<'_> {
 
     pub(crate) fn patch(&mut self, rule: Rule, object: &Object, patch: Patch) {
         self.request(rule, object.key(), Verb::Patch(Box::new(patch)), None);
+    }
+
+    /// Adds the finalizer, if it is missing.
+    pub(crate) fn add_finalizer(&mut self, rule: Rule, object: &Object, finalizer: &str) {
+        if !self.has_finalizer(object, finalizer) {
+            let added = [self.name(finalizer)];
+            let finalizers = Some(object.meta.finalizers.iter().copied().chain(added).collect());
+            self.patch(
+                rule,
+                object,
+                Patch {
+                    finalizers,
+                    ..Patch::default()
+                },
+            );
+        }
     }
 
     /// Removes the finalizers that match, if there are any.

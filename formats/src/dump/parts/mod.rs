@@ -176,12 +176,19 @@ impl Parts {
         self.read_other(key, map)
     }
 
-    fn keeps_whole(&self, context: &Context<'_>) -> bool {
+    pub(super) fn keeps_whole(&self, context: &Context<'_>) -> bool {
         context.workloads
             && matches!(
                 self.class,
                 KindClass::Workload | KindClass::Revisioned | KindClass::Pod
             )
+    }
+
+    /// Keeps the allow-listed part of a top-level field that is already parsed.
+    pub(super) fn capture(&mut self, key: &str, value: &Value) {
+        let json = self.allowed(key).map(|filter| filter.apply(value));
+        self.captured
+            .push(key, json.filter(|json| json != "{}" && json != "null"));
     }
 
     /// Stores the next value as JSON. For a pod, this also extracts the node, grace period and phase.
@@ -192,12 +199,7 @@ impl Parts {
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         let value = map.tree()?;
-        self.captured.push(
-            key,
-            self.allowed(key)
-                .map(|filter| filter.apply(&value))
-                .filter(|json| json != "{}" && json != "null"),
-        );
+        self.capture(key, &value);
         if self.class == KindClass::Pod {
             let mut name = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
             if key == "spec" {
@@ -335,6 +337,7 @@ impl Fields for Section<'_> {
         };
         let json = self.parts.section.read(key, filter, map)?;
         if !(matches!(key, "phase" | "taints" | "unschedulable" | "renewTime")
+            || key == "nodeName" && class.may_be(KindClass::Pod)
             || key == "tolerations" && context.keep_nodes
             || key == "template" && class.may_be(KindClass::Template))
         {

@@ -2,6 +2,7 @@
 
 mod action;
 mod fault;
+mod unapplied;
 
 use self::fault::KnownNodes;
 use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, plural_of};
@@ -41,6 +42,7 @@ pub(super) fn resolve(
     })?;
     config.minor = minor;
     config.overrides.replace_switches(overrides);
+    config.set_random_taint_order(file.schedule == Some(Schedule::Random));
     let nodes = config.nodes.is_on();
     for draft in &mut file.collector.drafts {
         if config.is_snapshot() {

@@ -1,4 +1,3 @@
-import { TargetError } from "../errors.js";
 import type { Cascade } from "../types.js";
 import { invalidChoice } from "./arguments.js";
 import type { Command } from "./command.js";
@@ -8,6 +7,13 @@ import { OUTPUT_OPTIONS, outputFormat, printReport } from "./output.js";
 import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 import { readManifests, splitTargets } from "./targets.js";
+
+/** The values of `--fail-on`, and the methods of a forecast that test them. */
+const CONDITIONS = new Map<string, "losesData" | "leavesStuck" | "causesOutage">([
+  ["data-loss", "losesData"],
+  ["stuck", "leavesStuck"],
+  ["outage", "causesOutage"],
+]);
 
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({
@@ -20,11 +26,12 @@ export const forecast = (source: SnapshotSource): Command => ({
     selector: { value: "SELECTOR", short: "l", help: tr("option_selector") },
     all: { help: tr("option_all") },
     filename: { value: "FILE", short: "f", help: tr("option_filename") },
+    "helm-uninstall": { help: tr("option_helm_uninstall") },
     "ignore-not-found": { help: tr("option_ignore_not_found") },
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
     "all-namespaces": { short: "A", help: tr("option_all_namespaces") },
     cascade: { value: "NAME", choices: ["background", "foreground", "orphan", "default"], help: tr("option_cascade") },
-    "fail-on": { value: "data-loss,stuck", help: tr("option_fail_on") },
+    "fail-on": { value: "data-loss,stuck,outage", help: tr("option_fail_on") },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
     ...source.options,
@@ -41,11 +48,18 @@ export const forecast = (source: SnapshotSource): Command => ({
     if (given.has("all") && given.has("selector")) {
       throw new Failure(tr("cli_all_with_selector"), tr("cli_remove_all_or_selector"));
     }
-    const conditions = given.items("fail-on");
-    const unknown = conditions.find((name) => name !== "data-loss" && name !== "stuck");
-    if (unknown !== undefined) {
-      throw invalidChoice("--fail-on", unknown, ["data-loss", "stuck"]);
+    const helmUninstall = given.has("helm-uninstall");
+    if (helmUninstall && (targets.length > 0 || given.has("all") || given.has("selector"))) {
+      throw new Failure(tr("cli_uninstall_with_targets"), tr("cli_pass_helm_manifest"));
     }
+    const conditions = given.items("fail-on");
+    const checks = conditions.map((condition) => {
+      const method = CONDITIONS.get(condition);
+      if (method === undefined) {
+        throw invalidChoice("--fail-on", condition, [...CONDITIONS.keys()]);
+      }
+      return { condition, method };
+    });
     const format = outputFormat(given);
     const manifests = files.length === 0 ? undefined : await readManifests(files);
     const { dump, namespace } = await source.open(dumps, given, terminal);
@@ -53,6 +67,7 @@ export const forecast = (source: SnapshotSource): Command => ({
       delete: targets,
       selector: given.has("all") ? "" : given.value("selector"),
       manifests,
+      helmUninstall,
       ignoreNotFound: given.has("ignore-not-found"),
       namespace: given.has("all-namespaces") ? undefined : namespace,
       cascade: given.value("cascade") as Cascade | undefined,
@@ -60,16 +75,10 @@ export const forecast = (source: SnapshotSource): Command => ({
     const { report, met } = await followed(terminal, (call) =>
       dump.withForecast({ ...question, ...call }, (handle) => ({
         report: format === "json" ? handle.jsonInPieces(terminal.jsonPiece) : handle[format](lang),
-        met: conditions.filter((name) => (name === "stuck" ? handle.leavesStuck() : handle.losesData())),
+        met: checks.filter(({ method }) => handle[method]()),
       })),
-    ).catch((error: unknown) => {
-      // The target may be missing because its resource could not be listed.
-      if (error instanceof TargetError && !source.takesFiles && dump.remarks.length > 0) {
-        terminal.remark(dump.remarks);
-      }
-      throw error;
-    });
-    const failures = met.map((condition) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
+    );
+    const failures = met.map(({ condition }) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
     printReport(terminal, format, report, [...dump.remarks, ...failures]);
     return met.length > 0 ? 1 : 0;
   },
