@@ -87,7 +87,7 @@ lesson:
         en: The Pod is gone. The Service and the claim never had an owner, so they stay. But the deletion was a mistake! Restore the Deployment from a backup.
         zh: Pod 消失了。Service 和 PVC 从来就没有属主，所以保留了下来。可是这次是误删！请从备份中恢复 Deployment。
       options:
-        - label: { en: Restore the Deployment, zh: 恢复 Deployment }
+        - label: { en: Restore it, zh: 恢复它 }
           command: kubectl create -f backup/deployment.yaml
           after: 1s
           actions:

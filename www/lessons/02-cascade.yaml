@@ -111,7 +111,8 @@ lesson:
       say:
         en: With background and with foreground deletion, the Pod starts to stop within a second. Neither policy stops it faster.
         zh: 无论后台还是前台删除，Pod 都在一秒内开始停止。哪种策略都不会让它停得更快。
-    - in: foreground
+    - at: 1s
+      in: foreground
       say:
         en: "But the foreground owners are still there. Each waits for the thick arrow below it, a reference with `blockOwnerDeletion: true`."
         zh: "但前台删除的属主都还在。它们各自等待下方的粗箭头，也就是带有 `blockOwnerDeletion: true` 的引用。"

@@ -88,13 +88,13 @@ lesson:
         en: It adopts `web-a` and deletes the newer Pod. A stray Pod with the wrong label can push out a real one in this way.
         zh: 它收养了 `web-a`，并删除了较新的那个 Pod。一个误打了标签的 Pod 就可能这样挤掉正常的 Pod。
       options:
-        - label: { en: Wait for the Pod to stop, zh: 等待 Pod 停止 }
+        - label: { en: Wait 30 seconds, zh: 等待 30 秒 }
     - at: removed Pod *
       say:
         en: Labels alone would be ambiguous if two selectors overlapped. Create a second ReplicaSet with the same selector.
         zh: 如果两个选择算符有重叠，光靠标签就分不清归属了。请再创建一个选择算符相同的 ReplicaSet。
       options:
-        - label: { en: "Create ReplicaSet `copy`", zh: "创建 ReplicaSet `copy`" }
+        - label: { en: "Create `copy`", zh: "创建 `copy`" }
           command: kubectl create -f copy.yaml
           after: 1s
           actions:

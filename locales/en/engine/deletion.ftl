@@ -23,6 +23,7 @@ deletion_warning =
         [unconfirmed] stop not confirmed
         [watch] watch is broken
         [stale] still in the graph
+        [event] warning Event
        *[reference] OwnerRefInvalidNamespace
     }
 

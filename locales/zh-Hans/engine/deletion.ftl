@@ -23,6 +23,7 @@ deletion_warning =
         [unconfirmed] 未确认已停止
         [watch] 监视已中断
         [stale] 仍在图中
+        [event] 警告事件
        *[reference] OwnerRefInvalidNamespace
     }
 

@@ -261,7 +261,10 @@ impl Scene<'_> {
                     );
                 }
                 Row::Warning(warning) => {
-                    let text = tr!(self.lang, deletion_warning, warning = *warning);
+                    let mut text = tr!(self.lang, deletion_warning, warning = *warning);
+                    if *warning == "reference" && text_width(&text, font) > rect.width {
+                        text = tr!(self.lang, deletion_warning, warning = "event");
+                    }
                     draw_badge(
                         pen,
                         rect,

@@ -37,22 +37,29 @@ impl Scene<'_> {
                 request.verb.to_owned()
             };
             let name = self.sender_name(request);
-            let sender = if is_from_worker || !pills.is_empty() {
-                ""
-            } else {
-                &name
+            let (verb_width, height) = ((text_width(&verb, font) + 16.0).ceil(), font + 8.0);
+            let target = self.layout.graph.places[request.target].rect;
+            let place = |width: f64| {
+                let centre = target.centre();
+                let on_target =
+                    self.within_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
+                (
+                    on_target,
+                    self.free_spot(request.target, on_target, boxes, &pills),
+                )
             };
-            let verb_width = (text_width(&verb, font) + 16.0).ceil();
-            let sender_width = if sender.is_empty() {
-                0.0
+            let name_width = (text_width(&name, font) + 14.0).ceil();
+            // Above its object, a pill with a name would cover the edges and their labels.
+            let is_above = place(name_width + verb_width)
+                .1
+                .is_some_and(|spot| spot.y < target.y);
+            let (sender, sender_width) = if is_from_worker || is_above || !pills.is_empty() {
+                ("", 0.0)
             } else {
-                (text_width(sender, font) + 14.0).ceil()
+                (name.as_str(), name_width)
             };
-            let (width, height) = (sender_width + verb_width, font + 8.0);
-
-            let centre = self.layout.graph.places[request.target].rect.centre();
-            let on_target = self.within_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
-            let spot = self.free_spot(request.target, on_target, boxes, &pills);
+            let width = sender_width + verb_width;
+            let (on_target, spot) = place(width);
             let Some(rect) = spot.or(in_flight.then_some(on_target)) else {
                 continue;
             };
