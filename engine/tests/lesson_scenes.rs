@@ -160,6 +160,26 @@ fn a_question_before_a_choice_is_about_its_main_option() {
 }
 
 #[test]
+fn the_layout_does_not_change_when_the_main_line_acts() {
+    let section = "  steps:
+    - say: a
+      options: [{ label: b, actions: [{ create: { apiVersion: v1, kind: Secret, metadata: { name: new, namespace: shop } } }] }]
+    - { at: end, say: c }";
+    let file = compile(&job_lesson(section), "en");
+    let places = |frame: usize| {
+        let groups = items(&file["wide"]["frames"][frame])
+            .map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
+        Vec::from_iter(
+            groups
+                .filter(|group| group["subject"].is_string())
+                .map(|group| (&group["x"], &group["y"])),
+        )
+    };
+    assert_eq!((places(0).len(), places(1).len()), (3, 4));
+    assert!(places(0).iter().all(|place| places(1).contains(place)));
+}
+
+#[test]
 fn the_operator_figure_starts_after_set_up() {
     let text = guide("kind: Database");
     assert!(text.lines().count() <= 35);
@@ -329,6 +349,8 @@ fn invalid_choices_are_reported_with_line_and_field() {
         job_lesson("  steps: [{ at: deleted Job shop/report, say: a }]"),
         guide("$schema").replace("at: removed Pod shop/report-a", "at: removed Pod shop/reprot-a"),
         job_lesson("  lang: German"),
+        job_lesson("  title: Note: this"),
+        "kubeloupe:\u{a0}v1\nlesson: {}".to_owned(),
     ];
     let errors = texts.map(|text| Script::read(source(&text), None).err().unwrap().to_string());
     expect![[r#"

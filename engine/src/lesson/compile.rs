@@ -94,9 +94,8 @@ impl Script {
         let sheet = |width: Width| {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
             for picture in self.main_line().map(Scene::picture) {
-                let drawing = picture
-                    .story
-                    .draw_moment(picture.to, width.into(), language.labels);
+                let (story, [_, to]) = picture.painting();
+                let drawing = story.draw_moment(to, width.into(), language.labels);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
             }
@@ -171,7 +170,7 @@ impl Script {
             let clips = scene.pictures.iter().map(|picture| {
                 match animated && index > 0 {
                     true => picture.animate(&mut clip, viewport, lang),
-                    false => picture.story.show_moment(&mut clip, picture.to, viewport, lang),
+                    false => picture.show(&mut clip, viewport, lang),
                 }
                 clip.take_beats()
             });

@@ -21,6 +21,10 @@ pub(super) struct Cursor {
     pub to: Moment,
     /// Whether the screen shows something other than `from`, so that the motion has to show it first.
     pub rewinds: bool,
+    /// A later run with the same past, which draws the picture so that its layout does not change at a choice.
+    pub painted_by: Option<Rc<Story>>,
+    /// How often an option has started the run again.
+    pub restarts: usize,
 }
 
 impl Cursor {
@@ -31,6 +35,8 @@ impl Cursor {
             from: Moment::default(),
             to: Moment::default(),
             rewinds: false,
+            painted_by: None,
+            restarts: 0,
         })
     }
 
@@ -97,6 +103,7 @@ impl Cursor {
             return Err(LessonError::new(field, |lang| failure(&command, &outcome, lang)));
         }
         let mut cursor = Cursor::start(draft).map_err(|error| error.within(&action.field))?;
+        cursor.restarts = self.restarts + usize::from(!action.set.is_empty());
         if action.set.is_empty() {
             let moment = self.lasting(self.to);
             cursor.to = match moment.time {
@@ -111,13 +118,43 @@ impl Cursor {
         Ok(cursor)
     }
 
+    /// Lets the run of a later cursor draw this one, if it has the same past. Returns whether it does.
+    pub(super) fn paint_like(&mut self, later: &Cursor) -> bool {
+        let index = self.lasting(self.to).event;
+        let event = |story: &Story| {
+            story
+                .events()
+                .get(index)
+                .map(|event| (event.position, event.name))
+        };
+        let agrees = self.restarts == later.restarts && event(&self.story) == event(&later.story);
+        if agrees && !Rc::ptr_eq(&self.story, &later.story) {
+            self.painted_by = Some(later.story.clone());
+        }
+        agrees
+    }
+
+    /// The story that draws the picture, and the ends of the motion in it.
+    pub(super) fn painting(&self) -> (&Story, [Moment; 2]) {
+        match &self.painted_by {
+            Some(story) => (story, [self.from, self.to].map(|moment| self.lasting(moment))),
+            None => (&self.story, [self.from, self.to]),
+        }
+    }
+
+    /// Appends the picture as one beat.
+    pub(super) fn show(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
+        let (story, [_, to]) = self.painting();
+        story.show_moment(clip, to, viewport, lang);
+    }
+
     /// Appends the motion to the picture.
     pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
-        if self.rewinds && self.from != self.to {
-            self.story.show_moment(clip, self.from, viewport, lang);
+        let (story, [from, to]) = self.painting();
+        if self.rewinds && from != to {
+            story.show_moment(clip, from, viewport, lang);
         }
-        self.story
-            .animate_moments(clip, [self.from, self.to], viewport, lang);
+        story.animate_moments(clip, [from, to], viewport, lang);
     }
 
     /// A moment in a form that stays valid if the run continues, which moves its `end` event.

@@ -52,9 +52,7 @@ impl Exercise {
         self.layout = layout.unwrap_or(self.layout);
         let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
         let viewport = self.layout.divide(1).0;
-        cursor
-            .story
-            .show_moment(&mut clip, cursor.to, viewport, self.language.labels);
+        cursor.show(&mut clip, viewport, self.language.labels);
         self.turn(clip, false, None)
     }
 

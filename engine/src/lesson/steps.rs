@@ -8,7 +8,7 @@ use super::goal::{Goal, read_expectations};
 use super::pattern::{Mark, Pattern};
 use super::{LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::Expectation;
 use std::rc::Rc;
 
@@ -132,7 +132,7 @@ impl Resolver<'_> {
     /// Returns the scenes at which the steps end.
     fn steps(&mut self, field: &str, specs: &[StepSpec], mut line: Line) -> Result<Vec<usize>, LessonError> {
         check_length(field, specs.len(), 1..=MAX_STEPS)?;
-        let mut exits = Vec::new();
+        let (mut exits, mut scenes) = (Vec::new(), Vec::new());
         for (index, spec) in specs.iter().enumerate() {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
             let text = (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of(&field, "say, ask"))?;
@@ -155,6 +155,7 @@ impl Resolver<'_> {
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
             ) = (variant, prediction);
+            scenes.push(scene);
             exits = match &spec.options {
                 Some(_) if spec.ask.is_some() => {
                     return Err(requires(
@@ -168,6 +169,17 @@ impl Resolver<'_> {
                 }
                 None => vec![scene],
             };
+        }
+        for &scene in scenes.iter().rev() {
+            for (picture, later) in self.result.scenes[scene]
+                .pictures
+                .iter_mut()
+                .zip(&mut line.cursors)
+            {
+                if !picture.paint_like(later) {
+                    later.clone_from(picture);
+                }
+            }
         }
         Ok(exits)
     }
@@ -401,5 +413,9 @@ fn catch_up(cursor: &mut Cursor, now: Time) {
     let passed = cursor.story.events().iter().rposition(|event| event.time < now);
     if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
         cursor.to = Moment::of_event(passed);
+    }
+    // Countdowns and Leases must not stand still while another variant's clock runs.
+    if cursor.to != cursor.story.last_moment() && now - cursor.event().time > Duration::from_secs(1) {
+        cursor.to = cursor.story.moment_at(Time(now.0 - 1));
     }
 }

@@ -32,6 +32,8 @@ pub struct Scene {
     pub(crate) events: Vec<PodEvent>,
     /// How many of the next events will be dropped, whatever their type.
     pub(crate) drops: u32,
+    /// The namespace of the ReplicaSets and Pods.
+    pub(crate) namespace: String,
     pub(crate) counters: Counters,
     pub(crate) sync: Option<SyncSummary>,
     pub(crate) requests: Requests,
@@ -128,6 +130,9 @@ impl Scene {
             quota: view.quota,
             ..Scene::default()
         };
+        if let Some(set) = recording.focused(world) {
+            scene.namespace = world.cluster().names.text(set.meta.namespace).to_owned();
+        }
         let handled = recording
             .effects
             .iter()

@@ -51,6 +51,9 @@ fn problem(problem: &Problem, lang: Lang) -> String {
 
 fn basic_problem(problem: &Problem, lang: Lang) -> String {
     match problem {
+        Problem::Syntax(detail) if detail.starts_with("mapping values are not allowed") => {
+            tr!(lang, error_syntax_colon, detail = detail)
+        }
         Problem::Syntax(detail) => tr!(lang, error_syntax, detail = detail),
         Problem::Truncated => tr!(lang, error_truncated).to_owned(),
         Problem::WrongType { expected, found } => {

@@ -78,7 +78,11 @@ pub(super) fn read(
         ..Place::default()
     };
     if !file.has_format_version {
-        let problem = Problem::MissingField("kubeloupe");
+        let pasted = "kubeloupe:\u{a0}".as_bytes();
+        let problem = match source.bytes.windows(pasted.len()).any(|text| text == pasted) {
+            true => Problem::Syntax("a no-break space follows `kubeloupe:`".to_owned()),
+            false => Problem::MissingField("kubeloupe"),
+        };
         return Err(LoadError::of_document(place, problem));
     }
     file.choice = file.choice.then(version);

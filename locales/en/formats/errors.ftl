@@ -7,6 +7,7 @@ error_place_line_column = line { $line }, column { $column }
 ## Problems
 
 error_syntax = syntax error: { $detail }. Fix the syntax, or export the file again.
+error_syntax_colon = syntax error: { $detail }. Check the indentation, and put quotes around text that contains a colon.
 error_truncated = unexpected end of input. The file may be truncated; export it again.
 error_wrong_type = expected { $expected }, found { $found }.
 error_unquoted = expected { $expected }, found { $found }. Put the value in quotes.

@@ -21,7 +21,7 @@ ex_preset_title = { $slug ->
     }
 ex_preset_summary = { $slug ->
     [behind] The cache sees 3 new Pods 5 seconds late. Expectations count them, so the next sync does not create them again.
-    [lost-add] The watch event for one new Pod is lost. After expectations expire in 5 minutes, the next sync creates an extra Pod. A relist corrects the cache.
+    [lost-add] The watch event for one new Pod is lost. Any later update of that Pod would repair the cache, but here none follows. After expectations expire in 5 minutes, the next sync creates an extra Pod. A relist corrects the cache.
     [expiry] Watch events take 6 minutes, but expectations expire after 5. The next sync then creates the Pods again. Expiry itself does not trigger a sync.
     [quota] The ReplicaSet needs 100 Pods, but for 20 seconds a quota allows only 10. Pods are created in batches that double in size until a request fails.
     [scale-down] The ReplicaSet scales from 6 to 3. Each deletion causes two watch events, so the controller tracks Pods by name to count it only once.

@@ -3,6 +3,7 @@ error_place_line = 第 { $line } 行
 error_place_line_column = 第 { $line } 行第 { $column } 列
 
 error_syntax = 语法错误：{ $detail }。请修正语法，或重新导出文件。
+error_syntax_colon = 语法错误：{ $detail }。请检查缩进，并为含有冒号的文本加上引号。
 error_truncated = 输入意外结束。文件可能被截断，请重新导出。
 error_wrong_type = 应为{ $expected }，实际为{ $found }。
 error_unquoted = 应为{ $expected }，实际为{ $found }。请为该值加上引号。

@@ -147,3 +147,7 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     await assert.rejects(render(fenced("")), /page.md:\d+: /);
   });
 }
+
+test("remark writes a figure back as its block", async () => {
+  assert.equal(String(await remark().use(remarkPlugin).process(fenced(OWNER, "step=1"))), fenced(OWNER, "step=1"));
+});

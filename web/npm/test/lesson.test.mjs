@@ -3,24 +3,28 @@ import { readdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import Ajv from "ajv";
+import { figure } from "kubeloupe/figure";
 import { parse } from "yaml";
 import { kubeloupe } from "./helpers/cli.mjs";
 
 const root = new URL("../../../", import.meta.url);
 const read = (path) => readFile(new URL(path, root), "utf8");
-const [, example] = /```yaml\n(.*?)```/s.exec(await read("docs/lessons.md"));
+const blocks = [...(await read("docs/lessons.md")).matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block);
+const [example] = blocks;
+const operator = blocks.find((block) => block.includes("kind: Database"));
 const run = (input, ...flags) => kubeloupe(["run", "-", ...flags], { input });
 
 test("the schema accepts every lesson and rejects mistakes", async () => {
   const validate = new Ajv().compile(createRequire(import.meta.url)("kubeloupe/lesson.schema.json"));
   assert.ok(validate(parse(example)), JSON.stringify(validate.errors));
+  assert.ok(validate(parse(operator)), JSON.stringify(validate.errors));
   for (const name of await readdir(new URL("www/lessons", root))) {
     assert.ok(validate(parse(await read(`www/lessons/${name}`))), `${name}: ${JSON.stringify(validate.errors)}`);
   }
   for (const [from, to] of [
     ["hint:", "tip:"],
     ["why:", "# why:"],
-    ["zh:", "fr:"],
+    ["zh:", "french:"],
     ["all: removed", "all: vanished"],
     ["keeps:", "never: removed, keeps:"],
     ["actions:", "files: [dump.json]\nactions:"],
@@ -53,4 +57,29 @@ test("a missing event gives exit code 2, and --events still lists the events", a
   const listed = await run(broken, "--events");
   assert.equal(listed.code, 0);
   assert.match(listed.stdout, /^ +0s {2}removed Job shop\/report +# /m);
+});
+
+test("a figure takes its captions from the steps, and reports warnings and failed expectations", () => {
+  const { captions, svg, frames, warnings } = figure(operator.replace("[ControllerRevision]", "[Secrets]"), {
+    lang: "de",
+    step: 1,
+    width: "narrow",
+    layouts: { wide: { width: 800 } },
+  });
+  assert.equal(captions[1], "Our finalizer keeps it while the operator takes a final backup.");
+  assert.match(svg, /^<svg[^>]* width="312"/m);
+  const { narrow, wide, lesson } = JSON.parse(frames);
+  assert.deepEqual([narrow, wide.width, lesson.lang], [undefined, 800, "de"]);
+  assert.deepEqual([warnings.length, warnings[0].line], [1, 27]);
+  assert.match(warnings[0].message, /Did you mean `Secret`/);
+  const failing = operator.replace("label: Delete it,", "$& expect: [{ ref: Database prod/orders, fate: stuck }],");
+  assert.throws(() => figure(failing), { code: "expectation", message: /^scenario.yaml:30: .*expected stuck/ });
+});
+
+test("run warns about an action on a misspelled name, and still succeeds", async () => {
+  const { code, stderr } = await run(
+    example.split("lesson:")[0].replace("report, prop", "reprot, prop").slice(example.indexOf("\n")),
+  );
+  assert.equal(code, 0);
+  assert.match(stderr, /warning: .*:13: actions\[0\]\.delete\.name: .*Did you mean `Job shop\/report`/);
 });

@@ -81,6 +81,9 @@ impl Painter for HashPainter {
                     .right(),
             );
         draw_steps(&mut drawing, &frame.pipeline, frame.progress, &layout, lang);
+        if let Some(template) = drawing.groups.iter_mut().find(|group| group.key == "template") {
+            template.subject = Some(frame.deployment.clone());
+        }
         draw_replica_sets(&mut drawing, frame, event.name == "template", &layout, lang);
         drawing
     }

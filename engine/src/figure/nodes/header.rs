@@ -58,7 +58,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         tr!(lang, node_breaker, state = state),
     );
     let pen = drawing.group("cache", layout.margin, 2.0);
-    pen.describe("", cache_text.clone());
+    pen.describe("cache", cache_text.clone());
     let (is_one_row, mut x) = (layout.width - 2.0 * layout.margin >= ONE_ROW_WIDTH, 0.0);
     if is_one_row {
         x += scene.pill(pen, x, tr!(lang, node_api_server), NEUTRAL);

@@ -102,6 +102,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         (true, false) => width - text_width(&replicas, layout.text) - 28.0,
     };
     let name = format!("set:{index}");
+    let subject = format!("ReplicaSet {}/{}", canvas.scene.namespace, set.name);
     let pen = canvas.control(&name, Some(&name), x, y);
     let label = tr!(
         lang,
@@ -111,7 +112,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         stored = counts.stored,
         cached = counts.cached
     );
-    pen.describe("", label);
+    pen.describe(subject, label);
     let outline = Stroke::new(if index == 0 { Ink::Panel } else { Ink::Orphaned }, 1.0);
     pen.rect(
         Rect::new(0.0, 0.0, width, height),

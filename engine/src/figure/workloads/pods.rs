@@ -127,12 +127,13 @@ fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, look
             }
             continue;
         };
+        let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
         let pen = canvas.control(&format!("{}:{}", ROWS[row], pod.uid), id.as_deref(), x, y);
         look.draw(pen, 0.0, radius, copy.set == Some(1));
         if row == 0 {
             pen.describe(
-                "",
+                subject,
                 tr!(lang, ex_figure_pod, name = pod.name, state = look.label(lang)),
             );
         }
