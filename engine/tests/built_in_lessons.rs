@@ -21,6 +21,7 @@ const DRAWN: &[(&str, &str, &str)] = &[
     ("jobs", "did not ask for", "Request from API client: DELETE Job shop/report"),
     ("dead-node", "without heartbeats", "no heartbeats, taint: unreachable"),
     ("dead-node", "Nothing has stopped", "stop not confirmed"),
+    ("heartbeats", "The kubelet is back", "node-1: Ready"),
 ];
 
 #[test]
@@ -56,9 +57,7 @@ fn built_in_lessons_agree_with_the_simulation() {
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
-        if items(&english["lesson"]["scenes"]).any(|scene| scene["options"].is_array()) {
-            check_teaching(&english["lesson"], &mut report);
-        }
+        check_teaching(&english["lesson"], &mut report);
         for (_, caption, words) in drawn {
             let picture = picture_beside(&english, caption);
             if !picture.contains(words) {
