@@ -3414,8 +3414,8 @@ var Home = class {
     if (this.#player !== void 0) return this.#player.setFile(file, lang, { onward });
     this.#player = new LessonPlayer({ file, layout: "embedded", lang, onward, emit: () => {
     } });
-    this.#place.content.append(this.#player.element);
     this.#figure.replaceChildren(this.#place.host);
+    this.#player.mount(this.#place.content);
   }
 };
 
@@ -3592,9 +3592,9 @@ var LessonScreen = class {
     if (own) this.#share.replaceChildren(...shareControls(own.link));
     if (this.#player !== void 0) return this.#player.setFile(file, lang, this.#labels());
     this.#player = this.#createPlayer(file);
-    this.#place.content.append(this.#player.element);
     if (own) this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(site_warnings(lang), own?.warnings ?? []), this.#place.host);
+    this.#player.mount(this.#place.content);
   }
   handleKey(event) {
     return this.#player?.handleKey(event) ?? false;

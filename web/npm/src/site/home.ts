@@ -50,7 +50,7 @@ export class Home implements Screen {
     const onward = { label: messages.site_home_again(lang), onSelect: () => this.#player?.seek(0) };
     if (this.#player !== undefined) return this.#player.setFile(file, lang, { onward });
     this.#player = new LessonPlayer({ file, layout: "embedded", lang, onward, emit: () => {} });
-    this.#place.content.append(this.#player.element);
     this.#figure.replaceChildren(this.#place.host);
+    this.#player.mount(this.#place.content);
   }
 }

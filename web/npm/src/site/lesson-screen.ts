@@ -43,9 +43,9 @@ export class LessonScreen implements Screen {
     if (own) this.#share.replaceChildren(...shareControls(own.link));
     if (this.#player !== undefined) return this.#player.setFile(file, lang, this.#labels());
     this.#player = this.#createPlayer(file);
-    this.#place.content.append(this.#player.element);
     if (own) this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
+    this.#player.mount(this.#place.content);
   }
 
   handleKey(event: KeyboardEvent): boolean {
