@@ -307,8 +307,9 @@ function listenForFiles(onFiles) {
     event.preventDefault();
     hint.remove();
     const [entries2, files2] = [[], []];
-    for (const item of event.dataTransfer?.items ?? []) {
-      const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    for (const item of Array.from(event.dataTransfer?.items ?? [])) {
+      const entry = item.webkitGetAsEntry();
+      const file = entry === null ? item.getAsFile() : null;
       if (entry !== null) entries2.push(entry);
       else if (file !== null) files2.push(file);
     }

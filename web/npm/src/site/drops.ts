@@ -20,8 +20,9 @@ export function listenForFiles(onFiles: OnFiles): void {
     hint.remove();
     // The browser withdraws the items after the event, but entries and files stay readable.
     const [entries, files]: Parameters<OnFiles> = [[], []];
-    for (const item of event.dataTransfer?.items ?? []) {
-      const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
+    for (const item of Array.from(event.dataTransfer?.items ?? [])) {
+      const entry = item.webkitGetAsEntry();
+      const file = entry === null ? item.getAsFile() : null;
       if (entry !== null) entries.push(entry);
       else if (file !== null) files.push(file);
     }
