@@ -366,7 +366,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
         a.yaml:13: lesson.lang: Invalid value `German`. Examples: de, pt-BR.
         a.yaml:13: lesson: syntax error: mapping values are not allowed in this context. Check the indentation, and put quotes around text that contains a colon.
-        a.yaml: missing required field `kubeloupe`."#]].assert_eq(
+        a.yaml: syntax error: a no-break space follows `kubeloupe:`. Fix the syntax, or export the file again."#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())
             .join("\n"),

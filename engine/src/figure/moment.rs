@@ -48,31 +48,6 @@ impl Story {
         })
     }
 
-    /// This story with the pictures of `later`, if both have the same events up to `moment`. Only the deletion view
-    /// needs this, because its boxes depend on what the run goes on to create and delete.
-    pub(crate) fn drawn_like(&self, later: &Story, moment: Moment) -> Option<Story> {
-        let position = self.event_at(moment).position;
-        let count = |story: &Story| {
-            let events = &story.events()[..story.last_moment().event];
-            events.partition_point(|event| event.position <= position)
-        };
-        if self.lens() != Lens::Deletion || count(self) != count(later) {
-            return None;
-        }
-        let mut story = self.clone();
-        story.painter = later.painter.clone();
-        for (event, other) in story.events.iter_mut().zip(&later.events()[..count(later)]) {
-            // Each run interns its own UIDs.
-            event.uid = other.uid;
-            if event != other {
-                return None;
-            }
-        }
-        // The subject of `end` is then found by its name.
-        story.events.last_mut()?.uid = None;
-        Some(story)
-    }
-
     pub(crate) fn draw_moment(&self, moment: Moment, viewport: Viewport, lang: Lang) -> Drawing {
         self.painter
             .draw(moment.event, &self.event_at(moment), viewport, lang)

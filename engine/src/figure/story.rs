@@ -28,7 +28,7 @@ pub struct Story {
     scenario: Arc<Scenario>,
     options: StoryOptions,
     end: World,
-    pub(super) events: Vec<KeyEvent>,
+    events: Vec<KeyEvent>,
     pub(super) painter: Rc<dyn Painter>,
     /// The time at each position.
     pub(super) times: Rc<[Time]>,

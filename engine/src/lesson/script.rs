@@ -152,6 +152,10 @@ pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), Lesson
         return Err(files_refused("files"));
     }
     let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
+    if !draft.has("kubeloupe") {
+        // Only the original text shows why the field is missing.
+        ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)).read()?;
+    }
     let section = draft.remove("lesson").unwrap_or_else(|| serde_json::json!({}));
     Ok((draft, section))
 }

@@ -104,28 +104,7 @@ pub(super) fn resolve(
     if has_challenge {
         resolver.link(&exits);
     }
-    resolver.result.share_layouts();
     Ok(resolver.result)
-}
-
-impl Resolved {
-    /// Draws the main line with the painter of its last run, so that no box moves when the reader takes an option.
-    fn share_layouts(&mut self) {
-        let mut later: Vec<Cursor> = Vec::new();
-        for scene in self.scenes.iter_mut().rev().filter(|scene| scene.step.is_some()) {
-            let mut options = scene.options.iter().map(|&index| &self.branches[index]);
-            if later.is_empty() || options.any(|option| option.is_main && !option.action.set.is_empty()) {
-                later.clone_from(&scene.pictures);
-            }
-            for (cursor, later) in scene.pictures.iter_mut().zip(&later) {
-                if !Rc::ptr_eq(&cursor.story, &later.story)
-                    && let Some(story) = cursor.story.drawn_like(&later.story, cursor.to)
-                {
-                    cursor.story = story.into();
-                }
-            }
-        }
-    }
 }
 
 impl Resolver<'_> {
