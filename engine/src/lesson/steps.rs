@@ -8,7 +8,7 @@ use super::goal::{Goal, read_expectations};
 use super::pattern::{Mark, Pattern};
 use super::{LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
-use kubeloupe_core::object::Time;
+use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::Expectation;
 use std::rc::Rc;
 
@@ -104,35 +104,14 @@ pub(super) fn resolve(
     if has_challenge {
         resolver.link(&exits);
     }
-    resolver.result.share_layouts();
     Ok(resolver.result)
-}
-
-impl Resolved {
-    /// Draws the main line with the painter of its last run, so that no box moves when the reader takes an option.
-    fn share_layouts(&mut self) {
-        let mut later: Vec<Cursor> = Vec::new();
-        for scene in self.scenes.iter_mut().rev().filter(|scene| scene.step.is_some()) {
-            let mut options = scene.options.iter().map(|&index| &self.branches[index]);
-            if later.is_empty() || options.any(|option| option.is_main && !option.action.set.is_empty()) {
-                later.clone_from(&scene.pictures);
-            }
-            for (cursor, later) in scene.pictures.iter_mut().zip(&later) {
-                if !Rc::ptr_eq(&cursor.story, &later.story)
-                    && let Some(story) = cursor.story.drawn_like(&later.story, cursor.to)
-                {
-                    cursor.story = story.into();
-                }
-            }
-        }
-    }
 }
 
 impl Resolver<'_> {
     /// Returns the scenes at which the steps end.
     fn steps(&mut self, field: &str, specs: &[StepSpec], mut line: Line) -> Result<Vec<usize>, LessonError> {
         check_length(field, specs.len(), 1..=MAX_STEPS)?;
-        let mut exits = Vec::new();
+        let (mut exits, mut scenes) = (Vec::new(), Vec::new());
         for (index, spec) in specs.iter().enumerate() {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
             let text = (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of(&field, "say, ask"))?;
@@ -155,6 +134,7 @@ impl Resolver<'_> {
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
             ) = (variant, prediction);
+            scenes.push(scene);
             exits = match &spec.options {
                 Some(_) if spec.ask.is_some() => {
                     return Err(requires(
@@ -168,6 +148,17 @@ impl Resolver<'_> {
                 }
                 None => vec![scene],
             };
+        }
+        for &scene in scenes.iter().rev() {
+            for (picture, later) in self.result.scenes[scene]
+                .pictures
+                .iter_mut()
+                .zip(&mut line.cursors)
+            {
+                if !picture.paint_like(later) {
+                    later.clone_from(picture);
+                }
+            }
         }
         Ok(exits)
     }
@@ -401,5 +392,9 @@ fn catch_up(cursor: &mut Cursor, now: Time) {
     let passed = cursor.story.events().iter().rposition(|event| event.time < now);
     if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
         cursor.to = Moment::of_event(passed);
+    }
+    // Countdowns and Leases must not stand still while another variant's clock runs.
+    if cursor.to != cursor.story.last_moment() && now - cursor.event().time > Duration::from_secs(1) {
+        cursor.to = cursor.story.moment_at(Time(now.0 - 1));
     }
 }
