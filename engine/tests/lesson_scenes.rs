@@ -365,7 +365,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         a.yaml:13: lesson.steps[0].at: unknown event `deleted`, expected `removed` or another that `--events` lists.
         a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
         a.yaml:13: lesson.lang: Invalid value `German`. Examples: de, pt-BR.
-        a.yaml:13: lesson: syntax error: mapping values are not allowed in this context. Check the indentation, and put quotes around text that contains a colon.
+        a.yaml:13: lesson: syntax error: a colon is not allowed here. If it is part of a text, put the text in quotes. Otherwise check the indentation.
         a.yaml: syntax error: a no-break space follows `kubeloupe:`. Fix the syntax, or export the file again."#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())
