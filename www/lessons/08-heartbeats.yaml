@@ -185,8 +185,8 @@ lesson:
           steps:
             - at: 12m
               say:
-                en: Without the Node, the Pod garbage collector removes its Pods. For Terminating Pods, the taint `node.kubernetes.io/out-of-service` does the same. Use either only if the machine is really off.
-                zh: Node 不存在后，Pod 垃圾收集器会移除它的 Pod。对于 Terminating 的 Pod，`node.kubernetes.io/out-of-service` 污点也有同样的效果。只有确认机器已关机才能这样做。
+                en: Without the Node, the PodGC controller removes its Pods. For Terminating Pods, the taint `node.kubernetes.io/out-of-service` does the same. Use either only if the machine is really off.
+                zh: Node 不存在后，PodGC 控制器会移除它的 Pod。对于 Terminating 的 Pod，`node.kubernetes.io/out-of-service` 污点也有同样的效果。只有确认机器已关机才能这样做。
   challenge:
     task:
       en: Run a failure drill with the power switches. `api` must be evicted and removed, and no other Pod may be evicted.
