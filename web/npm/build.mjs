@@ -189,7 +189,10 @@ function writeTexts() {
   const [source, out] = [join(folder, "dist/wasm/texts"), join(folder, "dist/texts")];
   mkdirSync(out, { recursive: true });
   return readdirSync(source).map((name) => {
-    writeFileSync(join(out, `${name}.js`), `export default ${JSON.stringify(readFileSync(join(source, name), "utf8"))}`);
+    writeFileSync(
+      join(out, `${name}.js`),
+      `export default ${JSON.stringify(readFileSync(join(source, name), "utf8"))}`,
+    );
     return name;
   });
 }

@@ -121,10 +121,9 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
 
 /// Whether the object remains and uses its references, unlike a finished Job or a ReplicaSet without replicas.
 fn makes_pods(cx: &mut Sync<'_>, object: &Object) -> bool {
-    cx.active(object.key()).is_some()
-        && !cx.is_terminating(object.meta.namespace)
-        && !(cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0)
-        && !(cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object)))
+    let is_idle = cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
+        || cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object));
+    !is_idle && cx.active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
 }
 
 /// Whether the controllers that replace the workload's pods run. A controller is named after its kind.

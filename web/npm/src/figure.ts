@@ -82,7 +82,8 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
   const { FigureHandle } = loadPlayer();
   let handle: InstanceType<typeof FigureHandle> | undefined;
   try {
-    handle = new FigureHandle(name, scenario, lens, lang, readFile);
+    // Earlier releases ignored the `lesson` section, so a mistake in it must not fail their builds.
+    handle = new FigureHandle(name, scenario, lens, lang, readFile, layouts === undefined);
     const warnings: FigureProblem[] = JSON.parse(handle.warnings());
     const frames = handle.frames(layouts && JSON.stringify(layouts));
     const file: Omit<LessonFile, "lesson"> = JSON.parse(frames);

@@ -21,6 +21,8 @@ pub struct FigureHandle {
     /// The reader's language tag.
     tag: String,
     lang: Lang,
+    /// Why the `lesson` section is not used.
+    ignored_lesson: Option<Value>,
 }
 
 enum Content {
@@ -35,9 +37,16 @@ pub struct ChallengeHandle(Exercise);
 #[wasm_bindgen]
 impl FigureHandle {
     /// Runs a scenario or a lesson. An empty `lens` is the default view. `read_file` returns the text of an entry of
-    /// the scenario's `files`, or throws.
+    /// the scenario's `files`, or throws. If `is_lenient`, an invalid `lesson` section is only a warning.
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, text: &str, lens: &str, tag: &str, read_file: &Function) -> Result<Self, Error> {
+    pub fn new(
+        name: &str,
+        text: &str,
+        lens: &str,
+        tag: &str,
+        read_file: &Function,
+        is_lenient: Option<bool>,
+    ) -> Result<Self, Error> {
         let lang = Lang::of_tag(tag);
         let lens = match lens {
             "" => Lens::default(),
@@ -47,17 +56,34 @@ impl FigureHandle {
             name,
             bytes: text.as_bytes(),
         };
-        // A lesson cannot load files, so a scenario that does is drawn without its `lesson` section.
-        let content = if is_lesson(source)
-            && files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty())
-        {
-            let script = Script::read(source, Some(lens)).map_err(|error| lesson_error(error, lang))?;
-            Content::Lesson(script.into())
-        } else {
-            Content::Scenario(play(source, text, lens, lang, read_file)?.into())
+        let mut ignored_lesson = None;
+        let mut script = None;
+        if is_lesson(source) {
+            if files_needed(source, Limits::default()).is_ok_and(|files| files.is_empty()) {
+                match Script::read(source, Some(lens)) {
+                    Ok(read) => script = Some(read),
+                    Err(error) if is_lenient == Some(true) => {
+                        let (cause, line) = without_place(error, lang);
+                        ignored_lesson =
+                            Some(problem(&tr!(lang, authoring_lesson_invalid, cause = cause), line));
+                    }
+                    Err(error) => return Err(lesson_error(error, lang)),
+                }
+            } else {
+                let line = locate(source, "files").line;
+                ignored_lesson = Some(problem(tr!(lang, authoring_lesson_ignored), line));
+            }
+        }
+        let content = match script {
+            Some(script) => Content::Lesson(script.into()),
+            None => Content::Scenario(play(source, text, lens, lang, read_file)?.into()),
         };
-        let tag = tag.to_owned();
-        Ok(Self { content, tag, lang })
+        Ok(Self {
+            content,
+            tag: tag.to_owned(),
+            lang,
+            ignored_lesson,
+        })
     }
 
     /// The frame file. `layouts` is JSON, and applies to a lesson.
@@ -83,12 +109,7 @@ impl FigureHandle {
                     name: &file.name,
                     bytes: file.text.as_bytes(),
                 };
-                if is_lesson(source) {
-                    problems.push(problem(
-                        tr!(lang, authoring_lesson_ignored),
-                        locate(source, "files").line,
-                    ));
-                }
+                problems.extend(self.ignored_lesson.clone());
                 scenario_warnings(source, played.0.scenario(), lang)
             }
             Content::Lesson(script) => {
@@ -226,10 +247,17 @@ fn option_error(cause: impl ToString) -> Error {
     js_error(&message, "option", &[problem(&message, 0)])
 }
 
-fn lesson_error(mut error: LessonError, lang: Lang) -> Error {
-    let (message, line) = (error.describe(lang), std::mem::take(&mut error.line));
+fn lesson_error(error: LessonError, lang: Lang) -> Error {
+    let message = error.describe(lang);
+    let (cause, line) = without_place(error, lang);
+    js_error(&message, "input", &[problem(&cause, line)])
+}
+
+/// An error's message without its file and line, and the line.
+fn without_place(mut error: LessonError, lang: Lang) -> (String, u64) {
+    let line = std::mem::take(&mut error.line);
     error.file.clear();
-    js_error(&message, "input", &[problem(&error.describe(lang), line)])
+    (error.describe(lang), line)
 }
 
 fn choose<T: Copy, const N: usize>(

@@ -174,11 +174,11 @@ fn parse_int64(
     };
     let value = signed?.checked_mul(factor)?;
     let canonical = if format == Format::BinarySi {
-        number % 8 != 0
+        !number.is_multiple_of(8)
     } else {
         let ends_in_thousand = match parts.fraction.len() {
             0 => parts.whole.ends_with("000"),
-            _ => number % 1_000 == 0 && digits >= 3,
+            _ => number.is_multiple_of(1_000) && digits >= 3,
         };
         digits < 19 && scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
     };

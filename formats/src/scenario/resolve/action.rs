@@ -218,7 +218,9 @@ impl Resolver<'_> {
             self.note_unapplied(field, "data");
         }
         self.note_unapplied_metadata(field, &body["metadata"]);
-        if !body["status"].is_null() && !(status && self.patch_status(&mut patch, kind, &body["status"])) {
+        let is_applied =
+            body["status"].is_null() || status && self.patch_status(&mut patch, kind, &body["status"]);
+        if !is_applied {
             self.note_unapplied(field, "status");
         }
         Ok(patch)

@@ -32,7 +32,7 @@ impl Resolver<'_> {
         let is_same =
             |note: &Note| matches!(note, Note::FileSkipped(other) if other.problem == error.problem);
         if self.notes.len() < MAX_NOTES && !self.notes.iter().any(is_same) {
-            self.notes.push(Note::FileSkipped(error.into()));
+            self.notes.push(Note::FileSkipped(error));
         }
     }
 
