@@ -22,6 +22,21 @@ const EMPTIED = [
 const withoutPods = ({ objects }) =>
   new Set(objects.filter((line) => !line.startsWith("Pod ")).map((line) => line.replace(/#\S+| \S+$/g, "")));
 
+/** ff55295 reported the last write of a created object as the time of its creation. These results have such objects. */
+const LATE_CREATIONS =
+  /^ff55295: run\(\) of ff55295\/(expectations-changed|hash-file|lost-deletion|nodes-changed)\.json$/;
+
+/** Gives each created object its recorded time, unless it is now created later than that. */
+function withRecordedCreations(result, recorded) {
+  const objects = result.objects.map((line, index) => {
+    const [now, before] = [line, recorded.objects[index] ?? ""].map((text) => text.split(" created "));
+    return now[0] === before[0] && Number.parseFloat(now[1]) <= Number.parseFloat(before[1])
+      ? recorded.objects[index]
+      : line;
+  });
+  return { ...result, objects };
+}
+
 const probes = probesOf(RELEASES.at(-1));
 const results = {};
 
@@ -33,7 +48,8 @@ for (const release of RELEASES) {
       const { exact, names = [] } = await results[name];
       if (recorded.exact !== undefined) {
         const compared = title === "v0.1.0: run() of scenario-sets.yaml" ? withoutPods : (whole) => whole;
-        assert.deepEqual(compared(exact), compared(recorded.exact));
+        const actual = LATE_CREATIONS.test(title) ? withRecordedCreations(exact, recorded.exact) : exact;
+        assert.deepEqual(compared(actual), compared(recorded.exact));
       }
       const emptied = EMPTIED.filter(([probe]) => probe.test(title)).map(([, path]) => path);
       assert.deepEqual(removed(recorded.names ?? [], names), emptied);

@@ -4,7 +4,7 @@ use super::*;
 use kubeloupe_formats::text::{Lang, describe_error};
 
 fn rollout() -> String {
-    std::fs::read_to_string(data_path("cases/99-rollout-exceeds-max-surge.scenario.yaml"))
+    std::fs::read_to_string(data_path("tests/fixtures/99-rollout-exceeds-max-surge.yaml"))
         .expect("the file exists")
 }
 

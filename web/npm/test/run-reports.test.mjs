@@ -4,7 +4,7 @@ import { fixture, kubeloupe } from "./helpers/cli.mjs";
 
 const TERMINAL = { NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true", NO_COLOR: "1" };
 const ZONE = fixture("cases/104-zone-stops-evictions.scenario.yaml");
-const ROLLOUT = fixture("cases/99-rollout-exceeds-max-surge.scenario.yaml");
+const ROLLOUT = fixture("tests/fixtures/99-rollout-exceeds-max-surge.yaml");
 
 const owner = (name) => ({ apiVersion: "v1", kind: "ConfigMap", name, uid: name });
 const configMap = (name, ...owners) => ({
