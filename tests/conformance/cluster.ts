@@ -36,12 +36,13 @@ export const STUCK_SECONDS = 42;
 export async function withControlPlane<T>(
   binaries: Binaries,
   folder: string,
-  use: (plane: ControlPlane) => Promise<T>,
+  use: (plane: ControlPlane, api: ApiClient) => Promise<T>,
 ): Promise<T> {
   const plane = new ControlPlane(binaries, folder);
   try {
-    runStandIns(await plane.start(), plane.stoppedNodes).catch((error) => plane.fail(error));
-    return await use(plane);
+    const api = await plane.start();
+    runStandIns(api, plane.stoppedNodes).catch((error) => plane.fail(error));
+    return await use(plane, api);
   } finally {
     await plane.stop();
   }

@@ -11,12 +11,14 @@ import { compare } from "./compare.ts";
 import { checkDiagnosis } from "./diagnosis.ts";
 import { recordKubectl } from "./kubectl.ts";
 import { prepareLive, runChecks } from "./live.ts";
+import { compareOutages } from "./nodes.ts";
+import { recordOutages } from "./outages.ts";
 import { pluginChecks } from "./plugin.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
-const SUITES = ["deletions", "diagnosis", "plugin", "app"];
-const USAGE = `cargo xtask conformance [deletions] [diagnosis] [plugin] [app] [option…]
+const SUITES = ["deletions", "diagnosis", "nodes", "plugin", "app"];
+const USAGE = `cargo xtask conformance [deletions] [diagnosis] [nodes] [plugin] [app] [option…]
 
 Runs all suites unless some are named.
 
@@ -42,7 +44,7 @@ function parseOptions() {
       help: { type: "boolean", short: "h" },
     },
   });
-  const available = values["compare-only"] ? ["deletions"] : SUITES;
+  const available = values["compare-only"] ? ["deletions", "nodes"] : SUITES;
   const unknown = positionals.find((name) => !available.includes(name));
   if (unknown) throw new Error(`Cannot run the suite "${unknown}". Choose from: ${available.join(", ")}.`);
   if (!/^\w+(,\w+)*$/.test(values.seeds)) throw new Error("--seeds takes a comma-separated list, such as 1,2,3.");
@@ -50,7 +52,7 @@ function parseOptions() {
   if (!Number.isInteger(deletions) || deletions < 1 || deletions > ROUND.length) {
     throw new Error(`--deletions takes a number from 1 to ${ROUND.length}. For more deletions, add seeds.`);
   }
-  const suites = positionals.length > 0 ? positionals : available;
+  const suites = positionals.length > 0 ? positionals : values["compare-only"] ? ["deletions"] : SUITES;
   return { ...values, deletions, suites, seeds: [...new Set(values.seeds.split(","))] };
 }
 
@@ -103,6 +105,11 @@ async function main(): Promise<boolean> {
     results.push(
       await withControlPlane(binaries, scratch("diagnosis"), (plane) => checkDiagnosis(plane, npmPackage, folder)),
     );
+  }
+  if (suites.includes("nodes")) {
+    const folder = resolve(options.recordings, "nodes");
+    if (binaries) await withControlPlane(binaries, scratch("nodes"), (plane, api) => recordOutages(plane, api, folder));
+    results.push(await compareOutages(npmPackage, folder));
   }
   if (binaries && (suites.includes("plugin") || suites.includes("app"))) {
     console.log("Building a cluster for the live readers");

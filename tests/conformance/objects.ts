@@ -30,6 +30,7 @@ export interface KubeObject {
   reclaimPolicy?: string;
   spec?: {
     nodeName?: string;
+    taints?: { key: string; effect: string }[];
     restartPolicy?: string;
     containers?: { name: string; image: string; command?: string[] }[];
     volumeName?: string;
