@@ -16,6 +16,7 @@ use kubeloupe_formats::template::{
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::tr;
+use kubeloupe_formats::versions::parse_minor;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -162,6 +163,12 @@ pub fn compute_hashes(
 
 /// The error for an unsupported value of `kubernetes`. `others` are the valid values besides versions.
 fn invalid_version(given: Option<&str>, others: &[&str], lang: Lang) -> JsValue {
+    if let Some(minor) = given.and_then(parse_minor).filter(|&minor| minor > NEWEST_MINOR) {
+        return js_error(
+            &tr!(lang, error_newer_hash, minor = minor, newest = NEWEST_MINOR),
+            "option",
+        );
+    }
     let range = format!("1.{OLDEST_MINOR} … 1.{NEWEST_MINOR}");
     let known = [&[range.as_str()], others].concat();
     invalid_option("kubernetes", given.unwrap_or_default(), &known, lang)

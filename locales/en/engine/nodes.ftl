@@ -103,7 +103,7 @@ node_event_created = { $count ->
 node_caption_pair = { $first } { $second }
 node_caption_earlier = At { $time }: { $event }
 node_caption_next_taint = Each token taints one node: { $name } is next, in { $time }.
-node_caption_avoided_taint = A real cluster usually taints one node first; see Settings.
+node_caption_avoided_taint = Real clusters may taint a node first.
 
 ## Picture
 

@@ -3,6 +3,7 @@ error_invalid_time = invalid value `{ $value }` for the `now` option; use an RFC
 error_invalid_duration = invalid value `{ $value }` for the `until` option; use a duration such as 90s or 5m
 error_file_missing = the file is missing from the `files` option
 error_no_collision = no template with the same hash was found; try another image
+error_newer_hash = the hashes and labels of Kubernetes 1.{ $minor } cannot be checked; the supported versions are 1.8 … 1.{ $newest }
 error_action_rejected = the action is not possible in the current state ({ $reason }); enabled() lists the possible actions
 error_action_not_enabled = the action `{ $id }` is not possible now; enabled() lists the possible actions
 error_too_many_steps = the simulation has reached its step limit; start a new simulation

@@ -102,7 +102,7 @@ node_event_created = { $count ->
 node_caption_pair = { $first }{ $second }
 node_caption_earlier = { $time }时：{ $event }
 node_caption_next_taint = 每个令牌可为一个节点添加污点。{ $time }后轮到 { $name }。
-node_caption_avoided_taint = 真实集群通常会先给一个节点添加污点，参见“设置”。
+node_caption_avoided_taint = 真实集群可能会先给一个节点添加污点。
 
 ## Picture
 

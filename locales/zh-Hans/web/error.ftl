@@ -3,6 +3,7 @@ error_invalid_time = `now` 选项的值 `{ $value }` 无效；请使用 RFC 3339
 error_invalid_duration = `until` 选项的值 `{ $value }` 无效；请使用时长，例如 90s 或 5m
 error_file_missing = `files` 选项中缺少该文件
 error_no_collision = 没有找到哈希相同的模板；请尝试其他镜像
+error_newer_hash = 无法检查 Kubernetes 1.{ $minor } 的哈希和标签；支持的版本为 1.8 … 1.{ $newest }
 error_action_rejected = 当前状态下无法执行该操作（{ $reason }）；enabled() 会列出可执行的操作
 error_action_not_enabled = 当前无法执行操作 `{ $id }`；enabled() 会列出可执行的操作
 error_too_many_steps = 模拟已达到步数上限；请开始新的模拟

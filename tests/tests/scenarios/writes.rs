@@ -136,10 +136,10 @@ impl Case {
         let Some(scenario) = self.scenario(objects.clone(), actions.to_vec()) else {
             return Outcome::Reported;
         };
-        let other_notes = self.scenario(objects, Vec::new()).unwrap().notes.len();
+        let other_notes = || self.scenario(objects.clone(), Vec::new()).unwrap().notes.len();
         match self.differs(&scenario) {
             Some(true) => Outcome::Applied,
-            Some(false) if scenario.notes.len() == other_notes => Outcome::Dropped,
+            Some(false) if scenario.notes.len() == other_notes() => Outcome::Dropped,
             _ => Outcome::Reported,
         }
     }
@@ -200,7 +200,13 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     };
     let may_be_list = |index: &usize| !["spec", "status"].contains(&keys[*index]);
     let lists = (0..keys.len() - 1).filter(may_be_list).map(|index| 1 << index);
-    let candidates = [0].into_iter().chain(lists).flat_map(|lists| {
+    let is_plural = |index: &usize| keys[*index].ends_with('s') || keys[*index].starts_with("env");
+    let plurals = (0..keys.len() - 1)
+        .filter(may_be_list)
+        .filter(is_plural)
+        .map(|index| 1 << index)
+        .sum();
+    let candidates = [plurals, 0].into_iter().chain(lists).flat_map(|lists| {
         let bodies = pairs
             .iter()
             .map(move |pair| pair.clone().map(|value| beside(nested(keys, lists, value))));

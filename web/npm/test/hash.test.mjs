@@ -56,7 +56,7 @@ test("hash computes the hash of one version, and of all", async () => {
   assert.match(one.stdout, /Deployment shop\/nginx \(manifest\)\n {2}1\.37 +69b9cdbbdd +nginx-69b9cdbbdd\n/);
   const all = await kubeloupe(["hash", file("nginx.yaml"), "--kubernetes", "all", "--json"]);
   const { templates } = JSON.parse(all.stdout);
-  assert.equal(templates[0].hashes.length, 30);
+  assert.equal(templates[0].hashes.length, 31);
   const known = { 1.16: "86c57db685", 1.22: "6799fc88d8", "1.30": "bf5d5cf98", 1.34: "66686b6766" };
   for (const [version, hash] of Object.entries(known)) {
     const row = templates[0].hashes.find(({ kubernetes }) => kubernetes === version);
@@ -73,7 +73,7 @@ test("hash tells who made a ReplicaSet's label, and fails when nobody did", asyn
   assert.match(made.stdout, /label 6799fc88d8: matches Kubernetes 1\.19 – 1\.22, without a collisionCount/);
   const changed = await kubeloupe(["hash", file("changed.json"), "--lang", "zh"]);
   assert.equal(changed.code, 1);
-  assert.match(changed.stdout, /标签 6799fc88d8：在 1\.8 至 1\.37/);
+  assert.match(changed.stdout, /标签 6799fc88d8：在 1\.8 至 1\.38/);
 });
 
 test("hash explains what makes two hashes differ", async () => {

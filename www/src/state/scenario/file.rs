@@ -128,3 +128,26 @@ pub fn is_file(given: &str, named: &str) -> bool {
     let named = named.trim_start_matches("./");
     given == named || given.ends_with(&format!("/{named}"))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn older_link_keeps_the_taint_order_of_its_random_schedule() {
+        let text = r#"{"kubeloupe": "v1", "schedule": "random", "seed": 2}"#;
+        let order = |link: &Value| {
+            let scenario = ScenarioSource::of_json(link).unwrap().read(Lang::En).unwrap();
+            scenario.world(scenario.seed).config().taint_during_pass()
+        };
+        let older = json!({ "name": "a", "text": text, "files": {}, "reconcilers": true });
+        let newer = ScenarioSource {
+            random_taint_order: true,
+            ..ScenarioSource::of_json(&older).unwrap()
+        };
+        assert_eq!(
+            [order(&older), order(&newer.to_json().unwrap())],
+            [None, Some(true)]
+        );
+    }
+}
