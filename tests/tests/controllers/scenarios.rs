@@ -165,3 +165,28 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_in_any_order() {
         assert_eq!(with_fate(&result["objects"], "deleted").len(), 8, "{snapshot}");
     }
 }
+
+#[test]
+fn pods_start_once_what_they_refer_to_is_created_again() {
+    for (kind, name) in [("ServiceAccount", "api"), ("ConfigMap", "settings")] {
+        let object =
+            json!({ "apiVersion": "v1", "kind": kind, "metadata": { "name": name, "namespace": "shop" } });
+        let mut actions = vec![
+            json!({ "delete": { "kind": kind, "namespace": "shop", "name": name } }),
+            json!({ "delete": { "kind": "Pod", "namespace": "shop", "name": "api-cd775f489-cvj4q" } }),
+            json!({ "at": "2m", "create": object }),
+        ];
+        // The kubelet starts a pod with a status update.
+        let starts = |actions: &[Value]| {
+            let files = ["forecasts/149-deleted-object-is-still-referenced.yaml"];
+            let scenario =
+                json!({ "controllers": ["*"], "snapshot": true, "files": files, "actions": actions });
+            pod_calls(&run_with(scenario, RunOptions::default()), "kubelet")
+                .matches("put")
+                .count()
+        };
+        let restored = starts(&actions);
+        actions.pop();
+        assert_eq!(restored, starts(&actions) + 1, "{kind}");
+    }
+}
