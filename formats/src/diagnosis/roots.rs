@@ -2,10 +2,10 @@
 
 use super::advice::eviction::Stranded;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
-use super::advice::{Context, backends, finalizers, namespaces, nodes, operators, references, storage};
+use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
 use super::graph::{WaitGraph, successor};
-use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age};
+use crate::snapshot::obstacles::{JOB_FINALIZER, OVERDUE, ObstacleKind, age, retrying_job};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
 use kubeloupe_core::apiserver::HeldRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
@@ -28,6 +28,8 @@ enum Root {
     ArgoCdWaits(Name, ObjectKey),
     SpecFinalizer(Name),
     Node(Name),
+    /// The Job that waits to retry the index of a failed pod.
+    JobRetry(ObjectKey),
     /// The first pod that uses the claim.
     ClaimInUse(ObjectKey),
     ClaimUsersUnknown {
@@ -153,6 +155,9 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
             {
                 return None;
             }
+            JOB_FINALIZER if retrying_job(&cx.view, object).is_some() => {
+                Root::JobRetry(retrying_job(&cx.view, object)?.key())
+            }
             _ if operators::argo_cd_blocker(cx, finalizer, object).is_some() => {
                 Root::ArgoCdWaits(finalizer, object.key())
             }
@@ -213,6 +218,9 @@ fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) 
         Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_waits(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer(cx, finalizer, &objects),
         Root::Node(node) => nodes::failed(cx, node, &objects, stranded),
+        Root::JobRetry(job) => {
+            jobs::awaiting_retry(cx, cx.view.get(job).expect("the Job is in the input"), &objects)
+        }
         Root::ClaimInUse(pod) => storage::claim_in_use(
             cx,
             cx.run.world().api().get(&pod).expect("a wait's target is stored"),

@@ -1,18 +1,21 @@
 //! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. The simulated
 //! controllers would complete them, so each gets a *hold*, which makes the API server fail the requests that it needs.
 
-use super::view::View;
+use super::view::{View, items, string};
 pub(crate) use super::webhooks::{Backend, Webhook};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::HeldRequest;
-use kubeloupe_core::controllers::kinds::{ATTACHMENT, NAMESPACE, POD, VOLUME};
+use kubeloupe_core::controllers::kinds::{ATTACHMENT, JOB, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
 };
+use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 /// How long a deletion can wait for a controller of Kubernetes or a storage driver before that is suspicious.
 pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
+
+pub(crate) const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Something outside the simulation that blocks deletions.
 #[derive(Clone, Debug)]
@@ -119,7 +122,9 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             );
         }
     }
-    let stopped = view.list(POD).filter(|pod| pod.meta.grace_period_is_zero());
+    let stopped = view
+        .list(POD)
+        .filter(|pod| pod.meta.grace_period_is_zero() && retrying_job(view, pod).is_none());
     for object in stopped
         .chain(view.list(ATTACHMENT))
         .filter(|object| age(object) >= OVERDUE)
@@ -131,6 +136,21 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         );
     }
     found
+}
+
+/// The Job that holds this pod until it has retried the pod's index, if a terminating namespace prevents that (CTL-28).
+pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
+    let (owner, namespace) = (controller_of(pod)?, view.text(pod.meta.namespace));
+    view.named(NAMESPACE, "", namespace)
+        .filter(|namespace| namespace.meta.is_deleting())?;
+    let job = view.named(JOB, namespace, view.text(owner.name))?;
+    let (fields, pod) = (view.fields(job), view.fields(pod));
+    let failures = string(&pod["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"]);
+    let has_retries = failures.parse().unwrap_or(0) < fields["spec"]["backoffLimitPerIndex"].as_u64()?;
+    let is_running = items(&fields["status"]["conditions"])
+        .iter()
+        .all(|one| one["status"] != "True" || one["type"] == "Suspended");
+    (job.meta.uid == owner.uid && !job.meta.is_deleting() && has_retries && is_running).then_some(job)
 }
 
 /// The time from the object's `deletionTimestamp` to the snapshot. It is not positive if the deletion comes later.

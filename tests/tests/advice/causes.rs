@@ -241,3 +241,21 @@ fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
     assert_eq!((report.causes.len(), changes(&report).len()), (52, 50));
     assert_contains(&report.causes[51].evidence[1], "first 50 causes");
 }
+
+#[test]
+fn a_job_that_cannot_retry_an_index_is_deleted_to_free_its_namespace() {
+    for age in [60, 600] {
+        let spec = json!({"backoffLimitPerIndex": 1, "completions": 1, "template": {"spec": {}}});
+        let job = object("batch/v1 Job a/render", [json!({"spec": spec})]);
+        let metadata = json!({"deletionGracePeriodSeconds": 0, "labels": {"batch.kubernetes.io/job-completion-index": "0"}});
+        let failed = json!({"metadata": metadata, "spec": {"nodeName": "n"}, "status": {"phase": "Failed"}});
+        let tracked = deleted(age, &["batch.kubernetes.io/job-tracking"]);
+        let pod = object("v1 Pod a/render-0", [failed, tracked, owned_by(&job)]);
+        let report = diagnose([object("v1 Namespace a", [deleted(age, &[])]), job, pod]);
+        assert_eq!(ids(&report), ["job-retry"]);
+        assert_eq!(
+            changes(&report),
+            ["kubectl delete jobs.batch/render -n a --cascade=background --wait=false"]
+        );
+    }
+}

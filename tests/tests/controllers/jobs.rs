@@ -208,3 +208,17 @@ fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
         deleted
     );
 }
+
+#[test]
+fn a_job_fails_and_expires_in_a_namespace_that_other_pods_block() {
+    let held = "\nitems:\n- { apiVersion: v1, kind: Pod, metadata: { name: held, namespace: shop, uid: held, finalizers: [example.com/hold] } }\n";
+    assert_eq!(
+        fates(&case_with(TTL, &[("\nitems:\n", held)]), "namespace/shop"),
+        [
+            "deleted import",
+            "deleted import-ttckt",
+            "stuck held",
+            "stuck shop"
+        ]
+    );
+}

@@ -47,10 +47,10 @@ fn has_failed(cx: &mut Sync<'_>, object: &Object) -> Option<bool> {
             .iter()
             .any(|one| one["type"] == kind && one["status"] == "True")
     };
-    let failed = has("Failed");
-    // The simulated Job controller does not write the condition `Complete`.
+    // The simulated Job controller never writes `Complete`, and writes no `Failed` in a terminating namespace.
+    let failed = has("Failed") || !has("Complete") && job_policy::failure(&fields).is_some();
     let succeeded = pods::count(&status["succeeded"], 0) >= pods::count(&spec["completions"], 1);
-    if !(failed || has("Complete") || succeeded && job_policy::failure(&fields).is_none()) {
+    if !(failed || succeeded || has("Complete")) {
         return None;
     }
     let mut owned = cx.pods_related_by(job::JOBS.name, object.key());

@@ -3,6 +3,7 @@
 pub(super) mod backends;
 pub(super) mod eviction;
 pub(super) mod finalizers;
+pub(super) mod jobs;
 pub(super) mod namespaces;
 pub(super) mod nodes;
 pub(super) mod operators;

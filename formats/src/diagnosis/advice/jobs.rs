@@ -1,0 +1,27 @@
+//! Failed pods that a Job with `backoffLimitPerIndex` cannot replace.
+
+use super::finalizers::COLUMNS;
+use super::{Context, delete};
+use crate::diagnosis::cause::{Remedy, RootCause, message};
+use kubeloupe_core::object::Object;
+use std::sync::Arc;
+
+/// Explains the `pods` that keep their tracking finalizer because `job` waits to retry their indexes.
+pub(in crate::diagnosis) fn awaiting_retry(
+    cx: &Context<'_>,
+    job: &Arc<Object>,
+    pods: &[Arc<Object>],
+) -> RootCause {
+    RootCause::stuck(
+        "job-retry",
+        message!(advice_cause_job_retry, job = cx.name(job)),
+        message!(advice_confirm_state),
+        cx.check("get", pods, COLUMNS),
+    )
+    .with_evidence([message!(advice_evidence_job_retry)])
+    .then(Remedy::commands(
+        message!(advice_fix_delete_job),
+        message!(advice_risk_delete_job),
+        vec![delete(job, false)],
+    ))
+}
