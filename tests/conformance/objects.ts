@@ -42,6 +42,8 @@ export interface KubeObject {
     ttlSecondsAfterFinished?: number;
     backoffLimitPerIndex?: number;
     podFailurePolicy?: object;
+    claimRef?: { namespace: string; name: string };
+    volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
     source?: { persistentVolumeName?: string };
   };
   status?: {

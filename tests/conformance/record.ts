@@ -1,6 +1,7 @@
 // Deletes objects one after another, and saves each dump with the real outcome.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { attaches } from "./attacher.ts";
 import { DISCOVERY_SECONDS, QUIET_SECONDS } from "./cluster.ts";
 import type { ControlPlane } from "./control-plane.ts";
 import { type KubeObject, listJson, targetOf } from "./objects.ts";
@@ -11,12 +12,37 @@ import { CASCADES, pickTarget, ROUND } from "./targets.ts";
 /** The StatefulSet controller does not watch these kinds. It re-creates such an object at its next sync. */
 const UNWATCHED_KINDS = ["ControllerRevision", "PersistentVolumeClaim"];
 
+/** Longer than the 60 s period of the attach/detach controller's checks. */
+const ATTACHMENT_SECONDS = 70;
 const MAX_IGNORED_FAILURES = 3;
 /** Kinds whose deletion a controller notices only in a periodic pass, and a time longer than that period. */
-const PERIOD_SECONDS: Record<string, number> = { CustomResourceDefinition: DISCOVERY_SECONDS, VolumeAttachment: 70 };
+const PERIOD_SECONDS: Record<string, number> = {
+  CustomResourceDefinition: DISCOVERY_SECONDS,
+  VolumeAttachment: ATTACHMENT_SECONDS,
+};
+
+/** Whether a pod on the attachment's node uses its volume. */
+function isNeeded(attachment: KubeObject, all: KubeObject[]): boolean {
+  const claim = all.find((volume) => volume.kind === "PersistentVolume" && attaches(attachment, volume))?.spec
+    ?.claimRef;
+  return all.some(
+    ({ kind, metadata, spec, status }) =>
+      kind === "Pod" &&
+      metadata.namespace === claim?.namespace &&
+      spec?.nodeName === attachment.spec?.nodeName &&
+      (status?.phase === "Running" || status?.phase === "Pending") &&
+      spec?.volumes?.some(
+        ({ name, persistentVolumeClaim }) =>
+          (persistentVolumeClaim?.claimName ?? `${metadata.name}-${name}`) === claim?.name,
+      ),
+  );
+}
 
 /** How long a controller may wait, without writing, before it acts on `object`. */
-function timerSeconds({ kind, metadata, spec, status }: KubeObject, all: KubeObject[]): number {
+function timerSeconds(object: KubeObject, all: KubeObject[]): number {
+  const { kind, metadata, spec, status } = object;
+  // If a pod's claim was orphaned, only a periodic pass finds that its volume can be detached.
+  if (kind === "VolumeAttachment") return isNeeded(object, all) ? 0 : ATTACHMENT_SECONDS;
   if (kind === "Pod" && spec?.nodeName && metadata.deletionGracePeriodSeconds !== 0) {
     // Pod GC checks every 20 s and quarantines a missing node for 40 s.
     return all.some((node) => node.kind === "Node" && node.metadata.name === spec.nodeName) ? 0 : 85;

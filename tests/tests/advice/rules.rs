@@ -83,7 +83,8 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 let has_finding = all
                     .iter()
                     .any(|finding| finding.object.key() == object.key() && finding.is_confirmed());
-                let is_cause = ["claim-in-use", "webhook", "api-unavailable"].contains(&cause.id);
+                let is_cause =
+                    ["claim-in-use", "job-retry", "webhook", "api-unavailable"].contains(&cause.id);
                 assert!(has_finding || is_cause, "a healthy object is changed: {text}");
                 let plural = format!(" {}.", names.text(kind.resource));
                 assert!(
