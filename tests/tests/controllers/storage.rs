@@ -145,3 +145,56 @@ fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
     );
     assert_mentions(&forecast["warnings"], "Pod shop/cache-");
 }
+
+/// The case with the attachment, whose pod is now `db-0` of a StatefulSet and has this volume.
+fn stateful_set(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
+    let set = format!(
+        "\nitems:\n- {{ apiVersion: apps/v1, kind: StatefulSet, metadata: {{ name: db, namespace: shop, uid: set }}, \
+         spec: {{ replicas: 1, selector: {{ matchLabels: {{ app: db }} }}, \
+         template: {{ metadata: {{ labels: {{ app: db }} }}, spec: {{ volumes: [{volume}] }} }} }} }}\n"
+    );
+    let volumes = format!("- {volume}");
+    let edits = [
+        ("\nitems:\n", &*set),
+        (
+            "    name: db\n",
+            "    name: db-0\n    ownerReferences: [{ apiVersion: apps/v1, kind: StatefulSet, name: db, uid: set, controller: true }]\n",
+        ),
+        (
+            "- name: files\n      persistentVolumeClaim:\n        claimName: data",
+            &volumes,
+        ),
+    ];
+    case_with(ATTACHED, &[&edits, more_edits].concat())
+}
+
+#[test]
+fn the_replacement_of_a_pod_gets_a_new_attachment() {
+    let dump = stateful_set("{ name: files, persistentVolumeClaim: { claimName: data } }", &[]);
+    assert_eq!(
+        fates(&dump, "pod/shop/db-0"),
+        [
+            "created Pod",
+            "created VolumeAttachment",
+            &format!("deleted {ATTACHMENT}"),
+            "deleted db-0"
+        ]
+    );
+}
+
+#[test]
+fn a_replacement_cannot_use_the_ephemeral_claim_of_the_orphaning_pod() {
+    let owner = "  name: db-0-files\n    ownerReferences: [{ apiVersion: v1, kind: Pod, name: db-0, controller: true, \
+                 uid: 77f790ce-22c8-4f6b-8d37-3e7df7893c10 }]\n    namespace";
+    let edits = [
+        ("  name: data\n    namespace", owner),
+        ("name: data", "name: db-0-files"),
+    ];
+    let dump = stateful_set(
+        "{ name: files, ephemeral: { volumeClaimTemplate: { spec: {} } } }",
+        &edits,
+    );
+    let forecast = forecast_with(&dump, "pod/shop/db-0", Cascade::Orphan);
+    assert_eq!(with_fate(&forecast["objects"], "created"), ["Pod shop/db-0"]);
+    assert_mentions(&forecast["warnings"], "Pod shop/db-0");
+}

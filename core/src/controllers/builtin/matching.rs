@@ -1,7 +1,7 @@
 //! Finds the Available volume that a claim binds to (upstream: `findByClaim` in `volume/persistentvolume`, and
 //! `FindMatchingVolume` in k8s.io/component-helpers).
 
-use super::{placement, volumes};
+use super::{placement, pods, volumes};
 use crate::controllers::reconcile::{Sync, items, kinds::*, text};
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
@@ -120,24 +120,30 @@ fn can_reach(cx: &mut Sync<'_>, pod: &Object, volume: &Value) -> bool {
             .any(|node| placement::matches_terms(cx, required, node) && placement::may_run_on(cx, pod, node))
 }
 
-/// Whether the pod has a new claim that nothing provisions and no volume matches. Such a pod stays pending.
+/// Whether a new pod of a forecast stays pending because of a claim: an ephemeral one that the pod does not own, or a
+/// new one that nothing provisions and no volume matches.
 pub(super) fn lacks_volume(cx: &mut Sync<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
-        let Some(claim) = cx
-            .get(mount.claim)
-            .filter(|claim| cx.gaps.is_some() && !cx.is_from_snapshot(claim))
-        else {
+        let Some(claim) = cx.get(mount.claim).filter(|_| cx.gaps.is_some()) else {
             return false;
         };
         let fields = cx.fields(claim);
         let spec = &fields["spec"];
+        // Released links have no `resources`, and must replay the same steps.
+        if spec["resources"].is_null() {
+            return false;
+        }
+        if mount.template.is_some() && !pods::is_controlled(claim, pod) {
+            return true;
+        }
+        if cx.is_from_snapshot(claim) || !text(&spec["volumeName"]).is_empty() {
+            return false;
+        }
         let is_static = match class_of(cx, spec) {
             Some(class) => cx.fields(class)["provisioner"] == NO_PROVISIONER,
             None => cx.list_ever(STORAGE_CLASS, None).next().is_some(),
         };
         is_static
-            && spec["resources"].is_object()
-            && text(&spec["volumeName"]).is_empty()
             && cx.list_ever(VOLUME, None).next().is_some()
             && best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)).is_none()
     })
