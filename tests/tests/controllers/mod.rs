@@ -58,7 +58,13 @@ fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
         let (kind, name) = text(&object["ref"]).split_once(' ').expect("a reference");
         match text(&object["fate"]) {
             "created" => format!("created {kind}"),
-            fate => format!("{fate} {}", name.rsplit('/').next().unwrap_or_default()),
+            fate => format!(
+                "{fate} {}",
+                name.split('#')
+                    .next()
+                    .and_then(|name| name.rsplit('/').next())
+                    .unwrap_or_default()
+            ),
         }
     };
     let mut fates: Vec<String> = json_list(&forecast["objects"]).iter().map(describe).collect();
