@@ -86,6 +86,8 @@ pub enum Concern {
     VolumeMayBeLocal,
     /// An operator's finalizer appears to delete the claim.
     OperatorMayDeleteClaim,
+    /// The claim's namespace is stuck before it has deleted the claim. The data is destroyed when it continues.
+    NamespaceStuck,
 }
 
 impl Caveat {
@@ -105,6 +107,7 @@ impl Caveat {
                 | Caveat::About(
                     Concern::DiscoveryBroken
                         | Concern::DataLossDeferred
+                        | Concern::NamespaceStuck
                         | Concern::VolumeStranded
                         | Concern::VolumeMayBeLocal
                         | Concern::OperatorMayDeleteClaim,
@@ -138,6 +141,7 @@ impl Caveat {
                 | Concern::VolumeForbidden
                 | Concern::ClaimUsersUnknown
                 | Concern::VolumeUnknown
+                | Concern::NamespaceStuck
                 | Concern::VolumeStranded
                 | Concern::VolumeMayBeLocal
                 | Concern::OperatorMayDeleteClaim
@@ -241,6 +245,16 @@ fn collect_concerns(
     if cx.is(key.kind, NAMESPACE) {
         if cx.list_ever(CLAIM, None).next().is_none() {
             concerns.insert((Concern::ClaimsNotDumped, key));
+        }
+        for claim in cx
+            .list(CLAIM, Some(key.name))
+            .filter(|claim| !claim.meta.is_deleting())
+        {
+            let concern = claim_concern(cx, claim).map(|concern| match concern {
+                Concern::DataLossDeferred => Concern::NamespaceStuck,
+                other => other,
+            });
+            concerns.extend(concern.map(|concern| (concern, claim.key())));
         }
         for volume in cx.list(VOLUME, None) {
             let fields = cx.fields(volume);

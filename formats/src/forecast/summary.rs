@@ -336,6 +336,7 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                 Concern::ConfigurationMissing => tr!(lang, outage_configuration_missing, object = object),
                 Concern::TemplateStalled => tr!(lang, outage_template_stalled, object = object),
                 Concern::VolumeMayBeLocal => tr!(lang, outage_volume_may_be_local, object = object),
+                Concern::NamespaceStuck => tr!(lang, forecast_data_loss_in_namespace, object = object),
                 Concern::VolumeStranded => tr!(lang, outage_volume_stranded, object = object),
                 Concern::OperatorMayDeleteClaim => {
                     tr!(lang, outage_operator_may_delete_claim, object = object)

@@ -34,6 +34,7 @@ forecast_already_terminating = { $object } is already terminating; deleting it a
 forecast_operator_removed = This deletion removes { $operator }, which appears to be the operator that must remove finalizer { $finalizer } from { $object }. Delete the objects with that finalizer first.
 forecast_discovery_broken = { $object } loses its backend, so API discovery fails and no namespace can finish terminating. Delete the APIService too.
 forecast_data_loss_deferred = { $object } stays terminating for now. Its volume's data is destroyed as soon as nothing holds the claim.
+forecast_data_loss_in_namespace = { $object } remains only while its namespace is stuck. Its volume's data is destroyed when the deletion continues.
 forecast_namespace_implied = { $object } is not in the input. It is assumed to exist, because the input has objects in it.
 forecast_workload_incomplete = The input lacks the spec or some dependents of { $object }, so the simulation does not re-create its deleted dependents. A real controller would re-create them.
 forecast_claim_users_unknown = { $object } is assumed to be in use, because the input lacks pods or their specs. If it is not, it is deleted and its data may be destroyed.

@@ -30,6 +30,7 @@ forecast_already_terminating = { $object } 已在终止中；以 --cascade={ $ca
 forecast_operator_removed = 此次删除会移除 { $operator }，而它很可能是负责从 { $object } 移除 finalizer { $finalizer } 的 Operator。请先删除带有该 finalizer 的对象。
 forecast_discovery_broken = { $object } 将失去后端，API 发现会因此失败，任何命名空间都无法完成终止。请同时删除该 APIService。
 forecast_data_loss_deferred = { $object } 暂时保持终止中。一旦不再有对象占用该申领，其卷中的数据就会被销毁。
+forecast_data_loss_in_namespace = { $object } 仅在其命名空间卡住期间保留。删除继续进行时，其卷中的数据会被销毁。
 forecast_namespace_implied = 输入中没有 { $object }。由于输入包含其中的对象，假设它存在。
 forecast_workload_incomplete = 输入缺少 { $object } 的规约或部分依赖对象，因此模拟不会重建其被删除的依赖对象；真实的控制器会重建。
 forecast_claim_users_unknown = 输入缺少 Pod 或其规约，因此假设 { $object } 正在使用中。否则它会被删除，其数据可能被销毁。

@@ -198,3 +198,16 @@ fn a_replacement_cannot_use_the_ephemeral_claim_of_the_orphaning_pod() {
     assert_eq!(with_fate(&forecast["objects"], "created"), ["Pod shop/db-0"]);
     assert_mentions(&forecast["warnings"], "Pod shop/db-0");
 }
+
+#[test]
+fn the_claims_of_a_stuck_namespace_are_at_risk() {
+    let blocker = "\nitems:\n- { apiVersion: v1, kind: Pod, spec: { containers: [] }, metadata: { name: held, namespace: shop, \
+                   uid: held, finalizers: [kubernetes.io/pv-protection] } }\n";
+    let forecast = forecast(&case_with(ATTACHED, &[("\nitems:\n", blocker)]), "namespace/shop");
+    assert_eq!(forecast["summary"]["volumesDestroyed"], json!([]));
+    assert_eq!(
+        forecast["summary"]["claimsAtRisk"],
+        json!(["PersistentVolumeClaim shop/data"])
+    );
+    assert_mentions(&forecast["warnings"], "remains only while its namespace is stuck");
+}
