@@ -21,8 +21,8 @@ const USERS = {
 };
 export type User = keyof typeof USERS;
 
-/** The etcd keys that are written even when the cluster is at rest. */
-const PERIODIC_KEYS = /^\/registry\/(events|leases|masterleases|ranges)\//;
+/** The etcd keys that are written even when the cluster is at rest. A stuck CRD's status is written every minute. */
+const PERIODIC_KEYS = /^\/registry\/(events|leases|masterleases|ranges|apiextensions\.k8s\.io)\//;
 
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
