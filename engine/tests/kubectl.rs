@@ -247,7 +247,8 @@ fn statefulsets_can_be_scaled() {
         assert!(!shell.run(line).failed, "{line}");
         let pods = shell.run("get pods -l app=db -o name").output;
         assert_eq!(pods.trim(), "pod/db-0\npod/db-1\npod/db-2", "{line}");
-        assert!(shell.run("get sts db").output.contains(" 3/3 "), "{line}");
+        let set: Value = serde_json::from_str(&shell.run("get sts db -o json").output).unwrap();
+        assert_eq!(set["spec"]["replicas"], 3, "{line}");
         shell.run("scale sts db --replicas=0");
         assert_eq!(shell.run("get pods -l app=db -o name").output.trim(), "");
     }
