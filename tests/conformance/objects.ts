@@ -30,6 +30,7 @@ export interface KubeObject {
   reclaimPolicy?: string;
   spec?: {
     nodeName?: string;
+    taints?: { key: string; effect: string }[];
     restartPolicy?: string;
     containers?: { name: string; image: string; command?: string[] }[];
     volumeName?: string;
@@ -41,6 +42,8 @@ export interface KubeObject {
     ttlSecondsAfterFinished?: number;
     backoffLimitPerIndex?: number;
     podFailurePolicy?: object;
+    claimRef?: { namespace: string; name: string };
+    volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
     source?: { persistentVolumeName?: string };
   };
   status?: {
