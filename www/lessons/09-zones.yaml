@@ -136,8 +136,8 @@ lesson:
           actions: [{ fault: { zoneOutage: { zone: zone-a } } }]
     - at: 5m
       say:
-        en: No zone has a ready node. The controller sets every rate to 0 and **removes** its taints, which cancels the timers. The biggest outage evicts nothing.
-        zh: 所有可用区都没有就绪节点。控制器把所有速率设为 0，并**移除**它添加的污点，计时器随之取消。最大的故障反而没有驱逐任何 Pod。
+        en: No zone has a ready node. The controller sets every rate to 0 and **removes** its taints, which cancels the timers. The biggest outage evicts nothing, unless that race takes one node.
+        zh: 所有可用区都没有就绪节点。控制器把所有速率设为 0，并**移除**它添加的污点，计时器随之取消。最大的故障反而不驱逐任何 Pod，除非有一个节点遇上前面的竞态。
   challenge:
     task:
       en: A fire has destroyed three nodes of `zone-b`, and nothing is evicted. Get the controller to taint at least two of them, without harming a working node.
