@@ -167,7 +167,7 @@ test("hash prints Markdown, in both languages, with who made a label and what di
   const two = await kubeloupe(["hash", file("made.json"), file("changed.json"), "--explain", "--markdown", "--lang", "zh"]);
   assert.equal(two.code, 1);
   assert.match(two.stdout, /^# 模板哈希\n/);
-  assert.match(two.stdout, /没有 Kubernetes 版本会由此模板生成标签 6799fc88d8/);
+  assert.match(two.stdout, /没有受支持的 Kubernetes 版本会由此模板生成标签 6799fc88d8/);
   assert.match(two.stdout, /\n## .* 与 .*\n\n\| 字段 \| 第一个模板 \| 第二个模板 \|\n/);
   assert.match(two.stdout, /image \| .*nginx.* \| .*nginx:2/);
   assert.equal((await kubeloupe(["hash", file("nginx.yaml"), "--markdown", "--json"])).code, 2);
