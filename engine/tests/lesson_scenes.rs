@@ -66,7 +66,7 @@ fn links(file: &Value) -> Vec<String> {
     items(&file["lesson"]["scenes"]).map(describe).collect()
 }
 
-fn warnings(text: &str) -> String {
+pub(crate) fn warnings(text: &str) -> String {
     let review = review(source(text), En).unwrap_or_else(|error| panic!("{error}"));
     let lines = review
         .warnings
@@ -208,6 +208,32 @@ fn the_operator_figure_starts_after_set_up() {
     let shown = compile(&text.replace("[ControllerRevision]", "[Secret prod/*]"), "en");
     let has = |kind| objects(&shown, 0).iter().any(|label| label.starts_with(kind));
     assert!(has("ControllerRevision") && !has("Secret"));
+}
+
+#[test]
+fn settled_pods_protect_their_claims() {
+    let text = guide("Deleting a Database").split_once("lesson:").unwrap().0;
+    let removals = |text: &str, at: u32| {
+        let text = format!(
+            "{text}actions: [{{ at: {at}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
+        );
+        let story = Story::open(ScenarioFile::new("a.yaml", text), StoryOptions::default()).unwrap();
+        let removed = story.events().iter().filter(|event| event.name == "removed");
+        let mut list = Vec::from_iter(removed.map(|event| {
+            (
+                event.subject.clone(),
+                event.time.0 / 1_000_000_000 - i64::from(at),
+            )
+        }));
+        list.sort();
+        list
+    };
+    let settled = removals(text, 0);
+    assert!(
+        settled.contains(&("PersistentVolumeClaim prod/data-orders-0".to_owned(), 50)),
+        "{settled:?}"
+    );
+    assert_eq!(settled, removals(&text.replace("settle: true", ""), 60));
 }
 
 #[test]

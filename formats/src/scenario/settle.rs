@@ -3,6 +3,7 @@
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Schedule};
+use std::sync::Arc;
 
 /// Any work that is left after this many steps happens in the run itself.
 const MAX_STEPS: usize = 50_000;
@@ -35,4 +36,13 @@ pub(super) fn settle(scenario: &mut Scenario) {
     let created = api.objects().filter(|object| !listed.contains(&object.key()));
     scenario.objects = kept.chain(created).cloned().collect();
     scenario.cluster = world.cluster().clone();
+    // Fields that controllers wrote, such as a Pod's volumes, are not part of an `Object`.
+    let names = Arc::make_mut(&mut scenario.cluster.names);
+    for object in &scenario.objects {
+        let fields = world.fields(object);
+        if !fields.is_null() {
+            let fields = names.intern(&fields.to_string());
+            names.set_fields(object.meta.uid, fields);
+        }
+    }
 }
