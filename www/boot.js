@@ -604,13 +604,19 @@ var Challenge = class {
       if (turn.message && !turn.output) this.#showVerdict(turn);
       return;
     }
-    const moves = turn.moves.map((move) => ({ ...move, run: () => this.send({ play: move.id }) }));
+    const { wording } = this.#options;
+    const moves = turn.moves.map((move) => ({
+      ...move,
+      label: wording.translate(move.label),
+      ...move.group && { group: wording.translate(move.group) },
+      run: () => this.send({ play: move.id })
+    }));
     this.#status.replaceChildren();
     this.#options.onTurn(turn, moves, () => this.#showVerdict(turn));
   }
   #showVerdict({ solved, message, moves, canUndo }) {
     const { wording, file, onVerdict } = this.#options;
-    const text2 = message ? [richText(message.text, file.lesson?.terms)] : [];
+    const text2 = message ? [richText(wording.translate(message.text), file.lesson?.terms)] : [];
     if (solved) {
       this.#status.replaceChildren(feedback("right", wording.span("solved"), ...text2));
       this.#showHelp(0);
@@ -628,7 +634,7 @@ var Challenge = class {
     this.#helpLevel = level;
     this.#buttons.hint.replaceChildren(wording.span(["hint", "solution", "hideSolution"][level] ?? "hint"));
     const box = feedback("neutral", void 0, richText(intro.hint, file.lesson?.terms));
-    const steps = intro.solution.map((line) => create("li", {}, richText(line)));
+    const steps = intro.solution.map((line) => create("li", {}, richText(wording.translate(line))));
     if (level > 1) box.append(create("ol", { class: "solution" }, ...steps));
     this.#help.replaceChildren(...level > 0 ? [box] : []);
     if (level > 0) box.scrollIntoView({ block: "nearest" });
@@ -658,7 +664,9 @@ var QuestionView = class {
     const instruction = question.multiple ? "selectAll" : "selectOne";
     this.#question = question;
     this.#wording = wording;
-    this.#buttons = question.answers.map(({ label }, index2) => button2("", richText(label), () => onToggle(index2)));
+    this.#buttons = question.answers.map(
+      ({ label }, index2) => button2("", richText(wording.translate(label)), () => onToggle(index2))
+    );
     this.element = create(
       "div",
       { class: question.multiple ? "options multiple" : "options", role: "group", ...wording.label(instruction) },
@@ -943,6 +951,22 @@ var DEFAULTS = {
   imported: player_imported,
   importInvalid: player_import_invalid
 };
+var GENERATED = [
+  "delete",
+  "deleteForeground",
+  "deleteOrphan",
+  "deleteForce",
+  "removeFinalizer",
+  "removeOwner",
+  "addOwner",
+  "never",
+  "allGoalsMet",
+  "goalLost",
+  "goalsMetForNow",
+  "unchanged"
+];
+var KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
+var UNITS = ["hours", "minutes", "seconds"];
 var Wording = class {
   #lang;
   #strings;
@@ -952,14 +976,28 @@ var Wording = class {
     this.#lang = /^zh/i.test(lang) ? "zh-Hans" : "en";
     this.#strings = strings;
     this.#stringsLang = stringsLang;
-    for (const name of Object.keys(strings).filter((key2) => !Object.hasOwn(DEFAULTS, key2))) {
-      const names = Object.keys(DEFAULTS).join(", ");
+    for (const name of Object.keys(strings).filter((key2) => !KEYS.includes(key2))) {
+      const names = KEYS.join(", ");
       console.warn(`kube-loupe: ${element_unknown_string(this.#lang, { name, names })}`);
     }
   }
   text(key2, variables = {}) {
-    const replaced = this.#strings[key2]?.replace(/\{ *(\w+) *\}/g, (all, name) => String(variables[name] ?? all));
-    return replaced ?? DEFAULTS[key2](this.#lang, variables);
+    return this.replacement(key2, variables) ?? DEFAULTS[key2](this.#lang, variables);
+  }
+  /** The text for a key, if it is replaced. */
+  replacement(key2, variables = {}) {
+    const text2 = KEYS.includes(key2) ? this.#strings[key2] : void 0;
+    return text2?.replace(/\{ *(\w+) *\}/g, (all, name) => String(variables[name] ?? all));
+  }
+  /** Applies the replacements to the generated parts of a lesson's text. */
+  translate(text2) {
+    const hasUnits = UNITS.some((unit) => this.#strings[unit] !== void 0);
+    const spans = text2.spans.map((span2) => {
+      const time = typeof span2.seconds === "number" ? this.duration(span2.seconds) : void 0;
+      const replaced = span2.key ? this.replacement(span2.key, { time: time ?? "" }) : hasUnits ? time : void 0;
+      return replaced === void 0 ? span2 : { ...span2, text: replaced };
+    });
+    return spans.some((span2, index2) => span2 !== text2.spans[index2]) ? { lang: this.#stringsLang, spans } : text2;
   }
   /** The text, marked with its language. */
   span(key2, variables) {
@@ -973,7 +1011,7 @@ var Wording = class {
   duration(time) {
     const rounded = Number(time.toFixed(time < 1 ? 2 : time < 60 ? 1 : 0));
     const parts = { hours: Math.floor(rounded / 3600), minutes: Math.floor(rounded / 60) % 60, seconds: rounded % 60 };
-    const units = ["hours", "minutes", "seconds"].filter((unit) => parts[unit] > 0);
+    const units = UNITS.filter((unit) => parts[unit] > 0);
     return units.map((unit) => this.text(unit, parts)).join(" ") || this.text("seconds", parts);
   }
   #langOf(key2) {
@@ -1781,6 +1819,7 @@ var View = class {
   #kind = create("p", { class: "kind" });
   #caption = create("p", { class: "caption", part: "caption" });
   #command = create("pre", { class: "command" });
+  #chosen = create("p", { class: "note chosen" });
   #time = create("span", {});
   #text;
   #play;
@@ -1807,7 +1846,13 @@ var View = class {
       question ? create(isPage ? "h1" : "p", { class: "title" }, richText(question)) : ""
     );
     this.titles = heading ? [titles, clock] : [];
-    const announced = create("div", { "aria-live": "polite", "aria-atomic": "true" }, this.#kind, this.#caption);
+    const announced = create(
+      "div",
+      { "aria-live": "polite", "aria-atomic": "true" },
+      this.#chosen,
+      this.#kind,
+      this.#caption
+    );
     const current = create(
       "div",
       { class: "words" },
@@ -1840,6 +1885,10 @@ var View = class {
     this.#caption.replaceChildren(richText(text2, script.terms));
     this.#command.replaceChildren(command && unbrokenWords(command));
     this.#text.scrollTop = 0;
+  }
+  /** Repeats the label of the option that the reader took. */
+  showChosen(label) {
+    this.#chosen.replaceChildren(...label ? [this.#options.wording.span("choose"), " · ", richText(label)] : []);
   }
   showTime(seconds) {
     const text2 = this.#options.wording.duration(seconds);
@@ -2091,6 +2140,7 @@ var LessonPlayer = class {
     const challenge2 = this.#activeChallenge;
     const cause = script.scenes.flatMap(({ options: options2 = [] }) => options2).find((option2) => option2.scene === index2);
     view.showCaption(challenge2 ? "challenge" : question ? "predict" : options && "choose", scene2.text, cause?.command);
+    view.showChosen(question && !cause?.command ? cause?.label : void 0);
     this.#question = question && new QuestionView(question, wording, (answer2) => this.#toggle(answer2));
     const offersReturn = back !== void 0 && scene2.next !== void 0 && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button2("again", wording.span("chooseAgain"), () => this.#go(back)) : void 0;
@@ -2725,6 +2775,10 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     gap: 0.7em;
   }
 
+  .chosen {
+    margin-bottom: 0.5em;
+  }
+
   .spacer {
     visibility: hidden;
   }
@@ -2733,7 +2787,7 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     content: attr(data-text);
   }
 
-  :is(.below, .details, .tools, .command, .goals, .listed, .kind, .tabs, .variant-label, .completions):empty {
+  :is(.below, .details, .tools, .command, .chosen, .goals, .listed, .kind, .tabs, .variant-label, .completions):empty {
     display: none;
   }
 
@@ -2850,7 +2904,18 @@ var layout_default = `/* The player's three layouts: embedded in an article, a p
     min-height: 0;
   }
 
-  &:is([data-kind="question"], [data-kind="challenge"]) {
+  /* A long list of answers scrolls, so that part of the picture stays visible. */
+  @media screen {
+    &[data-kind="question"] .captions {
+      position: relative;
+      max-height: 55svh;
+      margin-bottom: auto;
+      overflow: auto;
+      scroll-padding: 12px;
+    }
+  }
+
+  &[data-kind="challenge"] {
     .panel {
       position: static;
     }
@@ -3435,7 +3500,7 @@ var MAX_FILE_BYTES = 1e6;
 var key = (id) => `kubeloupe.lesson.${id}`;
 var progressFile = object({
   kubeloupeProgress: oneOf(1),
-  lessons: list(object({ id: string, page: between(0, 1e3), completed: flag }))
+  lessons: list(object({ id: string, file: optional(string), page: between(0, 1e3), completed: flag }))
 });
 var unsaved = /* @__PURE__ */ new Map();
 function loadProgress(id) {
@@ -3468,7 +3533,7 @@ function progressButtons({ lessons, lang, strings, onImport }) {
   const status = create("span", { role: "status" });
   const input = create("input", { type: "file", accept: ".json,application/json", hidden: "" });
   const download2 = () => {
-    const records = lessons.map(({ id, title }) => ({ id, title, ...loadProgress(id) }));
+    const records = lessons.map(({ id, file, title }) => ({ id, file, title, ...loadProgress(id) }));
     const json = JSON.stringify({ kubeloupeProgress: 1, lessons: records }, void 0, 2);
     const href = URL.createObjectURL(new Blob([json], { type: "application/json" }));
     create("a", { href, download: FILE_NAME }).click();
@@ -3480,7 +3545,10 @@ function progressButtons({ lessons, lang, strings, onImport }) {
     const records = await readRecords(file);
     input.value = "";
     if (!records) return status.replaceChildren(wording.span("importInvalid", { name: file.name }));
-    const known = records.filter((record) => lessons.some(({ id }) => id === record.id));
+    const known = records.flatMap((record) => {
+      const lesson = findLesson(lessons, record);
+      return lesson ? { ...record, id: lesson.id } : [];
+    });
     for (const { id, page, completed } of known)
       saveProgress(id, { page: Math.max(page, loadProgress(id).page), completed });
     status.replaceChildren(wording.span("imported", { count: known.length, total: records.length }));
@@ -3491,6 +3559,19 @@ function progressButtons({ lessons, lang, strings, onImport }) {
     button2("import", wording.span("import"), () => input.click())
   ];
   return create("div", { class: "loupe-progress" }, ...buttons, input, status);
+}
+function findLesson(lessons, record) {
+  const stem = ({ id, file = id }) => (file.startsWith("/") ? decodePath(file) : file).replace(/^.*\/|(\.[a-z]{2}(-\w+)?)?\.(json|ya?ml)$/g, "");
+  const isPair = (hosted, opened) => hosted.id.startsWith("/") && opened.file !== void 0;
+  const alike = lessons.filter((one) => (isPair(one, record) || isPair(record, one)) && stem(one) === stem(record));
+  return lessons.find(({ id }) => id === record.id) ?? (alike.length === 1 ? alike[0] : void 0);
+}
+function decodePath(url2) {
+  try {
+    return decodeURIComponent(url2.replace(/\?.*/, ""));
+  } catch {
+    return url2;
+  }
 }
 async function readRecords(file) {
   try {
@@ -3514,7 +3595,7 @@ var LessonList = class {
     const [lang, { ownCourse }] = [language(), this.#options];
     const [summary, list3] = [create("p", { class: "lesson-progress" }), create("ol", {})];
     const onImport = () => showProgress(course, summary, list3);
-    const lessons = course.lessons.map(({ id, title }) => ({ id, title: title(lang) }));
+    const lessons = course.lessons.map(({ id, file, title }) => ({ id, file, title: title(lang) }));
     onImport();
     this.element.replaceChildren(
       create("h1", {}, course.title(lang)),
@@ -3522,7 +3603,7 @@ var LessonList = class {
       ...warningList(site_warnings(lang), course.warnings),
       summary,
       list3,
-      progressButtons({ lessons, lang, onImport }),
+      progressButtons({ lessons, lang, strings: course.strings, onImport }),
       create(
         "p",
         { class: "lesson-own" },
@@ -3541,14 +3622,15 @@ var LessonList = class {
     return create("label", { class: "file ghost" }, site_list_open(language()), input);
   }
 };
-function showProgress({ lessons }, summary, list3) {
+function showProgress({ lessons, strings }, summary, list3) {
   const lang = language();
+  const wording = new Wording(lang, strings);
   const all = lessons.map((lesson) => ({ lesson, ...loadProgress(lesson.id) }));
   const [done, total] = [all.filter(({ completed }) => completed).length, all.length];
   const suggested = all.findIndex(({ completed }) => !completed);
   summary.replaceChildren(
     create("progress", { "aria-hidden": "true", max: String(total), value: String(done) }),
-    site_list_progress(lang, { done, total })
+    wording.replacement("progress", { done, total }) ?? site_list_progress(lang, { done, total })
   );
   const items = all.map(({ lesson, page, completed }, index2) => {
     const unfinished = page > 0 ? site_continue(lang) : index2 === suggested ? site_start(lang) : "";
@@ -3559,7 +3641,7 @@ function showProgress({ lessons }, summary, list3) {
       create("i", { "aria-hidden": "true" }, String(index2 + 1)),
       create("b", marked, lesson.title(lang)),
       create("span", marked, lesson.question(lang)),
-      create("small", {}, completed ? site_completed(lang) : unfinished)
+      create("small", {}, completed ? wording.replacement("completed") ?? site_completed(lang) : unfinished)
     );
     return create("li", { class: completed ? "completed" : index2 === suggested ? "suggested" : "" }, link);
   });
@@ -3627,9 +3709,12 @@ var LessonScreen = class {
     const [lang, lessons] = [language(), this.#course?.lessons ?? []];
     const index2 = lessons.findIndex(({ route: route2 }) => route2 === this.lesson.route);
     const next = lessons[index2 + 1];
+    const [strings, number] = [this.#course?.strings, index2 + 1];
+    const wording = new Wording(lang, strings);
     return {
-      kicker: index2 < 0 ? "" : site_lesson_number(lang, { number: index2 + 1 }),
-      onward: next ? { label: site_next_lesson(lang), href: next.route } : { label: site_all_lessons(lang), href: this.#course?.route ?? LEARN }
+      strings,
+      kicker: index2 < 0 ? "" : wording.replacement("lesson", { number }) ?? site_lesson_number(lang, { number }),
+      onward: next ? { label: wording.replacement("nextLesson") ?? site_next_lesson(lang), href: next.route } : { label: site_all_lessons(lang), href: this.#course?.route ?? LEARN }
     };
   }
   #openInWorkbench(request) {
@@ -3712,7 +3797,8 @@ async function readFiles(module, files2, layout2) {
     lessons[0].own?.warnings.push(...warnings);
     return lessons[0];
   }
-  return { route: COURSE, title: (lang2) => list3?.title ?? site_course_title(lang2), lessons, warnings };
+  const title = (lang2) => list3?.title ?? site_course_title(lang2);
+  return { route: COURSE, title, lessons, warnings, strings: list3?.strings };
 }
 function readLesson(module, { name, text: text2 }, route2, layout2) {
   const precomputed = /^\s*\{/.test(text2) && text2.includes('"kubeloupeFigure"');
@@ -3740,6 +3826,7 @@ function readLesson(module, { name, text: text2 }, route2, layout2) {
   const source = precomputed ? first.source.text : text2;
   return {
     id: fileId(source),
+    file: name,
     route: route2,
     title: (lang) => plain(script(lang)?.title) || first.title || name,
     question: (lang) => plain(script(lang)?.question),

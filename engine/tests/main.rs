@@ -8,6 +8,7 @@ mod expectations_picture;
 mod figures;
 mod kubectl;
 mod lesson_challenges;
+mod lesson_mistakes;
 mod lesson_scenes;
 mod lessons;
 mod nodes_picture;

@@ -220,9 +220,11 @@ test("the user's own files", async (t) => {
     await page.getByText("1 of 2 completed").waitFor();
   });
 
-  await t.test("a list sets the title and the order, and missing or unused files are reported", async () => {
+  await t.test("a list sets the title, order and strings, and missing or unused files are reported", async () => {
     const [{ id, title }] = LESSONS;
-    const list = (...lessons) => file("list.json", JSON.stringify({ kubeloupeCourse: 1, title: "Kurs", lessons }));
+    const strings = { back: "Zurück", lesson: "Lektion {number}", progress: "{done} von {total}" };
+    const list = (...lessons) =>
+      file("list.json", JSON.stringify({ kubeloupeCourse: 1, title: "Kurs", strings, lessons }));
     await choose(list("10.yaml", "8.yaml"), ...files);
     await problem("8.yaml is not among the opened files");
     await choose(list("lessons/10.yaml", id), ...files);
@@ -230,6 +232,14 @@ test("the user's own files", async (t) => {
     assert.equal(await page.locator("h1").innerText(), "Kurs");
     await page.getByText("were skipped: 9.yaml").waitFor();
     await assertAccessible(page);
+    // An embedded course identifies a lesson by its URL.
+    const lessons = [{ id: "/course/10.de.json", page: 1, completed: true }];
+    const progress = file("progress.json", JSON.stringify({ kubeloupeProgress: 1, lessons }));
+    await page.locator(".loupe-progress input").setInputFiles(progress);
+    await page.getByText("1 von 2").waitFor();
+    await page.getByRole("link", { name: "Ten" }).click();
+    await page.getByText("Lektion 1 · Ten").waitFor();
+    await button(page, "Zurück").waitFor();
   });
 });
 

@@ -5,9 +5,10 @@ use super::cursor::Cursor;
 use super::format::{Outline, Overrides, parse};
 use super::goal::expect;
 use super::pattern::Pattern;
+use super::run_doubts::run_doubts;
 use super::script::{play_variants, split};
 use super::text::Language;
-use super::warnings::{Vocabulary, run_doubts};
+use super::warnings::Vocabulary;
 use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
 use kubeloupe_formats::Source;
@@ -167,6 +168,7 @@ impl Script {
             doubts.extend(run_doubts(&cursor.draft, cursor.story.scenario()));
         }
         doubts.extend(vocabulary.doubts(self));
+        doubts.extend(super::strings::doubts(&self.strings));
         let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
             field,
             set: cursor.draft.changes_from(&self.base),

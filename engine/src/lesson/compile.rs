@@ -266,8 +266,15 @@ fn question(prediction: &Prediction, language: &Language) -> Question {
             .reason
             .as_ref()
             .filter(|reason| language.agrees(reason, &prediction.why));
+        let label = match choice.time {
+            Some(time) => {
+                let key = time.is_none().then_some("never");
+                language.replaceable(&choice.label.plain(language.labels), key, time)
+            }
+            None => language.rich(&choice.label),
+        };
         Answer {
-            label: language.rich(&choice.label),
+            label,
             correct: choice.correct,
             on: choice.subject.clone(),
             why: why.map(|why| language.rich(why)),

@@ -118,6 +118,12 @@ pub(super) struct Span {
     /// An index into the lesson's `terms`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub term: Option<usize>,
+    /// The key of the player's string that replaces this generated text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<&'static str>,
+    /// The time that this generated text states.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seconds: Option<f64>,
 }
 
 /// A glossary entry.

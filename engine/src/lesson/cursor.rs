@@ -3,6 +3,8 @@
 use super::LessonError;
 use super::action::{REACTION, UserAction, failure};
 use super::overrides::ScenarioDraft;
+use super::pattern::Pattern;
+use super::run_doubts::possible_causes;
 use crate::Lens;
 use crate::events::KeyEvent;
 use crate::figure::{Moment, Story, Viewport, Width};
@@ -54,6 +56,21 @@ impl Cursor {
                 && event.name != "end"
         });
         events.split_at(shown + 1 + simultaneous.count())
+    }
+
+    /// The error for a pattern that matches too few of the `later` events, with the warnings that may explain it.
+    pub(super) fn not_found(
+        &self,
+        pattern: &Pattern,
+        field: String,
+        earlier: &[KeyEvent],
+        later: &[KeyEvent],
+    ) -> LessonError {
+        let error = pattern.not_found(field, earlier, later);
+        match self.story.events().iter().any(|event| pattern.matches(event)) {
+            true => error,
+            false => error.with_causes(possible_causes(&self.draft, self.story.scenario())),
+        }
     }
 
     /// The subjects in the picture.

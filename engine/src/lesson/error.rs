@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::RangeInclusive;
 
+const MAX_CAUSES: usize = 3;
+
 /// Why a lesson cannot be played.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LessonError {
@@ -18,6 +20,8 @@ pub struct LessonError {
     /// The path of the field, such as `lesson.steps[2].at`. It is empty for the whole file.
     pub field: String,
     messages: [String; 2],
+    /// Warnings that may explain the error. [`LessonError::locate`] adds them to the message.
+    causes: Box<[LessonError]>,
 }
 
 impl LessonError {
@@ -27,6 +31,7 @@ impl LessonError {
             line: 0,
             field: field.into(),
             messages: Lang::ALL.map(message),
+            causes: Box::default(),
         }
     }
 
@@ -36,6 +41,22 @@ impl LessonError {
         if self.line == 0 && !self.field.is_empty() {
             self.line = locate(source, &self.field).line;
         }
+        for cause in std::mem::take(&mut self.causes)
+            .into_iter()
+            .take(MAX_CAUSES)
+            .rev()
+        {
+            let cause = cause.locate(source);
+            for (message, lang) in self.messages.iter_mut().zip(Lang::ALL) {
+                let line = tr!(lang, lesson_possible_cause, cause = cause.describe(lang));
+                message.insert_str(message.find('\n').unwrap_or(message.len()), &format!("\n{line}"));
+            }
+        }
+        self
+    }
+
+    pub(super) fn with_causes(mut self, causes: Vec<LessonError>) -> Self {
+        self.causes = causes.into();
         self
     }
 
@@ -137,15 +158,46 @@ pub(super) fn not_allowed(field: String) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_not_allowed).to_owned())
 }
 
-/// The known name that `name` could be a misspelling of.
+/// The known name that `name` could be a misspelling of. Among subjects, one of the same kind is preferred.
 pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k str> {
-    nearest(name, &Vec::from_iter(known.iter().map(String::as_str)))
+    let among = |prefix: &str| {
+        let names = known
+            .iter()
+            .map(String::as_str)
+            .filter(|known| known.starts_with(prefix));
+        nearest(name, &Vec::from_iter(names))
+    };
+    (name.find(' ').and_then(|space| among(&name[..=space])))
+        .or_else(|| among(""))
+        .or_else(|| {
+            known
+                .iter()
+                .map(String::as_str)
+                .find(|known| is_transposed(name, known))
+        })
+}
+
+/// Whether two names differ only in the order of two adjacent characters. In a short name, [`nearest`] misses that.
+fn is_transposed(first: &str, second: &str) -> bool {
+    let common = first
+        .bytes()
+        .zip(second.bytes())
+        .take_while(|(a, b)| a == b)
+        .count();
+    match (&first.as_bytes()[common..], &second.as_bytes()[common..]) {
+        ([a, b, rest @ ..], [c, d, other @ ..]) => a == d && b == c && rest == other,
+        _ => false,
+    }
 }
 
 /// A sentence to append to a message, or nothing if no known name is similar.
 pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
     nearest_name(name, known).map_or_else(String::new, |name| {
-        let space = if lang == Lang::En { " " } else { "" };
-        space.to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
+        space(lang).to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
     })
+}
+
+/// What separates two sentences.
+pub(super) fn space(lang: Lang) -> &'static str {
+    if lang == Lang::En { " " } else { "" }
 }

@@ -1,6 +1,6 @@
 //! Plays a challenge for the player: each input returns the next turn as JSON.
 
-use super::compiled::{Layout, Message, Output, Turn};
+use super::compiled::{Layout, Message, Output, RichText, Turn};
 use super::text::Language;
 use super::{Attempt, LessonError, Script, Text};
 use crate::picture::Clip;
@@ -117,33 +117,42 @@ impl Exercise {
             solved: attempt.is_solved(),
             can_undo: !self.history.is_empty(),
             moves: attempt.moves(language),
-            message: message.map(|(tone, text)| Message {
-                tone,
-                text: language.rich(&text),
-            }),
+            message: message.map(|(tone, text)| Message { tone, text }),
             output,
         };
         serde_json::to_string(&turn).unwrap_or_default()
     }
 
     /// `failed` is the first goal that can no longer be met.
-    fn message(&self, failed: Option<usize>) -> Option<(&'static str, Text)> {
-        let (attempt, challenge) = (&self.attempt, &self.attempt.challenge);
+    fn message(&self, failed: Option<usize>) -> Option<(&'static str, RichText)> {
+        let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.labels);
+        let why_or = |why: Option<&Text>, key, text: &str| match why {
+            Some(why) => self.language.rich(why),
+            None => self.language.replaceable(text, Some(key), None),
+        };
         if attempt.is_solved() {
-            let solved = || Text::literal(|lang| tr!(lang, lesson_turn_solved).to_owned());
-            return Some(("right", challenge.why.clone().unwrap_or_else(solved)));
+            return Some((
+                "right",
+                why_or(
+                    challenge.why.as_ref(),
+                    "allGoalsMet",
+                    tr!(lang, lesson_turn_solved),
+                ),
+            ));
         }
         if let Some((_, why)) = self.mistakes.iter().find(|(mistake, _)| self.repeats(mistake)) {
-            return Some(("wrong", why.clone()));
+            return Some(("wrong", self.language.rich(why)));
         }
         if let Some(goal) = failed.map(|index| &challenge.goals[index]) {
-            let lost = || Text::literal(|lang| tr!(lang, lesson_turn_failed).to_owned());
-            return Some(("wrong", goal.why.clone().unwrap_or_else(lost)));
+            return Some((
+                "wrong",
+                why_or(goal.why.as_ref(), "goalLost", tr!(lang, lesson_turn_failed)),
+            ));
         }
         if attempt.goals().iter().all(|goal| goal.met) {
             return Some((
                 "neutral",
-                Text::literal(|lang| tr!(lang, lesson_turn_unsettled).to_owned()),
+                why_or(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
             ));
         }
         let (cursor, story) = (&attempt.cursor, attempt.story());
@@ -152,11 +161,11 @@ impl Exercise {
             .into_iter()
             .filter(|&index| story.events()[index].name != "end");
         let latest = frames.rfind(|index| (cursor.from.event + 1..=cursor.to.event).contains(index));
-        let caption = |lang| match latest {
-            Some(index) => story.events()[index].caption(lang).to_owned(),
-            None => tr!(lang, lesson_turn_unchanged).to_owned(),
-        };
-        Some(("neutral", Text::literal(caption)))
+        let caption = latest.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
+        Some((
+            "neutral",
+            why_or(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
+        ))
     }
 
     /// Whether the reader has made the changes of a wrong solution, has waited as long, and misses the same goals.

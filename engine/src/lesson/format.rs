@@ -1,5 +1,6 @@
 //! The `lesson` section as it is written. The JSON Schema is generated from these types and their comments.
 
+use super::error::suggestion;
 use super::pattern::{Mark, Pattern};
 #[cfg(test)]
 use super::schema::{self, Either};
@@ -320,8 +321,23 @@ pub(super) fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Resul
             .replace("a borrowed string", "a string")
             .replace("`on`, `true`", "`on`")
             .replace("a sequence", "a list");
+        let unknown = detail
+            .strip_prefix("unknown field `")
+            .and_then(|rest| rest.rsplit_once("`, expected"));
         LessonError::new(field.trim_end_matches('.'), |lang| {
-            if detail.contains("expected a string") {
+            if let Some((name, expected)) = unknown {
+                // YAML reads `{ say: a, b }` as `{ say: a, b: null }`.
+                if value.to_string().contains(&format!("{}:null", json!(name))) {
+                    return tr!(lang, lesson_unquoted_comma, name = name);
+                }
+                let known: Vec<_> = expected
+                    .split('`')
+                    .skip(1)
+                    .step_by(2)
+                    .map(str::to_owned)
+                    .collect();
+                tr!(lang, lesson_invalid_field, detail = &detail) + &suggestion(name, &known, lang)
+            } else if detail.contains("expected a string") {
                 tr!(lang, lesson_unquoted, detail = &detail)
             } else {
                 tr!(lang, lesson_invalid_field, detail = &detail)

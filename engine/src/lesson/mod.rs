@@ -21,10 +21,12 @@ mod overrides;
 mod pattern;
 mod player;
 mod prediction;
+mod run_doubts;
 #[cfg(test)]
 mod schema;
 mod script;
 mod steps;
+mod strings;
 mod terms;
 mod text;
 mod warnings;

@@ -86,24 +86,15 @@ impl Attempt {
                 Some(Move {
                     on, group, mut label, ..
                 }) => {
-                    let path = on.into_iter().chain(
-                        group
-                            .into_iter()
-                            .flat_map(|group| group.spans)
-                            .map(|span| span.text),
-                    );
-                    label
-                        .spans
-                        .splice(0..0, path.flat_map(|part| generated(&(part + ": ")).spans));
+                    let path = on.map(|on| generated(&on)).into_iter().chain(group);
+                    let spans = path.flat_map(|part| part.spans.into_iter().chain(generated(": ").spans));
+                    label.spans.splice(0..0, spans);
                     label
                 }
                 None if wait(&inputs[0]).is_some() => {
                     let total = Duration(inputs.iter().filter_map(wait).map(|time| time.0).sum());
-                    generated(&tr!(
-                        lang,
-                        lesson_solution_wait,
-                        time = format_duration(lang, total)
-                    ))
+                    let text = tr!(lang, lesson_solution_wait, time = format_duration(lang, total));
+                    language.replaceable(&text, Some("wait"), Some(total))
                 }
                 None => language.rich(&Text::code(&inputs[0])),
             }
@@ -162,38 +153,47 @@ fn add_generic_moves(
 ) {
     let (lang, text) = (language.labels, |name| cluster.names.text(name));
     let rich = |text: &str| language.rich(&Text::generated(lang, text));
+    let keyed = |key, text: &str| language.replaceable(text, Some(key), None);
     let subject = ObjectRef::of(cluster, object).to_string();
-    let mut add = |group: Option<&str>, label: &str, command: String| {
+    let mut add = |group: Option<RichText>, label: RichText, command: String| {
         moves.push(Move {
             id: command.clone(),
-            label: rich(label),
+            label,
             on: Some(subject.clone()),
             command: Some(command),
-            group: group.map(rich),
+            group,
             selected: None,
         });
     };
     let delete =
         |policy| delete_command(cluster, object.key(), Some(policy)).replace(" --cascade=background", "");
-    add(None, tr!(lang, lesson_move_delete), delete(Policy::Background));
     add(
         None,
-        tr!(lang, lesson_move_foreground),
+        keyed("delete", tr!(lang, lesson_move_delete)),
+        delete(Policy::Background),
+    );
+    add(
+        None,
+        keyed("deleteForeground", tr!(lang, lesson_move_foreground)),
         delete(Policy::Foreground),
     );
-    add(None, tr!(lang, lesson_move_orphan), delete(Policy::Orphan));
+    add(
+        None,
+        keyed("deleteOrphan", tr!(lang, lesson_move_orphan)),
+        delete(Policy::Orphan),
+    );
     if matches!(object.facts, Facts::Pod(_)) {
         add(
             None,
-            tr!(lang, lesson_move_force),
+            keyed("deleteForce", tr!(lang, lesson_move_force)),
             delete(Policy::Background) + " --force --grace-period=0",
         );
     }
     for &finalizer in object.meta.finalizers.iter() {
         let command = remove_finalizer_command(cluster, object, finalizer);
         add(
-            Some(tr!(lang, lesson_move_remove_finalizer)),
-            text(finalizer),
+            Some(keyed("removeFinalizer", tr!(lang, lesson_move_remove_finalizer))),
+            rich(text(finalizer)),
             command,
         );
     }
@@ -214,8 +214,8 @@ fn add_generic_moves(
     let label = |owner: &OwnerReference| format!("{} {}", text(owner.kind), text(owner.name));
     for owner in owners.iter() {
         add(
-            Some(tr!(lang, lesson_move_remove_owner)),
-            &label(owner),
+            Some(keyed("removeOwner", tr!(lang, lesson_move_remove_owner))),
+            rich(&label(owner)),
             set_owners(Some(owner.uid), None),
         );
     }
@@ -230,8 +230,8 @@ fn add_generic_moves(
         };
         if uid != object.meta.uid && owners.iter().all(|known| known.uid != uid) {
             add(
-                Some(tr!(lang, lesson_move_add_owner)),
-                &label(&owner),
+                Some(keyed("addOwner", tr!(lang, lesson_move_add_owner))),
+                rich(&label(&owner)),
                 set_owners(None, Some(&owner)),
             );
         }

@@ -40,6 +40,11 @@ impl ScenarioDraft {
         !self.tree[key].is_null()
     }
 
+    /// The manifests, as they are written.
+    pub(super) fn objects(&self) -> &[Value] {
+        self.tree["objects"].as_array().map_or(&[], Vec::as_slice)
+    }
+
     pub(super) fn run_until(&mut self, time: Time) {
         self.tree["until"] = time.to_string().into();
     }
@@ -156,7 +161,8 @@ impl ScenarioDraft {
         ScenarioFile::new(&self.name, self.tree.to_string())
     }
 
-    fn origin(&self, field: &str) -> String {
+    /// The path in the lesson file of a field of this scenario.
+    pub(super) fn origin(&self, field: &str) -> String {
         let mapped = self.origins.iter().rev().find_map(|(path, origin)| {
             let rest = field.strip_prefix(path)?;
             (rest.is_empty() || rest.starts_with(['.', '['])).then(|| format!("{origin}{rest}"))

@@ -36,6 +36,8 @@ pub struct Choice {
     pub correct: bool,
     /// An explanation for a reader who gets this choice wrong.
     pub(super) reason: Option<Text>,
+    /// The time that a generated label states. `Some(None)` is "never".
+    pub(super) time: Option<Option<Duration>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,6 +54,7 @@ struct Question<'a> {
     field: String,
     choices_field: String,
     pattern: &'a Pattern,
+    cursor: &'a Cursor,
     earlier: &'a [KeyEvent],
     later: &'a [KeyEvent],
     /// The subjects in the picture.
@@ -93,13 +96,14 @@ impl Prediction {
         let (earlier, mut later) = cursor.split_events();
         if let Some(before) = &spec.before {
             let end = later.iter().position(|event| before.matches(event));
-            later =
-                &later[..end.ok_or_else(|| before.not_found(format!("{field}.before"), earlier, later))?];
+            later = &later
+                [..end.ok_or_else(|| cursor.not_found(before, format!("{field}.before"), earlier, later))?];
         }
         let question = Question {
             field: format!("{field}.{key}"),
             choices_field: format!("{field}.choices"),
             pattern,
+            cursor,
             earlier,
             later,
             drawn: cursor.subjects(),
@@ -147,7 +151,7 @@ fn explain(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
             .clone()
             .or(choice.reason.take().filter(|_| keeps_generated));
         if let Some(label) = &spec.label {
-            choice.label = label.clone();
+            (choice.label, choice.time) = (label.clone(), None);
         }
     }
 }
@@ -158,8 +162,8 @@ impl Question<'_> {
     }
 
     fn not_found(&self) -> LessonError {
-        self.pattern
-            .not_found(self.field.clone(), self.earlier, self.later)
+        self.cursor
+            .not_found(self.pattern, self.field.clone(), self.earlier, self.later)
     }
 
     /// Rejects a misspelled subject, which would otherwise turn into the answer "never" or "none".
@@ -222,6 +226,7 @@ impl Question<'_> {
             subject: Some(subject.to_owned()),
             correct: event.is_some(),
             reason: Some(reason),
+            time: None,
         }
     }
 
@@ -278,7 +283,10 @@ impl Question<'_> {
                 Some(time) => format_duration(lang, time),
                 None => tr!(lang, lesson_choice_never).to_owned(),
             });
-            single_choice(label, time == nearest, event)
+            Choice {
+                time: Some(time),
+                ..single_choice(label, time == nearest, event)
+            }
         });
         Ok(choices.collect())
     }
@@ -309,6 +317,7 @@ fn single_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice
         subject: None,
         correct,
         reason,
+        time: None,
     }
 }
 

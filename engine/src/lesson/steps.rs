@@ -379,7 +379,7 @@ fn seek(
     let Some(now) = now else {
         let cursor = &cursors[only.unwrap_or(0)];
         let (earlier, later) = cursor.story.events().split_at(cursor.to.event + 1);
-        return Err(pattern.not_found(format!("{field}.at"), earlier, later));
+        return Err(cursor.not_found(pattern, format!("{field}.at"), earlier, later));
     };
     others
         .into_iter()

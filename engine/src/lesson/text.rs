@@ -1,6 +1,7 @@
 //! Lesson text: any number of languages, with inline code and emphasis.
 
 use super::compiled::{self, RichText};
+use kubeloupe_core::object::Duration;
 use kubeloupe_formats::text::Lang;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use serde::de::{Deserialize, Deserializer, Error};
@@ -64,6 +65,11 @@ impl Text {
         text
     }
 
+    /// The parts in all languages.
+    pub(super) fn all_spans(&self) -> impl Iterator<Item = &Span> {
+        self.0.iter().flat_map(|(_, spans)| spans)
+    }
+
     /// The styled parts, in order.
     pub fn spans(&self, lang: Lang) -> &[Span] {
         &self.choose(lang.tag(), "").1
@@ -108,11 +114,25 @@ impl Language {
             emphasis: span.emphasis,
             strong: span.strong,
             term: None,
+            key: None,
+            seconds: None,
         });
         RichText {
             lang: if tag == "zh" { Lang::Zh.tag() } else { tag }.to_owned(),
             spans: spans.collect(),
         }
+    }
+
+    /// Generated text that the player's strings can replace: the string `key`, or a time, or a string with a time.
+    pub(super) fn replaceable(
+        &self,
+        text: &str,
+        key: Option<&'static str>,
+        time: Option<Duration>,
+    ) -> RichText {
+        let mut rich = self.rich(&Text::generated(self.labels, text));
+        (rich.spans[0].key, rich.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
+        rich
     }
 
     pub(super) fn plain(&self, text: &Text) -> String {

@@ -4,12 +4,13 @@ use super::error::{nearest_name, suggestion};
 use super::goal::Goal;
 use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
+use super::run_doubts::run_doubts;
 use super::{LessonError, Script};
-use crate::events::{matches_wildcard, subject_of, switched_off_controller};
+use crate::events::{matches_wildcard, subject_of};
 use crate::figure::{Appearance, Story, Width};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
-use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_tree};
+use kubeloupe_formats::scenario::{Scenario, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
@@ -56,49 +57,6 @@ pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) ->
         source,
         lang,
     )
-}
-
-/// Actions on objects that never exist, and objects that wait for a controller that does not run.
-pub(super) fn run_doubts(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
-    let mut run = ScenarioRun::new(scenario, RunOptions::default());
-    run.advance(u64::MAX);
-    let (result, world, mut doubts) = (run.finish(), run.world(), Vec::new());
-    let listed = scenario
-        .objects
-        .iter()
-        .map(|object| subject_of(&scenario.cluster, object));
-    let known: Vec<_> = listed
-        .chain(result.objects.iter().map(|object| object.reference.to_string()))
-        .collect();
-    for refusal in result.refused.iter().filter(|refusal| refusal.code == 404) {
-        let name = &refusal.reference;
-        if let Some(field) = draft.action_on(name).filter(|_| !known.contains(name)) {
-            doubts.push(LessonError::new(field, |lang| {
-                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
-            }));
-        }
-    }
-    let mut objects = world.api().objects();
-    let waiting = objects.find_map(|object| Some((object, switched_off_controller(world, object)?)));
-    doubts.extend(waiting.map(|(object, controller)| {
-        let (blocker, field) = (
-            subject_of(world.cluster(), object),
-            if draft.has("controllers") {
-                "controllers"
-            } else {
-                "kubeloupe"
-            },
-        );
-        LessonError::new(field, |lang| {
-            tr!(
-                lang,
-                event_end_switched_off,
-                blocker = &blocker,
-                controller = controller
-            )
-        })
-    }));
-    doubts
 }
 
 /// The subjects and details that occur in any run of a lesson.

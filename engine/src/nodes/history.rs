@@ -14,6 +14,8 @@ pub struct NodeHistory {
     pub(crate) flags: NodeFlags,
     /// Whether the Lease circuit breaker is enabled.
     pub(crate) has_breaker: bool,
+    /// Whether the taint eviction controller runs.
+    pub(crate) has_eviction: bool,
     pub(crate) zones: Vec<Track<ZoneSample>>,
     pub(crate) nodes: Vec<Track<NodeStateFlags>>,
     /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a

@@ -108,6 +108,7 @@ impl NodeRecorder {
                 peak_not_ready: 0,
                 flags: config.nodes.flags,
                 has_breaker: config.switches().has(Switch::NodeLeaseCircuitBreaker),
+                has_eviction: config.nodes.taint_eviction,
                 zones: vec![Track::default(); zones],
                 nodes: vec![Track::default(); nodes],
                 leases: vec![Default::default(); leases],

@@ -35,6 +35,16 @@ pub struct NodeReport {
     steps: Vec<Range<usize>>,
 }
 
+impl NodeHistory {
+    /// Summarizes a run with these numbers of tainted nodes and evicted Pods.
+    pub(crate) fn end_caption(&self, taints: usize, pods: usize, lang: Lang) -> String {
+        match taints > 0 && !self.has_eviction {
+            true => tr!(lang, node_event_end_eviction_off).to_owned(),
+            false => tr!(lang, node_event_end, taints = taints, pods = pods),
+        }
+    }
+}
+
 impl NodeReport {
     /// The report of a run that continues. `None` before its first sample.
     pub fn so_far(run: &Run<NodeRecorder>) -> Option<Self> {
@@ -102,7 +112,7 @@ impl NodeReport {
                 let totals = || self.history.totals();
                 let taints: usize = totals().map(|zone| zone.tainted).sum();
                 let pods: usize = totals().map(|zone| zone.evicted).sum();
-                tr!(lang, node_event_end, taints = taints, pods = pods)
+                self.history.end_caption(taints, pods, lang)
             }
             None => self.next_taint(time, lang).unwrap_or_else(|| {
                 let (time, event) = (format_time(lang, last.time), last.caption(lang));

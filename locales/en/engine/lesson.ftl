@@ -4,6 +4,7 @@ lesson_file_too_large = The file is larger than { $max } KiB. Use fewer objects,
 lesson_no_files = A lesson cannot load other files. Put their content under `objects`.
 lesson_invalid_field = { $detail }.
 lesson_unquoted = { $detail }. Put the value in quotes.
+lesson_unquoted_comma = Unknown field `{ $name }`. If it is part of a text that contains a comma, put the text in quotes.
 lesson_invalid_value = Invalid value `{ $value }`. Examples: { $examples }.
 lesson_list_length = Expected { $min } to { $max } entries, found { $count }.
 lesson_duplicate = `{ $name }` appears twice. Rename or remove one.
@@ -31,6 +32,13 @@ lesson_did_you_mean = Did you mean `{ $name }`?
 
 lesson_warning_unknown = `{ $name }` matches nothing in any run of this lesson.
 lesson_warning_target = `{ $name }` never exists, so the API server refuses this action with 404.
+lesson_warning_metadata = `{ $name }` is not a field of `metadata`, and is ignored.
+lesson_warning_finalizer = No object has the finalizer `{ $name }`.
+lesson_warning_idle_workload = { $name } creates no Pods, because the controller { $controller } is switched off. To run it, add it to the setting "controllers".
+lesson_warning_string = The player has no string `{ $name }`.
+lesson_warning_placeholder = This string has no placeholder `{ $name }`.
+lesson_known_placeholders = Its placeholders are: { $known }.
+lesson_possible_cause = Possible cause: { $cause }
 lesson_warning_far_answer = The event happens at { $actual }, but the nearest choice, which counts as correct, is { $nearest }. Add a choice near { $actual }.
 
 ## Moves and their results

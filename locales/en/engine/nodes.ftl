@@ -9,6 +9,7 @@ node_event_end = { $pods ->
     [1] 1 Pod was evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
    *[other] { $pods } Pods were evicted. The rate limiter decides when a node is tainted, and a Pod's toleration decides how long it then stays.
     }
+node_event_end_eviction_off = No Pod was evicted, because the controller tainteviction is switched off. To run it, add it to the setting "controllers".
 node_event_heartbeat = The kubelet on { $name } renews its Lease, as it does every { $time }.
 node_event_missed = { $name } misses a heartbeat. The node controller allows a grace period of { $time }.
 node_event_down = { $count ->

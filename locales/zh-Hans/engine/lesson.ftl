@@ -4,6 +4,7 @@ lesson_file_too_large = 文件超过 { $max } KiB。请减少对象，或使用 
 lesson_no_files = 课程不能加载其他文件。请将其内容写在 `objects` 下。
 lesson_invalid_field = 字段无效：{ $detail }。
 lesson_unquoted = 字段无效：{ $detail }。请给该值加上引号。
+lesson_unquoted_comma = 未知字段 `{ $name }`。如果它是含有逗号的文本的一部分，请给该文本加上引号。
 lesson_invalid_value = 值 `{ $value }` 无效。示例：{ $examples }。
 lesson_list_length = 应有 { $min } 到 { $max } 项，实际为 { $count } 项。
 lesson_duplicate = `{ $name }` 出现了两次。请重命名或删除其中一个。
@@ -31,6 +32,13 @@ lesson_did_you_mean = 是不是想写 `{ $name }`？
 
 lesson_warning_unknown = `{ $name }` 在本课的任何一次运行中都没有匹配项。
 lesson_warning_target = `{ $name }` 从未存在，因此 API 服务器以 404 拒绝此操作。
+lesson_warning_metadata = `{ $name }` 不是 `metadata` 的字段，已被忽略。
+lesson_warning_finalizer = 没有对象带有 Finalizer `{ $name }`。
+lesson_warning_idle_workload = 控制器 { $controller } 已被关闭，因此 { $name } 不会创建 Pod。要运行它，请把它加入 "controllers" 设置。
+lesson_warning_string = 播放器没有字符串 `{ $name }`。
+lesson_warning_placeholder = 此字符串没有占位符 `{ $name }`。
+lesson_known_placeholders = 可用的占位符：{ $known }。
+lesson_possible_cause = 可能的原因：{ $cause }
 lesson_warning_far_answer = 该事件发生在 { $actual }，但被判为正确的最接近选项是 { $nearest }。请添加一个接近 { $actual } 的选项。
 
 ## Moves and their results

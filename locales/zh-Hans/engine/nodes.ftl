@@ -8,6 +8,7 @@ node_event_end = { $pods ->
         }
    *[other] 共有 { $pods } 个 Pod 被驱逐。限速器决定节点何时被添加污点，Pod 的容忍度决定它此后还能停留多久。
     }
+node_event_end_eviction_off = 控制器 tainteviction 已被关闭，因此没有 Pod 被驱逐。要运行它，请把它加入 "controllers" 设置。
 node_event_heartbeat = { $name } 上的 kubelet 续约 Lease，每 { $time }一次。
 node_event_missed = { $name } 错过了一次心跳。节点控制器的宽限期为 { $time }。
 node_event_down = { $count ->

@@ -179,6 +179,10 @@ export interface Span {
   readonly strong?: boolean,
   /** An index into the lesson's `terms`. */
   readonly term?: number,
+  /** The key of the player's string that replaces this generated text. */
+  readonly key?: string,
+  /** The time that this generated text states. */
+  readonly seconds?: number,
 }
 
 /** A glossary entry. */

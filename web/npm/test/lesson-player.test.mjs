@@ -193,6 +193,50 @@ test("a course goes from lesson to lesson, and its progress survives a reload an
   await page.getByText("other.json is not a progress file").waitFor();
   await upload("progress.json", buffer);
   await eventuallyEqual(marks, ["true", "false", "false"]);
+  // The app identifies an opened file by its checksum.
+  const lessons = [{ id: "file-0", file: "backup.yaml", page: 1, completed: true }];
+  await upload("app.json", Buffer.from(JSON.stringify({ kubeloupeProgress: 1, lessons })));
+  await eventuallyEqual(marks, ["true", "true", "false"]);
+  await page.getByRole("button", { name: "Lesson 2 Eine Datenbank löschen" }).getByText("Datenbank").waitFor();
+});
+
+test("on a phone, a translated course shows a question with its answers, and translates generated text", async (t) => {
+  const nodes = `kubeloupe: v1
+controllers: [nodelifecycle, tainteviction, kubelet]
+generate: { zones: 1, nodesPerZone: 3, podsPerNode: 2 }
+lesson:
+  view: nodes
+  title: Ein Knoten fällt aus
+  steps:
+    - { say: Was nun?, options: [{ label: Ausfall, actions: [{ fault: { nodeOutage: { node: zone-a-01 } } }] }] }
+    - { ask: Wann?, time: evicted, choices: [50s, 350s, never], why: Toleranz. }`;
+  const strings = { seconds: "{seconds} Sek.", minutes: "{minutes} Min.", never: "Nie" };
+  Object.assign(strings, { deleteForce: "Erzwingen", removeOwner: "Besitzer entfernen" });
+  const course = { kubeloupeCourse: 1, title: "Kurs", strings, lessons: ["knoten.json", "backup.json"] };
+  const files = { "/kurs/kurs.json": JSON.stringify(course), "/kurs/knoten.json": figure(nodes).frames };
+  const { page, player } = await open(t, 'course="kurs/kurs.json"', { files, width: 390, height: 844 });
+  await player.getByRole("button", { name: "Ausfall" }).click();
+  await eventuallyEqual(
+    () => player.locator(".options button").allTextContents(),
+    ["50 Sek.", "5 Min. 50 Sek.", "Nie"],
+  );
+  assert.equal(await player.locator(".chosen").textContent(), "Your move · Ausfall");
+  await page.evaluate(() => scrollTo(0, 0));
+  const isUncovered = (one) => {
+    const { x, y, width, height } = one.getBoundingClientRect();
+    return one.contains(one.getRootNode().elementFromPoint(x + width / 2, y + height / 2));
+  };
+  for (const one of await player.locator(".caption, .options button, .next").all())
+    await eventuallyEqual(() => one.evaluate(isUncovered), true);
+  await assertAccessible(page);
+
+  await press(page, "Lesson 2");
+  await player.getByText("Was bleibt übrig?").waitFor();
+  await player.press("End");
+  await player.getByText("Select something in the picture").waitFor();
+  await player.locator('[data-control][aria-label^="Pod"]').press("Enter");
+  await player.locator(".moves button", { hasText: "Erzwingen" }).waitFor();
+  await player.locator(".moves .note", { hasText: "Besitzer entfernen" }).waitFor();
 });
 
 test("a lesson's frame file is only data, and damaged files are refused with the field", async (t) => {

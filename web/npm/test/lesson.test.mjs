@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 import Ajv from "ajv";
 import { figure } from "kubeloupe/figure";
@@ -82,4 +84,12 @@ test("run warns about an action on a misspelled name, and still succeeds", async
   );
   assert.equal(code, 0);
   assert.match(stderr, /warning: .*:13: actions\[0\]\.delete\.name: .*Did you mean `Job shop\/report`/);
+});
+
+test("figure prints the lesson element for a file with a question or a challenge", async (t) => {
+  const cwd = await mkdtemp(join(tmpdir(), "kubeloupe-"));
+  t.after(() => rm(cwd, { recursive: true }));
+  await writeFile(join(cwd, "job.yaml"), example);
+  const { stdout, stderr } = await kubeloupe(["figure", "job.yaml", "-o", "job.json"], { cwd });
+  assert.equal(stdout, '<kube-loupe lesson="job.json">\n</kube-loupe>\n', stderr);
 });

@@ -135,7 +135,7 @@ pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + us
     finished.replace_events(
         |lang| tr!(lang, node_event_start).into(),
         timeline.events(),
-        |lang| tr!(lang, node_event_end, taints = taints, pods = pods),
+        |lang| recorder.history.end_caption(taints, pods, lang),
     );
     Ok(NodePainter(recorder.history))
 }

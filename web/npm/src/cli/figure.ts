@@ -3,6 +3,7 @@ import { basename, dirname, extname } from "node:path";
 import { figure as draw, type Figure, FigureError, type FigureOptions } from "../figure.js";
 import { describeProblem } from "../figure-error.js";
 import type { FrameFile } from "../figure-types.js";
+import type { LessonFile } from "../lesson-types.js";
 import { startTag } from "../markup.js";
 import type { Arguments } from "./arguments.js";
 import type { Command } from "./command.js";
@@ -59,8 +60,13 @@ export const figure: Command = {
     }
     if (json !== undefined) {
       await write(json, result.frames);
-      snippet = [startTag("kube-loupe", { src: address(json), ...result.attributes }), ...snippet, "</kube-loupe>"];
-      const files = Object.keys((JSON.parse(result.frames) as FrameFile).source.files);
+      const { source, lesson }: FrameFile & Partial<Pick<LessonFile, "lesson">> = JSON.parse(result.frames);
+      const isLesson = lesson?.challenge || lesson?.scenes.some(({ question }) => question);
+      const attributes: Figure["attributes"] = isLesson
+        ? { lesson: address(json) }
+        : { src: address(json), ...result.attributes };
+      snippet = [startTag("kube-loupe", attributes), ...snippet, "</kube-loupe>"];
+      const files = Object.keys(source.files);
       if (files.length > 0) {
         terminal.remark([tr("figure_contains_files", { path: json, files: files.join(", ") })]);
       }

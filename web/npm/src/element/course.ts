@@ -9,7 +9,7 @@ import { isUrl, type Source } from "./source.js";
 /** The bar above the lessons of a course, and the reader's progress in them. */
 export class Course {
   readonly element: HTMLElement;
-  readonly #lessons: { id: string; name: string; title: string; button: HTMLElement }[];
+  readonly #lessons: { id: string; name: string; file: string | undefined; title: string; button: HTMLElement }[];
   readonly #summary = create("span", {});
   readonly #wording: Wording;
   readonly #open: (index: number) => void;
@@ -29,7 +29,8 @@ export class Course {
       const url = isUrl(name) ? new URL(name, document.baseURI) : undefined;
       const id = text === undefined ? (url ? url.pathname + url.search : name) : fileId(text);
       const title = this.#wording.text("lesson", { number: index + 1 });
-      return { id, name, title, button: button("", String(index + 1), () => open(index)) };
+      const file = text === undefined ? undefined : name;
+      return { id, name, file, title, button: button("", String(index + 1), () => open(index)) };
     });
     this.element = create(
       "div",
@@ -86,8 +87,13 @@ export class Course {
     this.#summary.replaceChildren(this.#wording.span("progress", { done, total }));
     this.#lessons.forEach(({ id, title, button }, index) => {
       const { completed } = loadProgress(id);
+      const number = index + 1;
+      const untitled = this.#wording.text("lesson", { number });
+      const hasTitle = title !== untitled;
+      if (hasTitle && !button.firstElementChild) button.append(" ", create("span", {}, title));
       setAttributes(button, {
-        ...this.#wording.label("lesson", { number: index + 1 }),
+        ...this.#wording.label("lesson", { number }),
+        ...(hasTitle && { "aria-label": `${untitled} ${title}` }),
         title: completed ? `${title} · ${this.#wording.text("completed")}` : title,
         "aria-current": index === this.#index && "step",
         "data-completed": completed,

@@ -125,14 +125,20 @@ export class Challenge {
       if (turn.message && !turn.output) this.#showVerdict(turn);
       return;
     }
-    const moves = turn.moves.map((move) => ({ ...move, run: () => this.send({ play: move.id }) }));
+    const { wording } = this.#options;
+    const moves = turn.moves.map((move) => ({
+      ...move,
+      label: wording.translate(move.label),
+      ...(move.group && { group: wording.translate(move.group) }),
+      run: () => this.send({ play: move.id }),
+    }));
     this.#status.replaceChildren();
     this.#options.onTurn(turn, moves, () => this.#showVerdict(turn));
   }
 
   #showVerdict({ solved, message, moves, canUndo }: Turn): void {
     const { wording, file, onVerdict } = this.#options;
-    const text = message ? [richText(message.text, file.lesson?.terms)] : [];
+    const text = message ? [richText(wording.translate(message.text), file.lesson?.terms)] : [];
     if (solved) {
       this.#status.replaceChildren(feedback("right", wording.span("solved"), ...text));
       this.#showHelp(0);
@@ -151,7 +157,7 @@ export class Challenge {
     this.#helpLevel = level;
     this.#buttons.hint.replaceChildren(wording.span((["hint", "solution", "hideSolution"] as const)[level] ?? "hint"));
     const box = feedback("neutral", undefined, richText(intro.hint, file.lesson?.terms));
-    const steps = intro.solution.map((line) => create("li", {}, richText(line)));
+    const steps = intro.solution.map((line) => create("li", {}, richText(wording.translate(line))));
     if (level > 1) box.append(create("ol", { class: "solution" }, ...steps));
     this.#help.replaceChildren(...(level > 0 ? [box] : []));
     if (level > 0) box.scrollIntoView({ block: "nearest" });

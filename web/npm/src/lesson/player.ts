@@ -282,6 +282,8 @@ export class LessonPlayer {
     const challenge = this.#activeChallenge;
     const cause = script.scenes.flatMap(({ options = [] }) => options).find((option) => option.scene === index);
     view.showCaption(challenge ? "challenge" : question ? "predict" : options && "choose", scene.text, cause?.command);
+    // A caption describes the effect of a choice, but a question comes before it.
+    view.showChosen(question && !cause?.command ? cause?.label : undefined);
     this.#question = question && new QuestionView(question, wording, (answer) => this.#toggle(answer));
     const offersReturn = back !== undefined && scene.next !== undefined && !!script.scenes[back]?.options?.[1];
     const again = offersReturn ? button("again", wording.span("chooseAgain"), () => this.#go(back)) : undefined;

@@ -1,6 +1,6 @@
 // A reader's progress, in `localStorage`. Each lesson has its own key, so tabs do not overwrite each other.
 import { button, create } from "../element/dom.js";
-import { between, flag, list, object, oneOf, string } from "./check.js";
+import { between, flag, list, object, oneOf, optional, string } from "./check.js";
 import { type Strings, Wording } from "./strings.js";
 
 const FILE_NAME = "kubeloupe-progress.json";
@@ -12,8 +12,14 @@ export interface LessonProgress {
   completed: boolean;
 }
 
+interface Identity {
+  id: string;
+  /** The name of a file that the reader opened. Its id is a checksum. */
+  file?: string | undefined;
+}
+
 export interface ProgressOptions {
-  lessons: readonly { id: string; title: string }[];
+  lessons: readonly (Identity & { title: string })[];
   lang: string;
   strings?: Strings | undefined;
   onImport(): void;
@@ -22,7 +28,7 @@ export interface ProgressOptions {
 const key = (id: string) => `kubeloupe.lesson.${id}`;
 const progressFile = object({
   kubeloupeProgress: oneOf(1),
-  lessons: list(object({ id: string, page: between(0, 1000), completed: flag })),
+  lessons: list(object({ id: string, file: optional(string), page: between(0, 1000), completed: flag })),
 });
 
 /** The records that the browser refused to store. They last for this visit. */
@@ -65,7 +71,7 @@ export function progressButtons({ lessons, lang, strings, onImport }: ProgressOp
   const status = create("span", { role: "status" });
   const input = create("input", { type: "file", accept: ".json,application/json", hidden: "" });
   const download = () => {
-    const records = lessons.map(({ id, title }) => ({ id, title, ...loadProgress(id) }));
+    const records = lessons.map(({ id, file, title }) => ({ id, file, title, ...loadProgress(id) }));
     const json = JSON.stringify({ kubeloupeProgress: 1, lessons: records }, undefined, 2);
     const href = URL.createObjectURL(new Blob([json], { type: "application/json" }));
     create("a", { href, download: FILE_NAME }).click();
@@ -77,7 +83,10 @@ export function progressButtons({ lessons, lang, strings, onImport }: ProgressOp
     const records = await readRecords(file);
     input.value = "";
     if (!records) return status.replaceChildren(wording.span("importInvalid", { name: file.name }));
-    const known = records.filter((record) => lessons.some(({ id }) => id === record.id));
+    const known = records.flatMap((record) => {
+      const lesson = findLesson(lessons, record);
+      return lesson ? { ...record, id: lesson.id } : [];
+    });
     for (const { id, page, completed } of known)
       saveProgress(id, { page: Math.max(page, loadProgress(id).page), completed });
     status.replaceChildren(wording.span("imported", { count: known.length, total: records.length }));
@@ -90,7 +99,24 @@ export function progressButtons({ lessons, lang, strings, onImport }: ProgressOp
   return create("div", { class: "loupe-progress" }, ...buttons, input, status);
 }
 
-async function readRecords(file: File): Promise<(LessonProgress & { id: string })[] | undefined> {
+/** A page identifies a lesson by its URL, and an opened file by its content. Between the two, the file name decides. */
+function findLesson(lessons: readonly Identity[], record: Identity): Identity | undefined {
+  const stem = ({ id, file = id }: Identity) =>
+    (file.startsWith("/") ? decodePath(file) : file).replace(/^.*\/|(\.[a-z]{2}(-\w+)?)?\.(json|ya?ml)$/g, "");
+  const isPair = (hosted: Identity, opened: Identity) => hosted.id.startsWith("/") && opened.file !== undefined;
+  const alike = lessons.filter((one) => (isPair(one, record) || isPair(record, one)) && stem(one) === stem(record));
+  return lessons.find(({ id }) => id === record.id) ?? (alike.length === 1 ? alike[0] : undefined);
+}
+
+function decodePath(url: string): string {
+  try {
+    return decodeURIComponent(url.replace(/\?.*/, ""));
+  } catch {
+    return url;
+  }
+}
+
+async function readRecords(file: File): Promise<(LessonProgress & Identity)[] | undefined> {
   try {
     const content = file.size <= MAX_FILE_BYTES && JSON.parse(await file.text());
     return progressFile(content) === undefined ? content.lessons : undefined;

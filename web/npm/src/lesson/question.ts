@@ -16,7 +16,9 @@ export class QuestionView {
     const instruction = question.multiple ? "selectAll" : "selectOne";
     this.#question = question;
     this.#wording = wording;
-    this.#buttons = question.answers.map(({ label }, index) => button("", richText(label), () => onToggle(index)));
+    this.#buttons = question.answers.map(({ label }, index) =>
+      button("", richText(wording.translate(label)), () => onToggle(index)),
+    );
     this.element = create(
       "div",
       { class: question.multiple ? "options multiple" : "options", role: "group", ...wording.label(instruction) },

@@ -1,6 +1,7 @@
 // The player's own text, which a lesson, a course or a page can replace.
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../element/dom.js";
+import type { RichText } from "./types.js";
 
 const DEFAULTS = {
   back: messages.player_back,
@@ -61,6 +62,24 @@ const DEFAULTS = {
   importInvalid: messages.player_import_invalid,
 };
 
+/** The keys of text that the engine generates. `Span.key` refers to them. */
+const GENERATED = [
+  "delete",
+  "deleteForeground",
+  "deleteOrphan",
+  "deleteForce",
+  "removeFinalizer",
+  "removeOwner",
+  "addOwner",
+  "never",
+  "allGoalsMet",
+  "goalLost",
+  "goalsMetForNow",
+  "unchanged",
+];
+const KEYS = [...Object.keys(DEFAULTS), ...GENERATED];
+const UNITS = ["hours", "minutes", "seconds"] as const;
+
 export type StringKey = keyof typeof DEFAULTS;
 
 /** Replacements by key. `{name}` stands for a variable. */
@@ -78,15 +97,31 @@ export class Wording {
     this.#lang = /^zh/i.test(lang) ? "zh-Hans" : "en";
     this.#strings = strings;
     this.#stringsLang = stringsLang;
-    for (const name of Object.keys(strings).filter((key) => !Object.hasOwn(DEFAULTS, key))) {
-      const names = Object.keys(DEFAULTS).join(", ");
+    for (const name of Object.keys(strings).filter((key) => !KEYS.includes(key))) {
+      const names = KEYS.join(", ");
       console.warn(`kube-loupe: ${messages.element_unknown_string(this.#lang, { name, names })}`);
     }
   }
 
   text(key: StringKey, variables: Variables = {}): string {
-    const replaced = this.#strings[key]?.replace(/\{ *(\w+) *\}/g, (all, name) => String(variables[name] ?? all));
-    return replaced ?? DEFAULTS[key](this.#lang, variables as never);
+    return this.replacement(key, variables) ?? DEFAULTS[key](this.#lang, variables as never);
+  }
+
+  /** The text for a key, if it is replaced. */
+  replacement(key: string, variables: Variables = {}): string | undefined {
+    const text = KEYS.includes(key) ? this.#strings[key] : undefined;
+    return text?.replace(/\{ *(\w+) *\}/g, (all, name) => String(variables[name] ?? all));
+  }
+
+  /** Applies the replacements to the generated parts of a lesson's text. */
+  translate(text: RichText): RichText {
+    const hasUnits = UNITS.some((unit) => this.#strings[unit] !== undefined);
+    const spans = text.spans.map((span) => {
+      const time = typeof span.seconds === "number" ? this.duration(span.seconds) : undefined;
+      const replaced = span.key ? this.replacement(span.key, { time: time ?? "" }) : hasUnits ? time : undefined;
+      return replaced === undefined ? span : { ...span, text: replaced };
+    });
+    return spans.some((span, index) => span !== text.spans[index]) ? { lang: this.#stringsLang, spans } : text;
   }
 
   /** The text, marked with its language. */
@@ -103,7 +138,7 @@ export class Wording {
   duration(time: number): string {
     const rounded = Number(time.toFixed(time < 1 ? 2 : time < 60 ? 1 : 0));
     const parts = { hours: Math.floor(rounded / 3600), minutes: Math.floor(rounded / 60) % 60, seconds: rounded % 60 };
-    const units = (["hours", "minutes", "seconds"] as const).filter((unit) => parts[unit] > 0);
+    const units = UNITS.filter((unit) => parts[unit] > 0);
     return units.map((unit) => this.text(unit, parts)).join(" ") || this.text("seconds", parts);
   }
 

@@ -41,6 +41,7 @@ export class View {
   readonly #kind = create("p", { class: "kind" });
   readonly #caption = create("p", { class: "caption", part: "caption" });
   readonly #command = create("pre", { class: "command" });
+  readonly #chosen = create("p", { class: "note chosen" });
   readonly #time = create("span", {});
   readonly #text: HTMLElement;
   readonly #play: HTMLElement;
@@ -72,7 +73,13 @@ export class View {
     );
     this.titles = heading ? [titles, clock] : [];
 
-    const announced = create("div", { "aria-live": "polite", "aria-atomic": "true" }, this.#kind, this.#caption);
+    const announced = create(
+      "div",
+      { "aria-live": "polite", "aria-atomic": "true" },
+      this.#chosen,
+      this.#kind,
+      this.#caption,
+    );
     const current = create(
       "div",
       { class: "words" },
@@ -106,6 +113,11 @@ export class View {
     this.#caption.replaceChildren(richText(text, script.terms));
     this.#command.replaceChildren(command && unbrokenWords(command));
     this.#text.scrollTop = 0;
+  }
+
+  /** Repeats the label of the option that the reader took. */
+  showChosen(label: RichText | undefined): void {
+    this.#chosen.replaceChildren(...(label ? [this.#options.wording.span("choose"), " · ", richText(label)] : []));
   }
 
   showTime(seconds: number): void {

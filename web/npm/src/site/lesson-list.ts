@@ -1,6 +1,7 @@
 import * as messages from "../../dist/locales/messages.js";
 import { create } from "../element/dom.js";
 import { loadProgress, progressButtons } from "../lesson/progress.js";
+import { Wording } from "../lesson/strings.js";
 import type { Course } from "./library.js";
 import type { OnProgress } from "./module.js";
 import { withProgress } from "./notices.js";
@@ -30,7 +31,7 @@ export class LessonList implements Screen {
     const [lang, { ownCourse }] = [language(), this.#options];
     const [summary, list] = [create("p", { class: "lesson-progress" }), create("ol", {})];
     const onImport = () => showProgress(course, summary, list);
-    const lessons = course.lessons.map(({ id, title }) => ({ id, title: title(lang) }));
+    const lessons = course.lessons.map(({ id, file, title }) => ({ id, file, title: title(lang) }));
     onImport();
     this.element.replaceChildren(
       create("h1", {}, course.title(lang)),
@@ -38,7 +39,7 @@ export class LessonList implements Screen {
       ...warningList(messages.site_warnings(lang), course.warnings),
       summary,
       list,
-      progressButtons({ lessons, lang, onImport }),
+      progressButtons({ lessons, lang, strings: course.strings, onImport }),
       create(
         "p",
         { class: "lesson-own" },
@@ -60,14 +61,15 @@ export class LessonList implements Screen {
   }
 }
 
-function showProgress({ lessons }: Course, summary: HTMLElement, list: HTMLElement): void {
+function showProgress({ lessons, strings }: Course, summary: HTMLElement, list: HTMLElement): void {
   const lang = language();
+  const wording = new Wording(lang, strings);
   const all = lessons.map((lesson) => ({ lesson, ...loadProgress(lesson.id) }));
   const [done, total] = [all.filter(({ completed }) => completed).length, all.length];
   const suggested = all.findIndex(({ completed }) => !completed);
   summary.replaceChildren(
     create("progress", { "aria-hidden": "true", max: String(total), value: String(done) }),
-    messages.site_list_progress(lang, { done, total }),
+    wording.replacement("progress", { done, total }) ?? messages.site_list_progress(lang, { done, total }),
   );
   const items = all.map(({ lesson, page, completed }, index) => {
     const unfinished = page > 0 ? messages.site_continue(lang) : index === suggested ? messages.site_start(lang) : "";
@@ -78,7 +80,7 @@ function showProgress({ lessons }: Course, summary: HTMLElement, list: HTMLEleme
       create("i", { "aria-hidden": "true" }, String(index + 1)),
       create("b", marked, lesson.title(lang)),
       create("span", marked, lesson.question(lang)),
-      create("small", {}, completed ? messages.site_completed(lang) : unfinished),
+      create("small", {}, completed ? (wording.replacement("completed") ?? messages.site_completed(lang)) : unfinished),
     );
     return create("li", { class: completed ? "completed" : index === suggested ? "suggested" : "" }, link);
   });

@@ -3,6 +3,7 @@ import { create } from "../element/dom.js";
 import { scenarioOf, type TryRequest } from "../lesson/engine.js";
 import { LessonPlayer } from "../lesson/player.js";
 import { loadProgress, saveProgress } from "../lesson/progress.js";
+import { Wording } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
 import { button } from "./controls.js";
 import type { Course, Lesson } from "./library.js";
@@ -83,10 +84,14 @@ export class LessonScreen implements Screen {
     const [lang, lessons] = [language(), this.#course?.lessons ?? []];
     const index = lessons.findIndex(({ route }) => route === this.lesson.route);
     const next = lessons[index + 1];
+    const [strings, number] = [this.#course?.strings, index + 1];
+    const wording = new Wording(lang, strings);
     return {
-      kicker: index < 0 ? "" : messages.site_lesson_number(lang, { number: index + 1 }),
+      strings,
+      kicker:
+        index < 0 ? "" : (wording.replacement("lesson", { number }) ?? messages.site_lesson_number(lang, { number })),
       onward: next
-        ? { label: messages.site_next_lesson(lang), href: next.route }
+        ? { label: wording.replacement("nextLesson") ?? messages.site_next_lesson(lang), href: next.route }
         : { label: messages.site_all_lessons(lang), href: this.#course?.route ?? LEARN },
     };
   }

@@ -1,6 +1,7 @@
 // The built-in lessons. They are precomputed if the site has their files, and otherwise come from the engine.
 import * as messages from "../../dist/locales/messages.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
+import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
 import { assetBytes, fetchAsset } from "./assets.js";
 import { type BuiltInList, compileBuiltIn, fileName, type Layout, LIST_FILE } from "./compile.js";
@@ -11,6 +12,8 @@ import { LEARN } from "./routes.js";
 export interface Lesson {
   /** Identifies the stored progress: the id of a built-in lesson, or a file's checksum. */
   id: string;
+  /** The name of the file that the user opened. */
+  file?: string;
   route: string;
   title(lang: Language): string;
   question(lang: Language): string;
@@ -27,6 +30,8 @@ export interface Course {
   title(lang: Language): string;
   lessons: Lesson[];
   warnings: string[];
+  /** Replacements for the player's strings, from a course list. */
+  strings?: Strings | undefined;
 }
 
 /** With the engine in the offline cache, a download that takes longer is not worth waiting for. */

@@ -55,7 +55,8 @@ export async function readFiles(module: Module, files: OpenedFile[], layout: Lay
     lessons[0].own?.warnings.push(...warnings);
     return lessons[0];
   }
-  return { route: COURSE, title: (lang) => list?.title ?? messages.site_course_title(lang), lessons, warnings };
+  const title = (lang: Language) => list?.title ?? messages.site_course_title(lang);
+  return { route: COURSE, title, lessons, warnings, strings: list?.strings };
 }
 
 /** Reads a lesson, or its frame file. Throws an error for people if it is invalid. */
@@ -85,6 +86,7 @@ export function readLesson(module: Module, { name, text }: TextFile, route: stri
   const source = precomputed ? first.source.text : text;
   return {
     id: fileId(source),
+    file: name,
     route,
     title: (lang) => plain(script(lang)?.title) || first.title || name,
     question: (lang) => plain(script(lang)?.question),

@@ -1,0 +1,160 @@
+//! Finds likely mistakes in the scenario of one run.
+
+use super::LessonError;
+use super::error::{nearest_name, suggestion};
+use super::overrides::ScenarioDraft;
+use crate::events::{subject_of, switched_off_controller};
+use kubeloupe_core::object::{Facts, Object};
+use kubeloupe_core::sim::World;
+use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
+
+const METADATA_FIELDS: &str = "name generateName namespace selfLink uid resourceVersion generation creationTimestamp \
+    deletionTimestamp deletionGracePeriodSeconds labels annotations ownerReferences finalizers managedFields";
+/// The controller of each has the kind's name in lowercase.
+const WORKLOAD_KINDS: [&str; 6] = [
+    "Deployment",
+    "ReplicaSet",
+    "StatefulSet",
+    "DaemonSet",
+    "Job",
+    "ReplicationController",
+];
+
+/// Misspelled names, and objects that wait for a controller that does not run.
+pub(super) fn run_doubts(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+    let mut run = ScenarioRun::new(scenario, RunOptions::default());
+    run.advance(u64::MAX);
+    let (result, world, mut doubts) = (run.finish(), run.world(), misspelled_metadata(draft));
+    let listed = scenario
+        .objects
+        .iter()
+        .map(|object| subject_of(&scenario.cluster, object));
+    let known: Vec<_> = listed
+        .chain(result.objects.iter().map(|object| object.reference.to_string()))
+        .collect();
+    for refusal in result.refused.iter().filter(|refusal| refusal.code == 404) {
+        let name = &refusal.reference;
+        if let Some(field) = draft.action_on(name).filter(|_| !known.contains(name)) {
+            doubts.push(LessonError::new(field, |lang| {
+                tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
+            }));
+        }
+    }
+    doubts.extend(misspelled_finalizer(scenario, world));
+    doubts.extend(
+        world
+            .api()
+            .objects()
+            .find_map(|object| waits_for_controller(draft, world, object)),
+    );
+    doubts
+}
+
+/// What can explain an event that never happens. Many lessons leave a workload's controller off on purpose, so that
+/// alone is no warning.
+pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+    let (mut causes, cluster) = (run_doubts(draft, scenario), &scenario.cluster);
+    let idle = scenario.objects.iter().find_map(|object| {
+        let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
+        if !WORKLOAD_KINDS.contains(&kind) {
+            return None;
+        }
+        let controller = &kind.to_ascii_lowercase();
+        let runs = scenario
+            .config
+            .selected()
+            .is_some_and(|selected| selected.contains(controller));
+        let mut owners = scenario
+            .objects
+            .iter()
+            .flat_map(|other| other.meta.owner_references.iter());
+        (!runs && owners.all(|owner| owner.uid != object.meta.uid)).then(|| {
+            LessonError::new(controllers_field(draft), |lang| {
+                let name = subject_of(cluster, object);
+                tr!(
+                    lang,
+                    lesson_warning_idle_workload,
+                    name = name,
+                    controller = controller
+                )
+            })
+        })
+    });
+    if causes.is_empty() {
+        causes.extend(idle);
+    }
+    causes
+}
+
+fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
+    let known: Vec<_> = METADATA_FIELDS.split_whitespace().map(str::to_owned).collect();
+    let mut doubts = Vec::new();
+    for (index, object) in draft.objects().iter().enumerate() {
+        for (name, _) in object["metadata"].as_object().into_iter().flatten() {
+            if !known.contains(name) && nearest_name(name, &known).is_some() {
+                let field = draft.origin(&format!("objects[{index}].metadata.{name}"));
+                doubts.push(LessonError::new(field, |lang| {
+                    tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known, lang)
+                }));
+            }
+        }
+    }
+    doubts
+}
+
+/// An entry of `finalizers` that no object has, while a similar finalizer blocks a deletion.
+fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonError> {
+    let (names, scripted) = (&world.cluster().names, &scenario.config.finalizer_controllers);
+    let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
+    let blocking: Vec<_> = terminating
+        .flat_map(|object| object.meta.finalizers.iter())
+        .filter(|&&finalizer| scripted.iter().all(|known| known.0 != finalizer))
+        .map(|&finalizer| names.text(finalizer).to_owned())
+        .collect();
+    scripted.iter().find_map(|&(finalizer, _)| {
+        let name = names.text(finalizer);
+        let is_used = scenario
+            .objects
+            .iter()
+            .any(|object| object.meta.finalizers.contains(&finalizer));
+        nearest_name(name, &blocking).filter(|_| !is_used)?;
+        Some(LessonError::new("finalizers", |lang| {
+            tr!(lang, lesson_warning_finalizer, name = name) + &suggestion(name, &blocking, lang)
+        }))
+    })
+}
+
+fn waits_for_controller(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
+    let (field, nodes) = (controllers_field(draft), &world.config().nodes);
+    if let Facts::Node(node) = &object.facts
+        && nodes.lifecycle
+        && !nodes.taint_eviction
+        && node
+            .taints
+            .iter()
+            .any(|taint| world.cluster().names.text(taint.effect) == "NoExecute")
+    {
+        return Some(LessonError::new(field, |lang| {
+            tr!(lang, node_event_end_eviction_off).to_owned()
+        }));
+    }
+    let controller = switched_off_controller(world, object)?;
+    let blocker = subject_of(world.cluster(), object);
+    Some(LessonError::new(field, |lang| {
+        tr!(
+            lang,
+            event_end_switched_off,
+            blocker = &blocker,
+            controller = controller
+        )
+    }))
+}
+
+/// Without `controllers`, a warning points to the top of the file.
+fn controllers_field(draft: &ScenarioDraft) -> &'static str {
+    if draft.has("controllers") {
+        "controllers"
+    } else {
+        "kubeloupe"
+    }
+}

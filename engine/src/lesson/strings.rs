@@ -1,0 +1,49 @@
+//! Checks a lesson's replacements for the player's strings.
+
+use super::error::{space, suggestion};
+use super::{LessonError, Text};
+
+/// Each key with its placeholders. A test compares this list with the player's.
+const KEYS: &str = "back next play pause try return returnLesson workbench restart step:step:steps picture variants \
+    clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
+    selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
+    goalFailed challenge selectObject wait:time undo reset hint solution hideSolution solved loading \
+    retry prompt promptAbout:namespace output completions run lesson:number nextLesson completed \
+    progress:done:total export import imported:count:total importInvalid:name delete \
+    deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner never allGoalsMet \
+    goalLost goalsMetForNow unchanged";
+
+/// Unknown keys and placeholders.
+pub(super) fn doubts(strings: &[(String, Text)]) -> Vec<LessonError> {
+    let entries = || KEYS.split(' ').map(|entry| entry.split(':').map(str::to_owned));
+    let keys: Vec<_> = entries().filter_map(|mut parts| parts.next()).collect();
+    let mut doubts = Vec::new();
+    for (key, text) in strings {
+        let field = format!("lesson.strings.{key}");
+        let Some(parts) = keys
+            .iter()
+            .position(|known| known == key)
+            .and_then(|index| entries().nth(index))
+        else {
+            doubts.push(LessonError::new(field, |lang| {
+                tr!(lang, lesson_warning_string, name = key) + &suggestion(key, &keys, lang)
+            }));
+            continue;
+        };
+        let known: Vec<_> = parts.skip(1).collect();
+        let parts = text.all_spans().flat_map(|span| span.text.split('{').skip(1));
+        for name in parts.filter_map(|part| Some(part.split_once('}')?.0.trim())) {
+            if !known.iter().any(|known| known == name) {
+                doubts.push(LessonError::new(&field, |lang| {
+                    let mut message = tr!(lang, lesson_warning_placeholder, name = name);
+                    if !known.is_empty() {
+                        message += space(lang);
+                        message += &tr!(lang, lesson_known_placeholders, known = known.join(", "));
+                    }
+                    message
+                }));
+            }
+        }
+    }
+    doubts
+}

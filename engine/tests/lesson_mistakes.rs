@@ -1,0 +1,156 @@
+//! What an author learns about a mistake, and the strings that a translation can replace.
+
+use crate::common::{guide, source};
+use crate::lesson_scenes::{compile, items, job_lesson, script, warnings};
+use expect_test::expect;
+use kubeloupe_engine::ScenarioFile;
+use kubeloupe_engine::figure::Story;
+use kubeloupe_engine::lesson::Script;
+use kubeloupe_formats::text::Lang::En;
+use serde_json::{Value, json};
+
+fn error(text: &str) -> String {
+    Script::read(source(text), None).err().unwrap().to_string()
+}
+
+#[test]
+fn a_missing_event_names_its_possible_causes() {
+    let (job, database) = (guide("$schema"), guide("Deleting a Database"));
+    let texts = [
+        job.replace(
+            "name: report, propagationPolicy",
+            "name: repor, propagationPolicy",
+        ),
+        job.replace("ownerReferences", "ownerReference"),
+        database.replace("{ db.acme.io/backup:", "{ db.acme.io/bakup:"),
+        database
+            .replace("controllers: [\"*\"]\n", "")
+            .replace("at: removed StatefulSet", "at: removed Pod"),
+        job.replace("at: removed Pod shop/report-a", "at: removed Secret shop/token"),
+    ];
+    let causes = texts.map(|text| {
+        let error = error(&text);
+        assert!(error.contains("never happens"), "{error}");
+        Vec::from_iter(error.lines().filter(|line| line.starts_with("Possible cause"))).join(" | ")
+    });
+    expect![[r#"
+        Possible cause: a.yaml:13: actions[0].delete.name: `Job shop/repor` never exists, so the API server refuses this action with 404. Did you mean `Job shop/report`?
+        Possible cause: a.yaml:11: objects[2].metadata.ownerReference: `ownerReference` is not a field of `metadata`, and is ignored. Did you mean `ownerReferences`?
+        Possible cause: a.yaml:5: finalizers: No object has the finalizer `db.acme.io/bakup`. Did you mean `db.acme.io/backup`?
+        Possible cause: a.yaml:1: kubeloupe: StatefulSet prod/orders creates no Pods, because the controller statefulset is switched off. To run it, add it to the setting "controllers".
+    "#]].assert_eq(&causes.join("\n"));
+}
+
+#[test]
+fn misspelled_and_unquoted_fields_get_a_remedy() {
+    let texts = [
+        job_lesson("  steps: [{ say: First, then second. }]"),
+        job_lesson("  steps: [{ say: a, b }]"),
+        job_lesson("  steps: [{ ask: a, count: removed, choises: [0, 1], why: b }]"),
+        guide("$schema").replace("keeps: [Pod shop/report-a]", "keeps: [Pod shop/report]"),
+    ];
+    expect![[r#"
+        a.yaml:13: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
+        a.yaml:13: lesson.steps[0].b: Unknown field `b`. If it is part of a text that contains a comma, put the text in quotes.
+        a.yaml:13: lesson.steps[0].choises: unknown field `choises`, expected one of `at`, `nth`, `in`, `say`, `ask`, `all`, `next`, `time`, `count`, `detail`, `before`, `choices`, `why`, `options`, `goals`. Did you mean `choices`?
+        a.yaml:29: lesson.challenge.goals[1].keeps: `Pod shop/report` is not among the scenario's objects. Write `Kind namespace/name`, or `Kind name` if it is cluster-scoped. Did you mean `Pod shop/report-a`?"#]].assert_eq(&texts.map(|text| error(&text)).join("\n"));
+}
+
+#[test]
+fn a_run_without_taint_eviction_says_so() {
+    for (controller, is_off) in [("kubelet", true), ("tainteviction", false)] {
+        let text = format!(
+            "kubeloupe: v1\ncontrollers: [nodelifecycle, {controller}]
+generate: {{ zones: 1, nodesPerZone: 3, podsPerNode: 1 }}
+actions: [{{ fault: {{ nodeOutage: {{ node: zone-a-01 }} }} }}]
+lesson: {{ view: nodes, steps: [{{ say: a }}] }}"
+        );
+        let story = Story::open(
+            ScenarioFile::new("a.yaml", &text),
+            kubeloupe_engine::Lens::Nodes.into(),
+        )
+        .unwrap();
+        let (caption, warnings) = (story.events().last().unwrap().caption(En), warnings(&text));
+        assert_eq!(
+            caption.contains("tainteviction is switched off"),
+            is_off,
+            "{caption}"
+        );
+        assert_eq!(
+            warnings == format!("2: controllers: {caption}\n"),
+            is_off,
+            "{warnings}"
+        );
+    }
+}
+
+#[test]
+fn unknown_strings_and_placeholders_get_a_warning() {
+    let section = "  strings:\n    nxet: Weiter\n    step: 'Schritt {schritt} von { steps }'\n    back: { de: '{a}', en: Back }";
+    expect![[r#"
+        16: lesson.strings.back: This string has no placeholder `a`.
+        14: lesson.strings.nxet: The player has no string `nxet`. Did you mean `next`?
+        15: lesson.strings.step: This string has no placeholder `schritt`. Its placeholders are: step, steps.
+    "#]]
+    .assert_eq(&warnings(&job_lesson(section)));
+}
+
+#[test]
+fn the_engine_knows_the_player_s_strings() {
+    let player = include_str!("../../web/npm/src/lesson/strings.ts");
+    let messages = include_str!("../../locales/en/npm/player.ftl");
+    let own = player.lines().filter_map(|line| {
+        let (key, id) = line.trim().strip_suffix(',')?.split_once(": messages.")?;
+        let text = messages
+            .lines()
+            .find(|line| line.starts_with(&format!("{id} =")))?;
+        let placeholders = text.split('$').skip(1).filter_map(|rest| rest.split(' ').next());
+        Some(Vec::from_iter([key].into_iter().chain(placeholders)).join(":"))
+    });
+    let between =
+        |text: &'static str, start, end| text.split_once(start).unwrap().1.split_once(end).unwrap().0;
+    let generated = between(player, "const GENERATED = [", "]")
+        .split('"')
+        .skip(1)
+        .step_by(2);
+    let engine = between(
+        include_str!("../src/lesson/strings.rs"),
+        "const KEYS: &str = \"",
+        "\"",
+    );
+    assert_eq!(
+        Vec::from_iter(engine.split_whitespace().filter(|&key| key != "\\")),
+        Vec::from_iter(own.chain(generated.map(str::to_owned)))
+    );
+}
+
+#[test]
+fn generated_text_names_the_string_that_replaces_it() {
+    let marks = |text: &Value| json!([text["spans"][0]["key"], text["spans"][0]["seconds"]]);
+    let section =
+        "  steps: [{ ask: a, time: removed, choices: [350s, never, { value: 1s, label: b }], why: c }]";
+    let file = compile(&job_lesson(section), "de");
+    let answers = items(&file["lesson"]["scenes"][0]["question"]["answers"]);
+    assert_eq!(
+        Value::from_iter(answers.map(|answer| marks(&answer["label"]))),
+        json!([[null, 350.0], ["never", null], [null, null]])
+    );
+    let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
+    let mut exercise = script(guide("$schema")).exercise("de", layout).unwrap().unwrap();
+    let turn: Value = serde_json::from_str(&exercise.view(None)).unwrap();
+    let on_pod = items(&turn["moves"]).filter(|one| one["on"] == "Pod shop/report-a");
+    let keys = on_pod.map(|one| one.get("group").unwrap_or(&one["label"])["spans"][0]["key"].clone());
+    assert_eq!(
+        Value::from_iter(keys),
+        json!([
+            "delete",
+            "deleteForeground",
+            "deleteOrphan",
+            "deleteForce",
+            "removeOwner",
+            "addOwner"
+        ])
+    );
+    let turn: Value = serde_json::from_str(&exercise.play("kubectl delete job report")).unwrap();
+    assert_eq!(marks(&turn["message"]["text"]), json!(["goalLost", null]));
+}
