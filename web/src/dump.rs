@@ -323,7 +323,7 @@ impl DumpHandle {
         selection.access = self.provenance.access.as_ref();
         let (keys, caveats) = selection
             .resolve_with_caveats(forecaster)
-            .map_err(|error| selection_error(&error, self.question.lang))?;
+            .map_err(|error| selection_error(&error, forecaster.notes(), self.question.lang))?;
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
             pending: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),

@@ -1,6 +1,7 @@
 //! Builds the JavaScript errors that the bindings throw. Each has a `code` property.
 
 use js_sys::{Error, JsString, Object, Reflect};
+use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::SelectionError;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Problem, tr};
@@ -45,14 +46,14 @@ pub(crate) fn rejected_error(message: &str, reason: &str) -> JsValue {
 
 /// The error for an invalid selection. Its `code` is `input` for a manifest, `option` for a selector, and otherwise
 /// `target`.
-pub(crate) fn selection_error(error: &SelectionError, lang: Lang) -> JsValue {
+pub(crate) fn selection_error(error: &SelectionError, notes: &[Note], lang: Lang) -> JsValue {
     let code = match error {
         SelectionError::Unreadable(error) => return input_error(error, lang),
         SelectionError::MissingField { .. } => "input",
         SelectionError::Selector { .. } => "option",
         _ => "target",
     };
-    js_error(&error.describe(lang), code)
+    js_error(&error.describe_with_notes(notes, lang), code)
 }
 
 /// The error for a value that is not one of an option's choices, with the code `option`.

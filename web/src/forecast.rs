@@ -7,7 +7,7 @@ use kubeloupe_core::analyse::Caveat;
 use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster};
 use kubeloupe_formats::provenance::Provenance;
-use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::text::{Lang, describe_notes};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -77,10 +77,18 @@ impl ForecastHandle {
         Ok(self.answer()?.loses_data())
     }
 
-    /// Whether something stops working under any of the policies.
-    #[wasm_bindgen(js_name = causesOutage)]
-    pub fn causes_outage(&self) -> Result<bool, JsValue> {
-        Ok(self.answer()?.causes_outage())
+    /// The policies under which a condition of `--fail-on` is met, separated by commas.
+    #[wasm_bindgen(js_name = policiesMeeting)]
+    pub fn policies_meeting(&self, condition: &str) -> Result<String, JsValue> {
+        Ok(self.answer()?.policies_meeting(condition).join(", "))
+    }
+
+    /// The notes about kinds without a CRD, one per line. The report states those that matter as assumptions.
+    #[wasm_bindgen(js_name = kindNotes)]
+    pub fn kind_notes(&self, language: &str) -> String {
+        let mut notes = self.forecaster.notes().to_vec();
+        notes.retain(|note| matches!(note, Note::KindAssumed(_)));
+        describe_notes(&notes, self.forecaster.cluster(), Lang::of_tag(language)).join("\n")
     }
 
     /// Whether an object is left stuck under any of the policies.

@@ -4,6 +4,7 @@ use super::{Cascade, Fate, Impact, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
+use crate::controllers::references::{Need, is_missing_config_map, required};
 use crate::controllers::startup::{self, Obstacle};
 use crate::controllers::{Exemption, Sync, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
@@ -76,7 +77,7 @@ pub enum Concern {
     NodeUnresponsive,
     /// No node that fits the new pod can reach its volume.
     VolumeUnreachable,
-    /// The new pod needs a ConfigMap or Secret that is deleted.
+    /// The new pod needs a ConfigMap or Secret that is deleted or does not exist.
     ConfigurationMissing,
     /// The new pod is assumed not to become ready, like the other pods of its template.
     TemplateStalled,
@@ -88,6 +89,10 @@ pub enum Concern {
     OperatorMayDeleteClaim,
     /// The claim's namespace is stuck before it has deleted the claim. The data is destroyed when it continues.
     NamespaceStuck,
+    /// A new pod needs this ConfigMap or Secret. It is assumed to exist, although the snapshot has only others.
+    ConfigurationAssumed,
+    /// Argo CD or Flux deletes the Namespace, and the snapshot lacks it and its claims.
+    NamespaceUnknown,
 }
 
 impl Caveat {
@@ -132,7 +137,8 @@ impl Caveat {
         }
     }
 
-    /// The claim whose data may be lost, although no volume is forecast to be destroyed.
+    /// The claim whose data may be lost, although no volume is forecast to be destroyed. If the claims are unknown,
+    /// this is their Namespace.
     pub fn claim_at_risk(&self) -> Option<ObjectKey> {
         match *self {
             Caveat::About(
@@ -145,6 +151,7 @@ impl Caveat {
                 | Concern::VolumeStranded
                 | Concern::VolumeMayBeLocal
                 | Concern::OperatorMayDeleteClaim
+                | Concern::NamespaceUnknown
                 | Concern::VolumeNotReclaimed,
                 claim,
             ) => Some(claim),
@@ -163,6 +170,12 @@ pub(super) fn assess(world: &mut World, impact: &mut Impact) {
             let key = verdict.object.key();
             if schedules && verdict.fate == Fate::Created {
                 concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
+                for (needed, _) in required(cx, &verdict.object, Some(Need::Startup)) {
+                    if cx.is_absent(needed) && cx.gone(needed).is_none() && !is_missing_config_map(cx, needed)
+                    {
+                        concerns.insert((Concern::ConfigurationAssumed, needed));
+                    }
+                }
             }
             let orphans = question.cascade == Cascade::Orphan && question.delete.contains(&key);
             collect_concerns(cx, verdict, orphans, &mut concerns);
@@ -274,11 +287,13 @@ fn collect_concerns(
         && let Some(inventory) = operators::inventory(cx, object).filter(|inventory| inventory.incomplete)
     {
         concerns.insert((Concern::InventoryIncomplete, key));
-        let claims = inventory
-            .missing
-            .into_iter()
-            .filter(|missing| cx.is(missing.kind, CLAIM));
-        concerns.extend(claims.map(|claim| (Concern::VolumeUnknown, claim)));
+        for missing in inventory.missing {
+            if cx.is(missing.kind, CLAIM) {
+                concerns.insert((Concern::VolumeUnknown, missing));
+            } else if cx.is(missing.kind, NAMESPACE) {
+                concerns.insert((Concern::NamespaceUnknown, missing));
+            }
+        }
     }
     if cx.is(key.kind, CLAIM) {
         concerns.extend(claim_concern(cx, object).map(|concern| (concern, key)));

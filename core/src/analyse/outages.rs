@@ -81,6 +81,11 @@ pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: Con
             outages.extend(
                 never_dumped.map(|missing| Outage::of_reference(key, Need::Admission, missing, false)),
             );
+            for (missing, need) in references::required(cx, workload.object, Some(Need::Startup)) {
+                if references::is_missing_config_map(cx, missing) {
+                    outages.push(Outage::of_reference(key, need, missing, false));
+                }
+            }
         }
     }
     add_broken_references(cx, changes, &mut outages);

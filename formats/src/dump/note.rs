@@ -141,7 +141,7 @@ impl Note {
         matches!(self.kind(), NoteKind::Warning(_))
     }
 
-    /// Whether objects may be missing because input is truncated, damaged, paged or forbidden.
+    /// Whether objects may be missing because input is truncated, damaged, paged or forbidden, or lacks a `kind`.
     pub fn is_missing_input(&self) -> bool {
         match self {
             Note::FileSkipped(error) => match error.problem.kind() {
@@ -150,6 +150,7 @@ impl Note {
             },
             Note::FilesPassedOver { why, .. } => *why == FileSkipReason::Unreadable,
             Note::NotRead { .. } | Note::IncompleteDiscovery { .. } => true,
+            Note::Skipped { why, .. } => *why == Skipped::NoKind,
             _ => false,
         }
     }

@@ -113,6 +113,7 @@ impl Issue {
             Issue::PagesMissing(count) => tr!(lang, note_objects_missing, count = count),
             Issue::ArchiveNotEnded => tr!(lang, note_archive_not_ended).to_owned(),
             Issue::LogsNotEnded => tr!(lang, note_logs_not_ended).to_owned(),
+            Issue::NotApplied(field) if field == "spec.replicas" => tr!(lang, note_not_scaled).to_owned(),
             Issue::NotApplied(field) => tr!(lang, note_not_applied, field = field),
             Issue::WatchEvents => tr!(lang, note_watch_events).to_owned(),
         }

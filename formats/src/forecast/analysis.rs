@@ -70,10 +70,23 @@ impl DeletionAnalysis {
     /// Whether a target, or an object that the deletion reaches, is stuck under any of the policies, either before or
     /// after operators remove their finalizers.
     pub fn leaves_stuck(&self) -> bool {
-        self.impacts
-            .iter()
-            .flat_map(Impact::caused)
-            .any(|verdict| verdict.fate == Fate::Stuck)
+        !self.policies_meeting("stuck").is_empty()
+    }
+
+    /// The policies under which a condition of `--fail-on` is met.
+    #[doc(hidden)]
+    pub fn policies_meeting(&self, condition: &str) -> Vec<&'static str> {
+        let meets = |impact: &&Impact| match condition {
+            "data-loss" => Summary::of(impact).loses_data(),
+            "stuck" => impact.caused().any(|verdict| verdict.fate == Fate::Stuck),
+            "outage" => !impact.outages.is_empty(),
+            "not-simulated" => !impact.limits.is_empty(),
+            _ => false,
+        };
+        let impacts = self.impacts.iter().filter(meets);
+        impacts
+            .map(|impact| cascade_id(impact.forecast.question.cascade))
+            .collect()
     }
 
     /// [`DeletionAnalysis::report`] as JSON, with `summary`, `ifFinalized`, `warnings` and `assumptions` in each

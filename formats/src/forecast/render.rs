@@ -5,7 +5,9 @@ use super::escape::{escape_markdown, sanitize};
 use super::mark::mark;
 use super::outages::{outage_title, outages, stopped_objects};
 use super::report::{cascade_id, refused};
-use super::summary::{Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings};
+use super::summary::{
+    Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings, warnings_named_as,
+};
 use super::tree::{Row, rounded, rows};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
@@ -62,8 +64,13 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
         outage_title(lang),
         by_policy(impacts, lang, &|impact| outages(impact, lang)),
     );
-    let all_warnings =
-        |impact: &Impact| [request_problems(delete, impact, lang), warnings(impact, lang)].concat();
+    let all_warnings = |impact: &Impact| {
+        [
+            request_problems(delete, impact, lang),
+            warnings_named_as(impact, first, lang),
+        ]
+        .concat()
+    };
     writer.section(
         tr!(lang, forecast_warnings),
         by_policy(impacts, lang, &all_warnings),

@@ -5,6 +5,7 @@ use super::manifest::{ManifestEntry, read_manifest};
 use super::selector::Selector;
 use super::target::known_kinds;
 use super::{Forecaster, TargetError, describe_target_error};
+use crate::dump::note::{Note, Skipped};
 use crate::error::message::describe_error;
 use crate::live::Access;
 use crate::snapshot::view::fields;
@@ -251,6 +252,30 @@ impl Selection<'_> {
 }
 
 impl SelectionError {
+    /// Like [`Self::describe`], but also says if `notes` report skipped objects that may include the target.
+    #[doc(hidden)]
+    pub fn describe_with_notes(&self, notes: &[Note], lang: Lang) -> String {
+        let lacks_kind = |note: &Note| {
+            matches!(
+                note,
+                Note::Skipped {
+                    why: Skipped::NoKind,
+                    ..
+                }
+            )
+        };
+        match self {
+            Self::Target(TargetError::NotFound { .. } | TargetError::UnknownKind { .. })
+            | Self::NotFound { .. }
+            | Self::Empty
+                if notes.iter().any(lacks_kind) =>
+            {
+                tr!(lang, target_may_lack_kind, error = self.describe(lang))
+            }
+            _ => self.describe(lang),
+        }
+    }
+
     /// The message for the user.
     pub fn describe(&self, lang: Lang) -> String {
         match self {

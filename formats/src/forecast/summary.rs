@@ -159,7 +159,7 @@ impl Summary {
 /// The headline as labels and values, data loss first.
 pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(impact);
-    let without_kind = |reference: &String| reference.split_once(' ').unwrap_or_default().1.to_owned();
+    let without_kind = |reference: &String| reference.trim_start_matches("PersistentVolumeClaim ").to_owned();
     // List the claims instead of the volumes, because users know a volume by the name of its claim.
     let claims = |test: fn(&Verdict) -> bool| -> Vec<String> {
         let claims = impact
@@ -258,11 +258,30 @@ pub(super) fn finally_stuck(impact: &Impact) -> usize {
 
 /// The warnings, one sentence each.
 pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
+    warnings_named_as(impact, impact, lang)
+}
+
+/// Like [`warnings`], but new pods have the generated names that they have in `first`, the forecast for the first
+/// policy, so that policies with the same outcome have the same warnings.
+pub(super) fn warnings_named_as(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
+    let mut pods = first.caveats.iter().filter_map(Caveat::unready_pod);
+    let generated_from = |pod: ObjectKey| {
+        let (prefix, suffix) = impact.cluster.names.text(pod.name).rsplit_once('-')?;
+        (suffix.len() == 5).then_some((pod.namespace, prefix))
+    };
     impact
         .caveats
         .iter()
         .filter(|caveat| caveat.is_warning())
-        .filter_map(|caveat| describe(impact, caveat, lang))
+        .filter_map(|caveat| {
+            if let (Caveat::About(concern, _), Some(own)) = (caveat, caveat.unready_pod())
+                && let Some(pod) = pods.next()
+                && generated_from(own).is_some_and(|own| Some(own) == generated_from(pod))
+            {
+                return describe(impact, &Caveat::About(*concern, pod), lang);
+            }
+            describe(impact, caveat, lang)
+        })
         .chain(limit_warnings(impact, lang))
         .collect()
 }
@@ -303,6 +322,18 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
 
 fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
     let cluster = &impact.cluster;
+    if let Caveat::About(Concern::HelmKeeps, key) = *caveat
+        && impact.caused().any(|verdict| {
+            verdict.object.key() == key
+                && matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck)
+        })
+    {
+        return Some(tr!(
+            lang,
+            gitops_helm_policy_bypassed,
+            object = key_reference(cluster, key)
+        ));
+    }
     if let Some(sentence) = super::gitops::describe(cluster, caveat, lang) {
         return Some(sentence);
     }
@@ -342,6 +373,8 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
                     tr!(lang, outage_operator_may_delete_claim, object = object)
                 }
                 Concern::VolumeUnknown => tr!(lang, forecast_volume_unknown, object = object),
+                Concern::ConfigurationAssumed => tr!(lang, outage_configuration_assumed, object = object),
+                Concern::NamespaceUnknown => tr!(lang, forecast_namespace_unknown, object = object),
                 Concern::VolumeForbidden => tr!(lang, forecast_volume_forbidden).to_owned(),
                 Concern::InventoryIncomplete => tr!(lang, forecast_inventory_incomplete, object = object),
                 _ => return None,

@@ -39,6 +39,7 @@ forecast_namespace_implied = { $object } is not in the input. It is assumed to e
 forecast_workload_incomplete = The input lacks the spec or some dependents of { $object }, so the simulation does not re-create its deleted dependents. A real controller would re-create them.
 forecast_claim_users_unknown = { $object } is assumed to be in use, because the input lacks pods or their specs. If it is not, it is deleted and its data may be destroyed.
 forecast_volume_unknown = The input lacks { $object } or its volume. With reclaim policy Delete, its data is destroyed. Include pvc,pv in the input.
+forecast_namespace_unknown = { $object } is deleted, but is not in the input. The data of any claims in it may be destroyed. Include ns,pvc,pv in the input.
 forecast_volume_forbidden = Listing claims or volumes is forbidden, so the reclaim policy of a deleted claim is unknown. With Delete, its data is destroyed.
 forecast_inventory_incomplete = { $object } may also delete objects that are not in the input or are in another cluster.
 forecast_node_controllers_ignored = The nodelifecycle and tainteviction controllers are simulated only for scenario files. Node conditions are assumed not to change.

@@ -12,4 +12,5 @@ gitops_account_missing = The ServiceAccount of { $owner } does not exist, so Flu
 gitops_account_deleted = This deletion also removes the ServiceAccount of { $owner }, so Flux leaves { $objects } in place. If Flux acts before the ServiceAccount is gone, it deletes them.
 gitops_helm_would_keep = helm uninstall would keep { $object }, because the manifest gives it the annotation helm.sh/resource-policy. This forecast is for kubectl delete -f, which deletes it. Use --helm-uninstall to forecast the uninstall.
 gitops_helm_keeps = Helm does not delete { $object }, because the manifest gives it the annotation helm.sh/resource-policy.
+gitops_helm_policy_bypassed = The annotation helm.sh/resource-policy does not protect { $object }. Helm skips it, but it is deleted with another object, such as its Namespace.
 gitops_helm_ignores_policy = { $object } has the annotation helm.sh/resource-policy in the cluster but not in the manifest, so helm uninstall deletes it.

@@ -116,6 +116,7 @@ note_omitted = The result is truncated. Omitted requests: { $requests }; Events:
 note_controller = The simulated { $name } controller manages only ControllerRevisions and does not create pods.
 note_patched_spec = A patch action sets spec fields that it does not apply. To change replicas, use the scale action; for other fields, use update.
 note_not_applied = this action does not apply { $field }. See "Actions" in docs/scenario.md for the fields that each action changes.
+note_not_scaled = this action does not scale the StatefulSet. Add statefulset to controllers.
 note_avoided_taint = At { $time }, evictions stop in zone { $zone } just before a queued node is tainted. In a real cluster, one node usually gets the NoExecute taint first, and its pods are evicted (ND-4). Set nodes.taintDuringPass to true for that order.
 note_flag = The flag { $name } has no effect, because its controller is not simulated.
 note_older_minor = Kubernetes 1.{ $minor } is older than the verified versions (1.29 and later), so results may be inaccurate. It is simulated with the behaviour and built-in kinds of 1.29, except for these known differences: { $differences }

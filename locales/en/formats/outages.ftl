@@ -29,7 +29,8 @@ outage_created_not_ready = { $count } ({ $pods ->
 } not become ready)
 outage_node_unresponsive = The new { $object } stays Pending: it is assigned to a node whose kubelet does not respond.
 outage_volume_unreachable = The new { $object } stays Pending: no remaining node that fits it matches the node affinity of its volume.
-outage_configuration_missing = The new { $object } does not start: a ConfigMap or Secret that it needs is deleted.
+outage_configuration_missing = The new { $object } does not start: a ConfigMap or Secret that it needs is deleted or missing.
+outage_configuration_assumed = A new pod needs { $object }, which is not in the input. It is assumed to exist; otherwise the pod does not start.
 outage_template_stalled = The new { $object } is assumed not to become ready, because no existing pod of the same template is ready.
 
 ## Data at risk

@@ -5,6 +5,7 @@ target_unknown_kind = unknown resource type `{ $kind }`; check the spelling, and
 target_similar_kind = unknown resource type `{ $kind }`; did you mean { $suggestions }?
 target_cluster_scoped = { $kind } is cluster-scoped: remove `{ $namespace }/`
 target_not_found = { $object } was not found, and no object of that kind was read
+target_may_lack_kind = { $error } (objects without `kind` were skipped; add `kind` and `apiVersion` to them)
 target_similar_object = { $object } was not found; did you mean { $suggestions }?
 target_ambiguous = { $object } matches several objects: specify one of { $candidates }
 target_or = { $first } or { $second }

@@ -2,7 +2,7 @@
 
 versions_from_kubelet = Kubernetes { $version } is inferred from the newest kubelet version; the control plane may be newer.
 versions_from_hash = Kubernetes { $version } is inferred from pod-template-hash labels; the control plane may run another version.
-versions_nearest = { $evidence } The nearest supported version, { $version }, is used.
+versions_nearest = { $evidence } The nearest supported version, { $version }, is used. Hashes, generated names and other results may differ in your cluster.
 versions_override_hint = { $evidence } Use --kubernetes to set the version.
 versions_head = Supported versions: Kubernetes 1.{ $oldest } to 1.{ $newest }. Verified against the Kubernetes source: 1.{ $first } to 1.{ $last }.
 versions_candidate = The controllers, feature gates and API defaults of 1.{ $minor } were compared only with the release candidate { $candidate }.

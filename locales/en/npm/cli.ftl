@@ -28,6 +28,7 @@ cli_save_input = Save the dump or the manifest to a file.
 cli_uninstall_with_targets = --helm-uninstall takes its targets from -f only.
 cli_pass_helm_manifest = Remove the other targets, and pass the output of `helm get manifest RELEASE` to -f.
 cli_fail_on = the condition --fail-on { $condition } is met.
+cli_fail_on_policy = the condition --fail-on { $condition } is met, but only with --cascade={ $policies }. To check only kubectl's default policy, add --cascade background.
 cli_version_count = versions takes either two versions or no arguments.
 cli_rule_count = explain takes at most one rule id.
 cli_unknown_rule = unknown rule id "{ $id }".

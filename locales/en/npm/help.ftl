@@ -58,9 +58,10 @@ forecast_details =
     { $input }
 
     Exit code 1 means that a --fail-on condition is met under one of the simulated policies:
-      data-loss  a volume is destroyed, or a claim's data is at risk
-      stuck      an object stays in Terminating, or waits for an operator's finalizer
-      outage     a workload is left without a ready pod or refers to a deleted object, or a Job fails
+      data-loss      a volume is destroyed, or a claim's data is at risk
+      stuck          an object stays in Terminating, or waits for an operator's finalizer
+      outage         a workload is left without a ready pod or refers to a deleted object, or a Job fails
+      not-simulated  the headline lists something that can change the outcome but is not simulated
 
 diagnose_summary = Finds the root causes of stuck deletions, pods on failed nodes and invalid owner references.
 diagnose_details =

@@ -35,6 +35,7 @@ forecast_namespace_implied = 输入中没有 { $object }。由于输入包含其
 forecast_workload_incomplete = 输入缺少 { $object } 的规约或部分依赖对象，因此模拟不会重建其被删除的依赖对象；真实的控制器会重建。
 forecast_claim_users_unknown = 输入缺少 Pod 或其规约，因此假设 { $object } 正在使用中。否则它会被删除，其数据可能被销毁。
 forecast_volume_unknown = 输入中缺少 { $object } 或其卷。若回收策略为 Delete，其数据会被销毁。请在输入中加入 pvc,pv。
+forecast_namespace_unknown = { $object } 将被删除，但输入中没有它。其中 PVC 的数据可能被销毁。请在输入中包含 ns,pvc,pv。
 forecast_volume_forbidden = 列出申领或卷的操作被禁止，因此被删除申领的回收策略未知。若为 Delete，其数据会被销毁。
 forecast_inventory_incomplete = { $object } 还可能删除不在输入中或位于其他集群的对象。
 forecast_node_controllers_ignored = nodelifecycle 和 tainteviction 控制器仅在运行场景文件时才会被模拟。假设节点的健康状况不变。

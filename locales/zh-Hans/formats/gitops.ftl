@@ -10,4 +10,5 @@ gitops_account_missing = { $owner } 的 ServiceAccount 不存在，因此 Flux �
 gitops_account_deleted = 此次删除也会移除 { $owner } 的 ServiceAccount，因此 Flux 会保留 { $objects }。如果 Flux 在该 ServiceAccount 消失之前执行，则会删除它们。
 gitops_helm_would_keep = helm uninstall 会保留 { $object }，因为清单为它设置了注解 helm.sh/resource-policy。本预测针对的是 kubectl delete -f，该命令会删除它。要预测卸载，请使用 --helm-uninstall。
 gitops_helm_keeps = Helm 不会删除 { $object }，因为清单为它设置了注解 helm.sh/resource-policy。
+gitops_helm_policy_bypassed = 注解 helm.sh/resource-policy 无法保护 { $object }。Helm 会跳过它，但它会随其他对象（例如其命名空间）一起被删除。
 gitops_helm_ignores_policy = { $object } 在集群中带有注解 helm.sh/resource-policy，但清单中没有，因此 helm uninstall 会删除它。

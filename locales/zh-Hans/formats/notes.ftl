@@ -64,6 +64,7 @@ note_omitted = 结果已截断，省略了 { $requests } 个请求、{ $events }
 note_controller = 模拟的 { $name } 控制器只管理 ControllerRevision，不创建 Pod。
 note_patched_spec = 某个 patch 操作设置的 spec 字段不会生效。要更改副本数，请使用 scale 操作；要更改其他字段，请使用 update。
 note_not_applied = 此操作不会应用 { $field }。各操作能更改的字段见 docs/scenario.md 的“Actions”一节。
+note_not_scaled = 此操作不会扩缩该 StatefulSet。请将 statefulset 添加到 controllers。
 note_avoided_taint = 在 { $time }，可用区 { $zone } 的驱逐恰好在排队的节点被添加污点之前停止。在真实集群中，通常会有一个节点先得到 NoExecute 污点，其 Pod 随后被驱逐（ND-4）。将 nodes.taintDuringPass 设为 true 可模拟该顺序。
 note_flag = 参数 { $name } 不起作用，因为未模拟其控制器。
 note_older_minor = Kubernetes 1.{ $minor } 早于已验证的版本（1.29 及更高版本），结果可能不准确。模拟采用 1.29 的行为和内置类型，但以下已知差异除外：{ $differences }

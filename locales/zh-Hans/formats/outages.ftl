@@ -19,7 +19,8 @@ outage_of_reference = { $objects } 仍引用 { $missing }，{ $deleted ->
 outage_created_not_ready = { $count }（{ $pods } 个 Pod 无法就绪）
 outage_node_unresponsive = 新建的 { $object } 将保持 Pending：它被分配到的节点上 kubelet 没有响应。
 outage_volume_unreachable = 新建的 { $object } 将保持 Pending：剩余的合适节点都不满足其卷的节点亲和性。
-outage_configuration_missing = 新建的 { $object } 无法启动：它需要的 ConfigMap 或 Secret 将被删除。
+outage_configuration_missing = 新建的 { $object } 无法启动：它需要的 ConfigMap 或 Secret 将被删除或不存在。
+outage_configuration_assumed = 新建的 Pod 需要 { $object }，而输入中没有该对象。假定它存在；否则该 Pod 无法启动。
 outage_template_stalled = 同一模板的现有 Pod 均未就绪，因此假设新建的 { $object } 也无法就绪。
 
 outage_volume_stranded = { $object } 的数据存放在被删除的节点上。除非该节点恢复，否则数据无法访问；若机器被移除，数据将丢失。

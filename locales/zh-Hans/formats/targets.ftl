@@ -3,6 +3,7 @@ target_unknown_kind = 未知的资源类型 `{ $kind }`；请检查拼写，并�
 target_similar_kind = 未知的资源类型 `{ $kind }`；是否指 { $suggestions }？
 target_cluster_scoped = { $kind } 是集群作用域的：请去掉 `{ $namespace }/`
 target_not_found = 找不到 { $object }，也没有读取到该类型的其他对象
+target_may_lack_kind = { $error }（已跳过缺少 `kind` 的对象；请为它们添加 `kind` 和 `apiVersion`）
 target_similar_object = 找不到 { $object }；是否指 { $suggestions }？
 target_ambiguous = { $object } 匹配多个对象：请指定 { $candidates } 中的一个
 target_or = { $first } 或 { $second }

@@ -1,6 +1,6 @@
 versions_from_kubelet = Kubernetes { $version } 是根据最新的 kubelet 版本推断的；控制平面可能更新。
 versions_from_hash = Kubernetes { $version } 是根据 pod-template-hash 标签推断的；控制平面可能运行其他版本。
-versions_nearest = { $evidence }使用最接近的受支持版本 { $version }。
+versions_nearest = { $evidence }使用最接近的受支持版本 { $version }。你的集群中的哈希、生成的名称和其他结果可能不同。
 versions_override_hint = { $evidence }可使用 --kubernetes 指定版本。
 versions_head = 支持的版本：Kubernetes 1.{ $oldest } 至 1.{ $newest }。已对照 Kubernetes 源码验证：1.{ $first } 至 1.{ $last }。
 versions_candidate = 1.{ $minor } 的控制器、特性门控和 API 默认值只与候选版本 { $candidate } 做过比对。

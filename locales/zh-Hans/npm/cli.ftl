@@ -28,6 +28,7 @@ cli_save_input = 请将转储内容或清单保存为文件。
 cli_uninstall_with_targets = --helm-uninstall 只从 -f 获取目标。
 cli_pass_helm_manifest = 请移除其他目标，并将 `helm get manifest RELEASE` 的输出传给 -f。
 cli_fail_on = 满足 --fail-on { $condition } 条件。
+cli_fail_on_policy = 仅在 --cascade={ $policies } 时满足 --fail-on { $condition } 条件。若只检查 kubectl 的默认策略，请添加 --cascade background。
 cli_version_count = versions 需要两个版本号，或者不带参数。
 cli_rule_count = explain 最多接受一个规则编号。
 cli_unknown_rule = 未知的规则编号 "{ $id }"。

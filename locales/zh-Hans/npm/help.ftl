@@ -56,9 +56,10 @@ forecast_details =
     { $input }
 
     退出码 1 表示在某个模拟的策略下满足了 --fail-on 条件：
-      data-loss  有卷被销毁，或 PVC 的数据可能丢失
-      stuck      有对象卡在 Terminating 状态，或在等待 Operator 移除 Finalizer
-      outage     有工作负载失去全部就绪 Pod 或仍引用被删除的对象，或有 Job 失败
+      data-loss      有卷被销毁，或 PVC 的数据可能丢失
+      stuck          有对象卡在 Terminating 状态，或在等待 Operator 移除 Finalizer
+      outage         有工作负载失去全部就绪 Pod 或仍引用被删除的对象，或有 Job 失败
+      not-simulated  摘要列出了可能改变结果但未模拟的内容
 
 diagnose_summary = 查找删除卡住、Pod 滞留在故障节点上以及属主引用无效的根本原因。
 diagnose_details =

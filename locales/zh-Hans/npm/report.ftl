@@ -10,7 +10,8 @@ run_keeps_an_owner = 失去部分属主
 run_zone_stopped = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为 0，因此没有 NoExecute 污点的节点上的 Pod 不会被驱逐。
 run_zone_rate = 可用区 { $zone } 自 { $time } 起处于 { $state } 状态，{ $size } 个节点中有 { $notReady } 个未就绪。其驱逐速率为每秒 { $rate } 个节点。
 run_evicted = { $ref } 在 { $time } 被驱逐。
-run_peak = Pod 数量在 { $time } 达到峰值 { $count }。其中包括终止中的 Pod，它们不计入 Deployment 的 maxSurge。
+run_peak = Pod 数量在 { $time } 达到峰值 { $count }。其中包括终止中的 Pod。
+run_peak_surge = Pod 数量在 { $time } 达到峰值 { $count }。其中包括终止中的 Pod，它们不计入 Deployment 的 maxSurge。
 run_more = 其余 { $count } 项见 JSON 输出。
 run_outcome = { $fate ->
         [deleted] 被删除

@@ -281,3 +281,21 @@ fn object_that_keeps_an_owner_is_not_called_orphaned() {
         );
     }
 }
+
+#[test]
+fn a_namespace_that_only_the_inventory_has_is_at_risk() {
+    let dump = read(
+        b"apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: shop, namespace: flux-system, uid: k, finalizers: [finalizers.fluxcd.io]}
+spec: {prune: true}
+status: {inventory: {entries: [{id: _app__Namespace, v: v1}]}}",
+    );
+    let target = "kustomization/shop";
+    assert_eq!(
+        data_loss(&forecast(&dump, target)),
+        json!([[], ["Namespace app"]])
+    );
+    let report = answer(&dump, target, &[Cascade::Background]).table(Lang::En);
+    assert!(report.contains("Volumes at risk: 1 (Namespace app)"), "{report}");
+}

@@ -312,3 +312,18 @@ fn ordinary_deletions_report_no_limit_and_no_outage() {
         ]
     );
 }
+
+#[test]
+fn a_limit_meets_the_condition_not_simulated() {
+    let dump = read(
+        b"apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata: {name: system-node-critical, uid: p}",
+    );
+    let answer = answer(
+        &dump,
+        "priorityclass/system-node-critical",
+        &[Cascade::Background],
+    );
+    assert_eq!(answer.policies_meeting("not-simulated"), ["background"]);
+}

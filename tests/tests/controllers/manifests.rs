@@ -90,3 +90,33 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
         assert!(error.contains(message), "{error}");
     }
 }
+
+#[test]
+fn helm_policy_does_not_protect_against_the_deletion_of_the_namespace() {
+    let manifest = file("100-helm-keeps-the-claim.manifest.yaml")
+        + "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: docs}}";
+    let report =
+        from_file(&case("100-helm-keeps-the-claim"), &manifest, "docs", true).expect("the objects exist");
+    let warnings = &report["forecasts"][0]["warnings"];
+    assert_mentions(warnings, &format!("does not protect {CLAIM}"));
+    assert!(!warnings.to_string().contains("Helm does not delete"));
+}
+
+#[test]
+fn a_missing_target_may_be_an_object_without_a_kind() {
+    let dump = read(
+        br#"{"kind": "List", "items": [{"metadata": {"name": "web"}},
+            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a", "uid": "a"}}]}"#,
+    );
+    assert!(dump.notes().iter().any(|note| note.is_missing_input()));
+    let targets = ["deploy/web".to_owned()];
+    let mut selection = Selection::default();
+    selection.targets = &targets;
+    let error = selection.resolve(&dump).expect_err("no Deployment");
+    let mentions_kind = |notes| {
+        error
+            .describe_with_notes(notes, Lang::En)
+            .contains("without `kind`")
+    };
+    assert!(mentions_kind(dump.notes()) && !mentions_kind(&[]));
+}

@@ -383,3 +383,55 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
     let dump = Forecaster::read(&[source], Config::for_snapshot(controllers), &Options::default());
     assert!(!answer(&dump.expect("a valid dump"), REFERRING_POD, BACKGROUND).causes_outage());
 }
+
+#[test]
+fn a_config_map_is_missing_only_if_the_dump_lists_them_all() {
+    let load = |kept: &dyn Fn(&str) -> bool| {
+        edited(|object| object["kind"] != "ConfigMap" || kept(text(&object["metadata"]["name"])))
+    };
+    let all = load(&|_| true);
+    let pod = json_list(&forecast(&all, "deploy/store/web")["objects"])
+        .iter()
+        .find_map(|object| Some(text(&object["ref"]).strip_prefix("Pod ")?.to_owned()));
+    let target = format!("pod/{}", pod.expect("a pod"));
+
+    let missing = forecast(&load(&|name| name != "web-config"), &target);
+    assert_eq!(
+        outages(&missing),
+        ["pods-cannot-start Deployment store/web ConfigMap store/web-config"]
+    );
+    assert_mentions(&missing["warnings"], "does not start");
+
+    let partial = edited(|object| {
+        if object["kind"] == "ConfigMap" && object["metadata"]["name"] == "web-config" {
+            object["metadata"]["name"] = "other".into();
+        }
+        object["metadata"]["name"] != "kube-root-ca.crt"
+    });
+    for (dump, is_assumed) in [(all, false), (load(&|_| false), false), (partial, true)] {
+        let forecast = forecast(&dump, &target);
+        assert!(outages(&forecast).is_empty());
+        let assumptions = forecast["assumptions"].to_string();
+        assert_eq!(
+            assumptions.contains("needs ConfigMap store/web-config"),
+            is_assumed
+        );
+    }
+}
+
+#[test]
+fn conditions_name_the_policies_that_meet_them() {
+    let answer = answer(&case(REFERENCED), "deploy/api cm/settings", &Cascade::ALL);
+    assert_eq!(answer.policies_meeting("outage"), ["orphan"]);
+    assert!(answer.policies_meeting("not-simulated").is_empty());
+}
+
+#[test]
+fn policies_share_a_warning_about_a_generated_pod() {
+    let report = answer(&case(STALLED), "pod/shop/api-fb46c6786-8hpwq", &Cascade::ALL).table(Lang::En);
+    assert_eq!(
+        report.matches("assumed not to become ready").count(),
+        1,
+        "{report}"
+    );
+}

@@ -316,6 +316,7 @@ fn pod_update_may_only_add_tolerations_or_change_their_seconds() {
             false,
         ),
         ("nodeName: n1", true),
+        ("tolerations: []", true),
         ("tolerations: [{key: a, effect: NoSchedule}]", true),
         ("nodeName: n2, tolerations: [{key: a, effect: NoExecute}]", true),
     ] {
@@ -417,4 +418,26 @@ controllers: [deployment]
 objects: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: d}, spec: {paused: [1], template: {spec: {containers: [{name: c}]}}}}]",
     );
     assert!(error.to_string().contains("spec.paused"), "{error}");
+}
+
+#[test]
+fn scaling_a_stateful_set_needs_its_controller() {
+    let notes = |controller: &str| {
+        let scenario = format!(
+            "kubeloupe: v1
+controllers: [{controller}]
+objects:
+- apiVersion: apps/v1
+  kind: StatefulSet
+  metadata: {{name: db, namespace: d, uid: s}}
+  spec:
+    selector: {{matchLabels: {{a: b}}}}
+    template: {{metadata: {{labels: {{a: b}}}}, spec: {{containers: [{{name: c, image: a}}]}}}}
+actions: [{{scale: {{kind: StatefulSet, namespace: d, name: db, replicas: 3}}}}]"
+        );
+        run(&scenario).notes.concat()
+    };
+    let advice = notes("garbagecollector");
+    assert!(advice.contains("Add statefulset to controllers"), "{advice}");
+    assert_eq!(notes("statefulset"), "");
 }

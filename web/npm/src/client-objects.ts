@@ -11,10 +11,11 @@ export function withKinds(input: unknown): unknown {
     return input.map(withKinds);
   }
   const model = typeof input === "object" ? input?.constructor : undefined;
-  if (model === undefined || !("attributeTypeMap" in model)) {
+  const classKind = MODEL_CLASS.exec(model?.name ?? "")?.[1];
+  if (classKind === undefined) {
     return input;
   }
-  const { kind = MODEL_CLASS.exec(model.name)?.[1], ...fields } = input as { kind?: string };
+  const { kind = classKind, ...fields } = input as { kind?: string };
   // The kind comes first, because it tells the reader which of the other fields to keep.
   return { kind, ...fields };
 }

@@ -44,7 +44,6 @@ test("an unknown option is reported once, with a suggestion, and the call succee
 
 test("the items of a list from the official client get the kind of their class", async () => {
   class V1ReplicaSet {
-    static attributeTypeMap = [];
     metadata = { ...item.metadata, creationTimestamp: new Date(0) };
   }
   const { forecasts, leftOut } = await forecast([web, new V1ReplicaSet()], question);

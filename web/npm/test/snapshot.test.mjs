@@ -63,6 +63,11 @@ for (const [line, code, message] of [
   ["sts/db/redis --fail-on stuck --controllers garbagecollector,namespace,kubelet", 1, /--fail-on stuck is met/],
   ["deploy/store/web --fail-on data-loss,stuck,outage", 0],
   ["cm/store/web-config --fail-on data-loss,outage", 1, /^kubeloupe: the condition --fail-on outage is met.$/m],
+  [
+    "deploy/store/web cm/store/web-config --fail-on outage,not-simulated",
+    1,
+    /only with --cascade=orphan\. .* --cascade background/,
+  ],
   ["sts/db/redis --fail-on dataloss", 2, /Valid values: data-loss, stuck/],
   ["sts/db/redis --controllers gc", 2, /invalid value `gc` for controllers; valid values: .*pvc-protection/],
 ]) {

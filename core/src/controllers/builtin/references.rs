@@ -155,6 +155,15 @@ pub(crate) fn missing_for_admission(cx: &mut Sync<'_>, workload: &Object) -> Vec
         .collect()
 }
 
+/// Whether the snapshot shows that this ConfigMap does not exist. Every namespace has `kube-root-ca.crt`, which has no
+/// labels, so a snapshot that includes it is taken to list all ConfigMaps of that namespace.
+pub(crate) fn is_missing_config_map(cx: &mut Sync<'_>, key: ObjectKey) -> bool {
+    let root_ca = cx.named(CONFIG_MAP, key.namespace, "kube-root-ca.crt");
+    let root_ca = root_ca.and_then(|root_ca| cx.last_known(root_ca));
+    root_ca.is_some_and(|root_ca| root_ca.kind == key.kind && cx.is_from_snapshot(root_ca))
+        && cx.last_known(key).is_none()
+}
+
 /// The API server's message for a pod that refers to this missing object.
 pub(crate) fn admission_message(cx: &mut Sync<'_>, missing: ObjectKey) -> Name {
     let (namespace, name) = (cx.text(missing.namespace), cx.text(missing.name));

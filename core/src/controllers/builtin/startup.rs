@@ -1,6 +1,6 @@
 //! Decides whether a new pod becomes ready.
 
-use super::references::{Need, required};
+use super::references::{Need, is_missing_config_map, required};
 use super::{placement, pods, volumes};
 use crate::controllers::reconcile::{Sync, kinds::*};
 use crate::object::{Name, Object};
@@ -53,9 +53,10 @@ pub(crate) fn obstacle(cx: &mut Sync<'_>, pod: &Object) -> Option<Obstacle> {
     if let Some(obstacle) = storage_obstacle(cx, pod, &claims) {
         return Some(obstacle);
     }
-    let configuration = required(cx, pod, Some(Need::Startup));
-    if configuration.iter().any(|(key, _)| cx.gone(*key).is_some()) {
-        return Some(Obstacle::ConfigurationMissing);
+    for (key, _) in required(cx, pod, Some(Need::Startup)) {
+        if cx.gone(key).is_some() || is_missing_config_map(cx, key) {
+            return Some(Obstacle::ConfigurationMissing);
+        }
     }
     let mut siblings = stalled.get(&controller_of(pod)?.name)?.iter();
     let sibling = siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;

@@ -115,6 +115,15 @@ impl Resolver<'_> {
         if let DraftFacts::Template(labels) = &mut draft.facts {
             template_labels = std::mem::take(labels).into();
         }
+        // Admission replaces an empty list with the defaults. Do so here, because the API server cannot distinguish
+        // an empty list from an omitted spec, which keeps the stored tolerations.
+        if is_update
+            && self.nodes.is_some()
+            && let Some(whole) = &mut draft.whole
+            && whole["spec"]["tolerations"].as_array().is_some_and(Vec::is_empty)
+        {
+            whole["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
+        }
         self.note_unavailable_api(field, &draft);
         let fields = fields_of(&draft, kind, self.names, self.kinds);
         let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
@@ -210,6 +219,7 @@ impl Resolver<'_> {
                     }
                     self.attach_spec_field(&mut patch, key, value);
                 }
+                ("StatefulSet", "replicas") if !status => self.note_unapplied(field, "spec.replicas"),
                 _ if self.notes.contains(&ignored) => {}
                 _ => self.notes.push(ignored.clone()),
             }

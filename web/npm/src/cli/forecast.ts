@@ -8,12 +8,8 @@ import { followed } from "./progress.js";
 import { SIMULATION_OPTIONS, type SnapshotSource } from "./snapshot.js";
 import { readManifests, splitTargets } from "./targets.js";
 
-/** The values of `--fail-on`, and the methods of a forecast that test them. */
-const CONDITIONS = new Map<string, "losesData" | "leavesStuck" | "causesOutage">([
-  ["data-loss", "losesData"],
-  ["stuck", "leavesStuck"],
-  ["outage", "causesOutage"],
-]);
+/** The values of `--fail-on`. */
+const CONDITIONS = ["data-loss", "stuck", "outage", "not-simulated"];
 
 /** The `forecast` command. */
 export const forecast = (source: SnapshotSource): Command => ({
@@ -31,7 +27,7 @@ export const forecast = (source: SnapshotSource): Command => ({
     namespace: { value: "NS", short: "n", help: tr("option_namespace") },
     "all-namespaces": { short: "A", help: tr("option_all_namespaces") },
     cascade: { value: "NAME", choices: ["background", "foreground", "orphan", "default"], help: tr("option_cascade") },
-    "fail-on": { value: "data-loss,stuck,outage", help: tr("option_fail_on") },
+    "fail-on": { value: "CONDITION,…", help: tr("option_fail_on") },
     ...SIMULATION_OPTIONS,
     ...OUTPUT_OPTIONS,
     ...source.options,
@@ -53,13 +49,10 @@ export const forecast = (source: SnapshotSource): Command => ({
       throw new Failure(tr("cli_uninstall_with_targets"), tr("cli_pass_helm_manifest"));
     }
     const conditions = given.items("fail-on");
-    const checks = conditions.map((condition) => {
-      const method = CONDITIONS.get(condition);
-      if (method === undefined) {
-        throw invalidChoice("--fail-on", condition, [...CONDITIONS.keys()]);
-      }
-      return { condition, method };
-    });
+    const unknown = conditions.find((condition) => !CONDITIONS.includes(condition));
+    if (unknown !== undefined) {
+      throw invalidChoice("--fail-on", unknown, CONDITIONS);
+    }
     const format = outputFormat(given);
     const manifests = files.length === 0 ? undefined : await readManifests(files);
     const { dump, namespace } = await source.open(dumps, given, terminal);
@@ -72,14 +65,22 @@ export const forecast = (source: SnapshotSource): Command => ({
       namespace: given.has("all-namespaces") ? undefined : namespace,
       cascade: given.value("cascade") as Cascade | undefined,
     };
-    const { report, met } = await followed(terminal, (call) =>
+    const { report, met, kindNotes } = await followed(terminal, (call) =>
       dump.withForecast({ ...question, ...call }, (handle) => ({
         report: format === "json" ? handle.jsonInPieces(terminal.jsonPiece) : handle[format](lang),
-        met: checks.filter(({ method }) => handle[method]()),
+        met: conditions
+          .map((condition) => ({ condition, policies: handle.policiesMeeting(condition) }))
+          .filter(({ policies }) => policies !== ""),
+        kindNotes: format === "json" ? [] : handle.kindNotes(lang).split("\n"),
       })),
     );
-    const failures = met.map(({ condition }) => `kubeloupe: ${tr("cli_fail_on", { condition })}`);
-    printReport(terminal, format, report, [...dump.remarks, ...failures]);
+    const failures = met.map(({ condition, policies }) =>
+      question.cascade !== undefined || policies.includes("background")
+        ? `kubeloupe: ${tr("cli_fail_on", { condition })}`
+        : `kubeloupe: ${tr("cli_fail_on_policy", { condition, policies })}`,
+    );
+    const remarks = dump.remarks.filter((remark) => !kindNotes.includes(remark));
+    printReport(terminal, format, report, [...remarks, ...failures]);
     return met.length > 0 ? 1 : 0;
   },
 });

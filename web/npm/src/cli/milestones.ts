@@ -50,7 +50,9 @@ function peak({ calls, objects, final }: ScenarioResult): string[] {
     count += by;
     if (count > highest.count) highest = { count, time: at };
   }
-  return highest.time === "" ? [] : [tr("run_peak", { count: `${highest.count}`, time: highest.time })];
+  if (highest.time === "") return [];
+  const values = { count: `${highest.count}`, time: highest.time };
+  return [final.some(({ kind }) => kind === "Deployment") ? tr("run_peak_surge", values) : tr("run_peak", values)];
 }
 
 function abbreviated(lines: string[]): string[] {
