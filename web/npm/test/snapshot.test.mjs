@@ -63,11 +63,6 @@ for (const [line, code, message] of [
   ["sts/db/redis --fail-on stuck --controllers garbagecollector,namespace,kubelet", 1, /--fail-on stuck is met/],
   ["deploy/store/web --fail-on data-loss,stuck,outage", 0],
   ["cm/store/web-config --fail-on data-loss,outage", 1, /^kubeloupe: the condition --fail-on outage is met.$/m],
-  [
-    "deploy/store/web cm/store/web-config --fail-on outage,not-simulated",
-    1,
-    /only with --cascade=orphan\. .* --cascade background/,
-  ],
   ["sts/db/redis --fail-on dataloss", 2, /Valid values: data-loss, stuck/],
   ["sts/db/redis --controllers gc", 2, /invalid value `gc` for controllers; valid values: .*pvc-protection/],
 ]) {
@@ -79,6 +74,13 @@ for (const [line, code, message] of [
     }
   });
 }
+
+test("a condition that the default policy does not meet names its policy", async () => {
+  const targets = ["deploy/store/web", "cm/store/web-config"];
+  const { code, stderr } = await kubeloupe(["forecast", full, ...targets, "--fail-on", "outage,not-simulated"]);
+  assert.equal(code, 1, stderr);
+  assert.match(stderr, /outage is met, but only with --cascade=orphan\. .* --cascade background/);
+});
 
 test("forecasts and simulations of a dump run all controllers by default", async () => {
   for (const [controllers, destroyed] of [
@@ -100,6 +102,9 @@ test("forecasts and simulations of a dump run all controllers by default", async
 
 test("an unresolvable owner is not given as the reason for a deletion or an orphaning", async () => {
   const forecast = (...args) => kubeloupe(["forecast", fixture("../www/samples/shop.json"), "--delete", ...args]);
-  assert.match((await forecast("deploy/shop/web", "--cascade", "orphan")).stdout, /ghost-child: orphaned$/m);
+  assert.match(
+    (await forecast("deploy/shop/web", "--cascade", "orphan")).stdout,
+    /ghost-child: loses one of its owners$/m,
+  );
   assert.match((await forecast("cm/shop/ghost-child")).stdout, /ghost-child: deleted$/m);
 });
