@@ -75,6 +75,13 @@ for (const [line, code, message] of [
   });
 }
 
+test("a condition that the default policy does not meet names its policy", async () => {
+  const targets = ["deploy/store/web", "cm/store/web-config"];
+  const { code, stderr } = await kubeloupe(["forecast", full, ...targets, "--fail-on", "outage,not-simulated"]);
+  assert.equal(code, 1, stderr);
+  assert.match(stderr, /outage is met, but only with --cascade=orphan\. .* --cascade background/);
+});
+
 test("forecasts and simulations of a dump run all controllers by default", async () => {
   for (const [controllers, destroyed] of [
     [undefined, 2],
@@ -95,6 +102,9 @@ test("forecasts and simulations of a dump run all controllers by default", async
 
 test("an unresolvable owner is not given as the reason for a deletion or an orphaning", async () => {
   const forecast = (...args) => kubeloupe(["forecast", fixture("../www/samples/shop.json"), "--delete", ...args]);
-  assert.match((await forecast("deploy/shop/web", "--cascade", "orphan")).stdout, /ghost-child: orphaned$/m);
+  assert.match(
+    (await forecast("deploy/shop/web", "--cascade", "orphan")).stdout,
+    /ghost-child: loses one of its owners$/m,
+  );
   assert.match((await forecast("cm/shop/ghost-child")).stdout, /ghost-child: deleted$/m);
 });
