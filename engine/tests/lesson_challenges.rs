@@ -105,7 +105,7 @@ fn a_wrong_solution_gives_its_reason_only_after_the_same_wait() {
 }
 
 #[test]
-fn goals_that_would_not_last_do_not_solve_it() {
+fn goals_that_are_met_only_temporarily_do_not_solve_the_challenge() {
     let text = BACKUP
         .replace("happens: removed", "happens: terminating")
         .replace(r#" at: "< 20s","#, "");
@@ -117,7 +117,7 @@ fn goals_that_would_not_last_do_not_solve_it() {
 }
 
 #[test]
-fn reading_and_failing_change_nothing() {
+fn read_only_and_failed_commands_leave_the_attempt_unchanged() {
     let mut exercise = start(BACKUP);
     for (input, failed) in [
         ("kubectl get cm", false),
@@ -134,7 +134,7 @@ fn reading_and_failing_change_nothing() {
 }
 
 #[test]
-fn generic_moves_need_no_typed_json() {
+fn challenge_can_be_solved_with_generated_moves_alone() {
     let section = "  challenge:
     task: a
     hint: b

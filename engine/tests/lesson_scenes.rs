@@ -160,7 +160,7 @@ fn a_question_before_a_choice_is_about_its_main_option() {
 }
 
 #[test]
-fn the_layout_does_not_change_when_the_main_line_acts() {
+fn layout_does_not_change_when_the_main_option_creates_an_object() {
     let section = "  steps:
     - say: a
       options: [{ label: b, actions: [{ create: { apiVersion: v1, kind: Secret, metadata: { name: new, namespace: shop } } }] }]
@@ -180,7 +180,7 @@ fn the_layout_does_not_change_when_the_main_line_acts() {
 }
 
 #[test]
-fn the_operator_figure_starts_after_set_up() {
+fn operator_example_starts_with_its_pods_and_claims_created() {
     let text = guide("kind: Database");
     assert!(text.lines().count() <= 35);
     assert_eq!(warnings(text), "");

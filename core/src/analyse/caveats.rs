@@ -54,7 +54,7 @@ pub enum Concern {
     InventoryIncomplete,
     /// The claim's data may be destroyed if Argo CD or Flux deletes what a warning names.
     DataLossPossible,
-    /// The Application's ApplicationSet is assumed to keep it, as its policy says.
+    /// The Application is assumed to remain, because its ApplicationSet's policy forbids deleting it.
     ApplicationReleased,
     /// `kubectl delete -f` deletes the object, but `helm uninstall` would not.
     HelmWouldKeep,

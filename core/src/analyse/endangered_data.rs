@@ -25,7 +25,8 @@ pub(super) fn add_endangered_claims(
             concerns.extend(stranded_claim(cx, volume, &nodes).map(|claim| (Concern::VolumeStranded, claim)));
         }
     }
-    // Some operators delete their claims in a finalizer instead of owning them, and name the finalizer after that.
+    // Some operators delete claims during finalization instead of owning them. A finalizer with `pvc` in its
+    // name suggests this.
     let deletes_claims = |object: &&&Object| {
         let mut finalizers = object.meta.finalizers.iter().map(|finalizer| cx.text(*finalizer));
         cx.cluster.kinds.get(object.kind).custom
@@ -39,7 +40,7 @@ pub(super) fn add_endangered_claims(
     for pod in &changes.deleted {
         for mount in volumes::mounts(cx, pod) {
             let claim = cx.last_known(mount.claim);
-            // The claims that the deletion itself deletes are reported as such.
+            // Skip ephemeral and new claims, and those that are already reported as deleted.
             if mount.template.is_some()
                 || claim.is_some_and(|claim| cx.active(claim.key()).is_none() || !cx.is_from_snapshot(claim))
             {

@@ -16,7 +16,7 @@ use serde_json::Value;
 pub struct Outage {
     /// A workload, or a claim that refers to a StorageClass.
     pub object: ObjectKey,
-    /// What fails, in reports and messages.
+    /// Identifies the kind of failure in reports and messages.
     pub reason: &'static str,
     /// The object that it refers to, if that is the cause.
     pub missing: Option<ObjectKey>,

@@ -63,7 +63,8 @@ impl ControllerSet {
             .map(|index| NAMES[index])
     }
 
-    /// Whether this is what `*` selects, or selected when links first listed their controllers.
+    /// Whether this is what `*` selects: all controllers, or the 23 that share links from earlier releases
+    /// list.
     pub(crate) fn is_wildcard(self) -> bool {
         const FIRST_RELEASED: u64 = (1 << 24) - 2;
         self == Self::all() || self.0 == FIRST_RELEASED

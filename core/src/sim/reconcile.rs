@@ -93,7 +93,7 @@ impl World {
         };
         let restores = created.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
         self.call_with_fields(Actor::Client, request, fields, fx);
-        // The new object may be the one that refused or waiting pods lack.
+        // The new object may be a missing dependency of pods that were rejected or cannot start.
         if created.is_some() {
             let (controllers, mut cx) = self.split(fx);
             controllers.reconcilers.retry_refused(&mut cx);

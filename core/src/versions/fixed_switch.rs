@@ -79,7 +79,7 @@ mod tests {
     use crate::versions::Switch;
 
     #[test]
-    fn rows_follow_the_variants_and_have_their_own_names() {
+    fn rows_are_in_variant_order_and_share_no_name_with_a_switch() {
         for (index, row) in FIXED_SWITCHES.iter().enumerate() {
             assert_eq!(row.switch as usize, index, "{}", row.name);
             assert_eq!(Switch::named(row.name), None);

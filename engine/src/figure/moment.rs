@@ -12,7 +12,7 @@ use kubeloupe_formats::text::Lang;
 pub(crate) struct Moment {
     /// The index of the latest event.
     pub event: usize,
-    /// The clock, if it has moved on since that event.
+    /// The simulated time, if it has advanced since that event.
     pub time: Option<Time>,
 }
 
@@ -23,7 +23,7 @@ impl Moment {
 }
 
 impl Story {
-    /// The state after all steps up to `time`.
+    /// The moment after all simulation steps up to `time`.
     pub(crate) fn moment_at(&self, time: Time) -> Moment {
         let mut events = self.events().iter();
         let latest = events.rposition(|event| event.time <= time && event.name != "end");
@@ -53,13 +53,13 @@ impl Story {
             .draw(moment.event, &self.event_at(moment), viewport, lang)
     }
 
-    /// Appends the drawing of a moment as one beat.
+    /// Appends the drawing of a moment to `clip` as one `Beat`.
     pub(crate) fn show_moment(&self, clip: &mut Clip, moment: Moment, viewport: Viewport, lang: Lang) {
         let (drawing, event) = (self.draw_moment(moment, viewport, lang), self.event_at(moment));
         clip.push(drawing, Transition::CHANGE, event.position, event.time);
     }
 
-    /// Appends the motion between two moments. It has at least one beat.
+    /// Appends the animation between two moments to `clip`, which then has at least one `Beat`.
     pub(crate) fn animate_moments(
         &self,
         clip: &mut Clip,

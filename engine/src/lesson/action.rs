@@ -1,4 +1,4 @@
-//! What the reader does by taking an option of a choice or a move of a challenge.
+//! The commands, actions and overrides that a lesson option or a challenge move applies to the scenario.
 
 use super::LessonError;
 use super::error::{check_length, invalid_value};
@@ -11,8 +11,8 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, Until, pars
 use kubeloupe_formats::text::Lang;
 use serde_json::Value;
 
-/// The reader acts this long after the picture's time. An action at that very time would run before the steps that the
-/// picture shows.
+/// The delay between the displayed time and the user's action. Without it, the action would run before the
+/// simulation steps that are already displayed.
 pub(super) const REACTION: Duration = Duration::from_millis(1);
 const MAX_ENTRIES: usize = 12;
 
@@ -45,12 +45,12 @@ impl UserAction {
         })
     }
 
-    /// Whether it only lets the run continue.
+    /// Whether the action leaves the scenario unchanged.
     pub(super) fn is_empty(&self) -> bool {
         self.kubectl.is_empty() && self.actions.is_empty() && self.set.is_empty()
     }
 
-    /// The command to display, with one line for each.
+    /// The text to display: `command`, or else the kubectl commands, one per line.
     pub(super) fn command(&self) -> Option<String> {
         (self.command.clone()).or_else(|| (!self.kubectl.is_empty()).then(|| self.kubectl.join("\n")))
     }

@@ -25,7 +25,7 @@ pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 #[derive(Clone)]
 pub struct Attempt {
     pub(super) challenge: Rc<Challenge>,
-    /// The picture, and the motion of the latest change.
+    /// The displayed moment, and the start of the latest change's animation.
     pub(super) cursor: Cursor,
     /// The virtual time since the reader last changed something.
     pub(super) waited: Duration,
@@ -173,7 +173,8 @@ impl Attempt {
         (draft, at)
     }
 
-    /// Plays a changed scenario. The motion starts at the picture, unless the change `rewrites` the past.
+    /// Simulates a changed scenario. The animation starts at the displayed moment, unless the change affects
+    /// earlier events (`rewrites`).
     fn continue_with(&mut self, draft: ScenarioDraft, rewrites: bool) -> Result<(), LessonError> {
         let (mut cursor, now) = (Cursor::start(draft)?, self.now());
         cursor.rewinds = rewrites || self.challenge.commands_at.is_some();
@@ -256,7 +257,8 @@ impl Attempt {
         self.story().file().text.clone()
     }
 
-    /// The goals for the player. With `from`, each change since then has its position.
+    /// The goal states for the player. With `from`, a state that has changed since that moment includes the
+    /// position of the change.
     pub(super) fn goal_states(&self, from: Option<Moment>, language: &Language) -> Vec<GoalState> {
         let cursor = Cursor {
             from: from.unwrap_or(self.cursor.to),

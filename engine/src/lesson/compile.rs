@@ -14,11 +14,11 @@ use std::rc::Rc;
 /// The gap between variants.
 const GAP: f64 = 16.0;
 const MAX_PIXELS: f64 = 4_000.0;
-/// The pictures of a larger file are blended directly.
+/// If the compiled JSON exceeds this size, it is compiled again without animations.
 const MAX_ANIMATED_BYTES: usize = 4_000_000;
 
 impl Layout {
-    /// The space of each of `count` variants, and how many fit side by side.
+    /// The viewport of each of `count` variants, and how many fit side by side.
     pub(super) fn divide(self, count: usize) -> (Viewport, usize) {
         let (least, gaps) = (Width::Narrow.pixels(), GAP * (count - 1) as f64);
         let width = self.width.clamp(least, MAX_PIXELS);
@@ -88,7 +88,7 @@ impl Script {
             .unwrap_or_else(|| json(false)))
     }
 
-    /// The main line as a plain figure, for stills.
+    /// The steps outside side branches as a plain figure, for static images.
     pub fn frame_file(&self, tag: &str) -> FrameFile {
         let language = self.language(tag);
         let sheet = |width: Width| {

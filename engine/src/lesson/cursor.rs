@@ -1,4 +1,4 @@
-//! The reader's place in one run.
+//! The displayed moment of one simulation run, and the animation that leads to it.
 
 use super::LessonError;
 use super::action::{REACTION, UserAction, failure};
@@ -15,15 +15,16 @@ use std::rc::Rc;
 pub(super) struct Cursor {
     pub draft: Rc<ScenarioDraft>,
     pub story: Rc<Story>,
-    /// Where the motion to `to` starts.
+    /// The moment at which the animation starts.
     pub from: Moment,
-    /// The moment in the picture.
+    /// The displayed moment, at which the animation ends.
     pub to: Moment,
-    /// Whether the screen shows something other than `from`, so that the motion has to show it first.
+    /// Whether the screen shows something other than `from`, so that the animation must first jump to it.
     pub rewinds: bool,
-    /// A later run with the same past, which draws the picture so that its layout does not change at a choice.
+    /// A later run with the same events so far. It is drawn instead of `story`, so that the layout does not
+    /// change when the user picks an option.
     pub painted_by: Option<Rc<Story>>,
-    /// How often an option has started the run again.
+    /// How many options have restarted the run by overriding scenario fields.
     pub restarts: usize,
 }
 
@@ -68,7 +69,7 @@ impl Cursor {
         subjects
     }
 
-    /// Starts the next motion at the picture.
+    /// Makes the next animation start at the displayed moment.
     pub(super) fn rest(&mut self) {
         (self.from, self.rewinds) = (self.to, false);
     }
@@ -85,7 +86,8 @@ impl Cursor {
         Ok(())
     }
 
-    /// The same place in the run in which the reader takes an option here.
+    /// Applies `action` at the displayed moment and returns a cursor in the new run: at the same moment, or
+    /// at the start if the action overrides scenario fields.
     pub(super) fn branch(&self, action: &UserAction) -> Result<Self, LessonError> {
         if action.is_empty() {
             return Ok(self.clone());
@@ -108,7 +110,7 @@ impl Cursor {
             let moment = self.lasting(self.to);
             cursor.to = match moment.time {
                 Some(time) => cursor.story.moment_at(time),
-                // A random schedule can give the two runs different pasts.
+                // With a random schedule, the earlier events of the two runs can differ.
                 None => Moment::of_event(moment.event.min(cursor.story.last_moment().event)),
             };
             cursor.rest();
@@ -118,7 +120,8 @@ impl Cursor {
         Ok(cursor)
     }
 
-    /// Lets the run of a later cursor draw this one, if it has the same past. Returns whether it does.
+    /// Sets `painted_by` to the run of `later`, if both runs have the same event at this cursor. Returns
+    /// whether they do.
     pub(super) fn paint_like(&mut self, later: &Cursor) -> bool {
         let index = self.lasting(self.to).event;
         let event = |story: &Story| {
@@ -134,7 +137,7 @@ impl Cursor {
         agrees
     }
 
-    /// The story that draws the picture, and the ends of the motion in it.
+    /// The story to draw, and the first and last moment of the animation in it.
     pub(super) fn painting(&self) -> (&Story, [Moment; 2]) {
         match &self.painted_by {
             Some(story) => (story, [self.from, self.to].map(|moment| self.lasting(moment))),
@@ -142,13 +145,13 @@ impl Cursor {
         }
     }
 
-    /// Appends the picture as one beat.
+    /// Appends the displayed moment to `clip` as one `Beat`.
     pub(super) fn show(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [_, to]) = self.painting();
         story.show_moment(clip, to, viewport, lang);
     }
 
-    /// Appends the motion to the picture.
+    /// Appends the animation from `from` to `to` to `clip`.
     pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [from, to]) = self.painting();
         if self.rewinds && from != to {
@@ -157,7 +160,8 @@ impl Cursor {
         story.animate_moments(clip, [from, to], viewport, lang);
     }
 
-    /// A moment in a form that stays valid if the run continues, which moves its `end` event.
+    /// Converts the `end` event to a time, because extending the run moves that event. Other moments are
+    /// unchanged.
     fn lasting(&self, moment: Moment) -> Moment {
         match moment == self.story.last_moment() {
             true => self.story.moment_at(self.story.event_at(moment).time),

@@ -7,7 +7,7 @@ use crate::picture::Clip;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// Older states can only be reached by starting again.
+/// The limit on the length of the undo history, which always keeps the initial state.
 const MAX_UNDO: usize = 100;
 
 /// A challenge in progress.
@@ -159,7 +159,8 @@ impl Exercise {
         Some(("neutral", Text::literal(caption)))
     }
 
-    /// Whether the reader has made the changes of a wrong solution, has waited as long, and misses the same goals.
+    /// Whether the attempt matches a wrong solution: the same changes, the same unmet goals, and a wait that
+    /// is at least as long.
     fn repeats(&self, mistake: &Attempt) -> bool {
         let attempt = &self.attempt;
         attempt.waited >= mistake.waited

@@ -141,7 +141,8 @@ impl Goal {
         self.verdict(story, moment) == Verdict::Met
     }
 
-    /// The state in a cursor's picture, and the position at which the motion to it changes that state.
+    /// The goal's state at `cursor.to`, with the position at which it changed if that was after
+    /// `cursor.from`.
     pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
         let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
         let verdict = self.verdict(story, to);

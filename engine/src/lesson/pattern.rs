@@ -114,7 +114,7 @@ impl Pattern {
         let end = later
             .last()
             .filter(|end| end.name == "end" && end.detail == "stuck");
-        // An event about the blocker is missing because the run is stuck, and not because of its spelling.
+        // Suggest no similar events if the run is stuck on this subject: the cause is not a misspelling.
         let alike: Vec<_> = alike
             .filter(|_| end.is_none_or(|end| end.subject != self.subject))
             .collect();

@@ -38,7 +38,7 @@ pub struct Script {
     pub(super) challenge: Option<Challenge>,
     /// The file's scenario.
     pub(super) base: ScenarioDraft,
-    /// Doubts about a field that do not stop the lesson from playing.
+    /// Warnings about fields. They do not stop the lesson from playing.
     pub(super) doubts: Vec<LessonError>,
 }
 
@@ -153,7 +153,7 @@ pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), Lesson
     }
     let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
     if !draft.has("kubeloupe") {
-        // Only the original text shows why the field is missing.
+        // Parse the original text, whose error can explain why `kubeloupe` is missing.
         ScenarioFile::new(source.name, String::from_utf8_lossy(source.bytes)).read()?;
     }
     let section = draft.remove("lesson").unwrap_or_else(|| serde_json::json!({}));

@@ -12,7 +12,7 @@ use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::scenario::Expectation;
 use std::rc::Rc;
 
-/// In all branches together.
+/// The limit on the steps of all branches together.
 const MAX_STEPS: usize = 100;
 const MAX_OPTIONS: usize = 6;
 const MAX_DEPTH: usize = 3;
@@ -212,7 +212,7 @@ impl Resolver<'_> {
         Ok(self.result.scenes.len() - 1)
     }
 
-    /// Leads scenes to the one that is added next.
+    /// Sets `next` of each scene in `exits` to the scene that is added next.
     fn link(&mut self, exits: &[usize]) {
         for &exit in exits {
             self.result.scenes[exit].next = Some(self.result.scenes.len());
@@ -286,7 +286,8 @@ impl Resolver<'_> {
         Ok(Vec::new())
     }
 
-    /// The place of a question. If the next step is a choice, the question is about the run of its main option.
+    /// The cursor at which a prediction is evaluated. If the next step has options, it is in the run of the
+    /// main option, which is the one without `steps`.
     fn after_choice(
         &self,
         field: &str,
@@ -352,7 +353,8 @@ impl Resolver<'_> {
     }
 }
 
-/// Moves each variant (or `only` one) to its `nth` next match. The others catch up.
+/// Moves each variant (or `only` one) to its `nth` next matching event. The other variants advance to just
+/// before the latest of those events.
 fn seek(
     field: &str,
     pattern: &Pattern,

@@ -82,7 +82,7 @@ impl Fields for Metadata {
             "annotations" => {
                 map.read(Mapping::loose(context, &mut Annotations(&mut self.annotations)))?;
             }
-            // The API server and kubectl both write the annotations first.
+            // The API server and kubectl both write `annotations` before `managedFields`.
             "managedFields" if self.annotations.contains_key(HELM_POLICY) => {
                 self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.tree()?);
             }

@@ -29,8 +29,8 @@ pub struct Selection<'a> {
     pub namespace: Option<&'a str>,
     /// A label selector, such as `app=web,tier in (a,b)`.
     pub selector: Option<&'a str>,
-    /// Manifests whose objects are deleted after `targets`. Of the output of `kubectl apply --prune --dry-run`, the
-    /// pruned objects are deleted.
+    /// Manifests whose objects are deleted after `targets`. If a file is the output of
+    /// `kubectl apply --prune --dry-run`, only its pruned objects are deleted.
     pub manifests: &'a [Source<'a>],
     /// Delete the objects of `manifests` as `helm uninstall` does, which keeps some of them.
     pub helm_uninstall: bool,
@@ -119,7 +119,7 @@ impl Selection<'_> {
                 found => keys.push(found.map_err(SelectionError::Target)?),
             }
         }
-        // A dry run that prunes nothing is an answer, not a mistake in the selection.
+        // A dry run that prunes nothing is a valid result, so an empty selection is not an error.
         let mut may_be_empty = self.ignore_not_found;
         for &manifest in self.manifests {
             let pruned = read_pruned(manifest).transpose()?;

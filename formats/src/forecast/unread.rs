@@ -23,8 +23,8 @@ impl Selection<'_> {
         self.check_was_read(forecaster, &kinds, target.namespace.or(namespace), false)
     }
 
-    /// Fails if one of `kinds` was not listed in `namespace`, which is `None` for all. With `allows_partial`, one
-    /// namespace is enough for all.
+    /// Fails if one of `kinds` was not listed in `namespace`. `None` requires all namespaces, unless
+    /// `allows_partial` accepts a list from only one.
     pub(super) fn check_was_read(
         &self,
         forecaster: &Forecaster,

@@ -28,7 +28,7 @@ pub(super) fn settle(scenario: &mut Scenario) {
             NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,
         }
     }
-    // Pictures place objects in this order, so the listed ones come first.
+    // Figures lay out objects in this order, so put those that the scenario lists first.
     let api = world.api();
     let listed: kubeloupe_core::Set<_> = set_up.objects.iter().map(|object| object.key()).collect();
     let kept = set_up.objects.iter().filter_map(|object| api.get(&object.key()));

@@ -53,7 +53,7 @@ fn snapshot_that_is_not_ready_holds_its_source_claim() {
 }
 
 #[test]
-fn application_that_argo_cd_holds_back_has_that_cause() {
+fn application_blocked_by_approval_or_missing_project_is_diagnosed() {
     for (name, fix) in [
         ("argo-delete-confirm", "approve the deletion"),
         ("argo-project-missing", "re-create the AppProject"),

@@ -59,7 +59,7 @@ fn managed_fields_are_read_in_a_yaml_list_and_survive_an_export() {
 }
 
 #[test]
-fn helm_policy_without_contrary_evidence_is_an_assumption() {
+fn helm_policy_is_assumed_to_be_from_the_chart_unless_another_manager_set_it() {
     for edit in [
         ("kubectl-annotate", "helm-controller"),
         ("managedFields", "other"),
@@ -147,7 +147,7 @@ fn application_waits_for_approval_or_for_its_project() {
 }
 
 #[test]
-fn only_an_approval_of_a_started_deletion_counts() {
+fn approval_counts_only_if_the_application_is_already_terminating() {
     let approval = "uid: app\n  annotations: {argocd.argoproj.io/deletion-approved: '2026-01-01T00:05:00Z'}";
     let earlier = input("argo-delete-confirm", &[("uid: app", approval)]);
     assert_eq!(

@@ -87,7 +87,7 @@ fn a_job_stays_if_it_retries_or_its_ttl_outlasts_the_forecast() {
 }
 
 #[test]
-fn a_work_queue_completes_when_its_last_pod_is_deleted() {
+fn a_work_queue_job_completes_when_its_last_pod_is_deleted() {
     let edits = [
         ("backoffLimit: 0", "backoffLimit: 6"),
         ("    completions: 1\n", ""),

@@ -58,7 +58,7 @@ fn a_stalled_replica_set_is_re_created_stalled() {
 }
 
 #[test]
-fn pods_on_a_failed_node_do_not_show_a_stall() {
+fn unready_pods_on_a_failed_node_do_not_imply_a_stalled_rollout() {
     let taint = "  spec: {taints: [{key: node.kubernetes.io/unreachable, effect: PreferNoSchedule}]}";
     let forecast = forecast(
         &changed(STALLED, &[("  spec: {}", taint)]),
@@ -157,7 +157,7 @@ fn only_storage_on_the_node_itself_is_at_risk() {
 }
 
 #[test]
-fn a_finalizer_that_names_claims_puts_them_at_risk() {
+fn an_operator_finalizer_with_pvc_in_its_name_puts_claims_at_risk() {
     let owned = "    name: db\n    namespace: shop\n";
     let owner = format!(
         "{owned}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"

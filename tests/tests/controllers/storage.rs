@@ -183,7 +183,7 @@ fn the_replacement_of_a_pod_gets_a_new_attachment() {
 }
 
 #[test]
-fn a_replacement_cannot_use_the_ephemeral_claim_of_the_orphaning_pod() {
+fn a_replacement_pod_cannot_use_an_orphaned_ephemeral_claim() {
     let owner = "  name: db-0-files\n    ownerReferences: [{ apiVersion: v1, kind: Pod, name: db-0, controller: true, \
                  uid: 77f790ce-22c8-4f6b-8d37-3e7df7893c10 }]\n    namespace";
     let edits = [

@@ -49,7 +49,7 @@ fn is_noted(result: &ScenarioResult) -> bool {
 }
 
 #[test]
-fn setting_evicts_one_node_before_partial_disruption() {
+fn taint_during_pass_taints_one_node_before_partial_disruption() {
     let result = run(&outage(THREE_OF_FOUR, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
     assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
@@ -57,13 +57,13 @@ fn setting_evicts_one_node_before_partial_disruption() {
 }
 
 #[test]
-fn setting_evicts_one_node_of_each_zone_in_a_total_outage() {
+fn taint_during_pass_taints_one_node_of_each_zone_in_a_total_outage() {
     let result = run(&outage(ALL_ZONES, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
 }
 
 #[test]
-fn default_order_keeps_its_steps_and_notes_the_race() {
+fn unset_taint_during_pass_runs_like_false_and_reports_the_race() {
     let result = run(&outage(THREE_OF_FOUR, ""));
     assert_eq!(taints_and_evictions(&result), (vec![], vec![]));
     assert!(

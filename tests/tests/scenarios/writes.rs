@@ -171,7 +171,7 @@ fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
         })
 }
 
-/// A declaration has no types, so this searches for two values that are valid and read as different.
+/// Allow-listed paths have no types, so this searches for two valid values that load differently.
 fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     let pairs = [
         [json!("Delete"), json!("Retain")],
@@ -186,7 +186,8 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
         [Value::Null, json!([{ "key": "a", "name": "a" }])],
         [Value::Null, json!(["a"])],
     ];
-    // A field with the suffix `?` is kept only beside another, and a volume is the only such case.
+    // A volume's `name` (allow-listed with the suffix `?`) is kept only if the volume has another allowed
+    // field, so add one.
     let beside = |body: Value| match keys {
         [parents @ .., "volumes", "name"] if body.to_string().contains("[{") => {
             let name = body
@@ -240,7 +241,7 @@ fn declared_fields_are_applied_or_reported() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// The fields of [`Facts`], whose structs cannot grow: group, kinds, path and two values.
+/// The fields of [`Facts`], each as its group, kinds, path and two different values.
 #[rustfmt::skip]
 const TYPED_FIELDS: &[(&str, &str, &str, &str)] = &[
     ("", "Pod", "spec.nodeName", r#"["n1", "n2"]"#),

@@ -39,7 +39,7 @@ impl Bridge {
 
     /// Makes the stores available, and passes their events on.
     pub(super) fn connect(&self, stores: &Stores) {
-        // Without the stores, so that there is no reference cycle.
+        // Use a separate `Bridge` that does not hold the stores, to avoid a reference cycle.
         let sender = Bridge::new(self.0.on_event.clone());
         let on_event = move |(name, detail): (&str, Value)| sender.emit(name, &detail.to_string());
         stores.shell.on_event.replace(on_event.into());

@@ -6,7 +6,7 @@ use crate::store::{use_shell, use_stores};
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-/// Keeps the page's address in step with the lens. An element does not use the address.
+/// Keeps the URL fragment in sync with the current lens. Does nothing in a `<kube-loupe>` element.
 #[hook]
 pub fn use_address() {
     let (stores, shell) = (use_stores(), use_shell());
@@ -38,9 +38,9 @@ pub fn use_address() {
         if fragment != *address_at_render {
             return;
         }
-        // A link to the same lens is left alone.
+        // Keep a fragment that already selects this lens, such as a share link.
         if is_site_route(&fragment) || lens != addressed_lens().unwrap_or_default() {
-            // Only an invalid URL is refused.
+            // `set_hash` fails only for an invalid URL.
             let _ = window.location().set_hash(&format!("#/{}", lens.slug()));
         }
     });

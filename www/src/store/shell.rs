@@ -28,7 +28,7 @@ const THEME_NAMES: [(Theme, &str); 3] = [
 pub struct ShellState {
     pub language: Lang,
     pub theme: Theme,
-    /// The page shows its home screen or a lesson, and of the workbench only sheets and errors.
+    /// Whether the home screen or a lesson hides the workbench, except for its sheets and errors.
     pub covered: bool,
     pub lens: Lens,
     /// The lenses that are mounted. They keep their state while they are hidden.
@@ -62,7 +62,7 @@ pub struct ShellStore {
     pub(super) progress: Observable<[Option<Busy>; 3]>,
     /// Receives the name and detail of each event for the host.
     pub on_event: RefCell<Callback<(&'static str, Value)>>,
-    /// It becomes the language once its messages are loaded.
+    /// The language to switch to once its messages are loaded.
     pub(super) requested_language: Cell<Lang>,
     /// Whether captions and findings were computed with the Chinese messages.
     pub(super) has_chinese_results: Cell<bool>,
@@ -129,7 +129,7 @@ impl ShellStore {
     }
 
     pub fn set_covered(&self, covered: bool) {
-        // The address changes later, and until then both screens would be in the page.
+        // Notify the host now. The URL changes later, and until then both screens would be in the page.
         if self.state().covered && !covered {
             self.notify_host("shown", Value::Null);
         }

@@ -1,5 +1,6 @@
-//! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the work of a
-//! CSI driver's external-attacher. A driver is known to need attachments only if the cluster has had one for it.
+//! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the
+//! work of a CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster
+//! has or had a VolumeAttachment for it.
 
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
@@ -95,7 +96,7 @@ fn users<'a>(cx: &mut Sync<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a 
     Some(candidates.filter(uses).collect())
 }
 
-/// Whether the pod is on this node. In a forecast, a new pod is taken to be on any node that fits it.
+/// Whether the pod is on this node. In a forecast, a new pod counts as being on every node that it fits.
 fn is_on(cx: &mut Sync<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),
@@ -118,7 +119,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     }
     let fields = cx.fields(cx.last_known(key)?);
     let spec = &fields["spec"];
-    // A migrated in-tree volume names no driver, so prefer that of its attachments.
+    // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
+    // VolumeAttachments.
     let sample = cx.related_ever(key).next().or_else(|| {
         let driver = driver_key(cx, &spec["csi"]["driver"])?;
         cx.related_ever(driver).next()
@@ -144,7 +146,8 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     if !is_shared && cx.related(key).next().is_some() {
         return None;
     }
-    // A snapshot may omit the attachments of its pods.
+    // A snapshot may omit VolumeAttachments, so for a pod from the snapshot, attach the volume only if it was
+    // detached during the run.
     let was_detached = cx.related_ever(key).any(|one| cx.get(one.key()).is_none());
     let pod = waiting
         .into_iter()

@@ -80,8 +80,8 @@ pub(crate) fn is_finished(job: &Value) -> bool {
     })
 }
 
-/// Whether the Job no longer tracks its pods. One that holds failed pods releases them as soon as it must fail, even in
-/// a terminating namespace, where [`sync_job`] does nothing.
+/// Whether the Job's pods lose their tracking finalizer. With `backoffLimitPerIndex`, they do as soon as the
+/// Job meets a failure condition, even in a terminating namespace, where [`sync_job`] does nothing.
 fn releases_pods(job: &Value) -> bool {
     is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure(job).is_some()
 }

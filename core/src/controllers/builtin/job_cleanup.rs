@@ -58,7 +58,7 @@ fn has_failed(cx: &mut Sync<'_>, object: &Object) -> Option<bool> {
     (!owned.any(|pod| pods::is_controlled(pod, object) && is_pending(pod))).then_some(failed)
 }
 
-/// The Job, unless it is from a snapshot and none of its pods has been counted since.
+/// The Job, if it was created during the run or one of its pods has ended during the run.
 fn progressed<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
     cx.active(key)
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())

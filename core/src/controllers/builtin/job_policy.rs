@@ -1,5 +1,5 @@
-//! How a Job judges a failed pod: `podFailurePolicy` and `backoffLimitPerIndex` (upstream: `matchPodFailurePolicy`,
-//! `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
+//! How a Job handles a failed pod: `podFailurePolicy` and `backoffLimitPerIndex` (upstream:
+//! `matchPodFailurePolicy`, `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
 
 use super::pods;
 use crate::controllers::reconcile::{Sync, items, kinds::*, text};
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 /// The annotation with the number of earlier failures of a pod's index.
 pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
-/// The exit code of a container that uses its whole grace period, as all simulated ones do.
+/// The exit code after SIGKILL. Every simulated container runs until its grace period ends.
 const KILLED: i64 = 137;
 
 /// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.

@@ -129,7 +129,8 @@ pub(super) fn lacks_volume(cx: &mut Sync<'_>, pod: &Object) -> bool {
         };
         let fields = cx.fields(claim);
         let spec = &fields["spec"];
-        // Released links have no `resources`, and must replay the same steps.
+        // Claims in share links from earlier releases have no `spec.resources`. Skip them, so that those
+        // links replay the same steps.
         if spec["resources"].is_null() {
             return false;
         }

@@ -144,7 +144,7 @@ pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -
     found
 }
 
-/// The missing objects because of which the API server refuses the workload's new pods.
+/// The missing objects that make admission reject the workload's new pods.
 pub(crate) fn missing_for_admission(cx: &mut Sync<'_>, workload: &Object) -> Vec<ObjectKey> {
     let required = required(cx, workload, Some(Need::Admission)).into_iter();
     let keys = required.map(|(key, _)| key);

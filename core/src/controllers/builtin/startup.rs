@@ -31,7 +31,7 @@ pub(crate) enum Obstacle {
 }
 
 impl Obstacle {
-    /// Whether the pod is bound to a node all the same.
+    /// Whether the scheduler still binds the pod to a node.
     pub(crate) fn allows_binding(self) -> bool {
         matches!(
             self,
@@ -60,7 +60,8 @@ pub(crate) fn obstacle(cx: &mut Sync<'_>, pod: &Object) -> Option<Obstacle> {
     let mut siblings = stalled.get(&controller_of(pod)?.name)?.iter();
     let sibling = siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;
     let scheduled = pods::node(sibling) != Name::EMPTY;
-    // A pod that could not be scheduled because of its volume is repaired by a new claim.
+    // An unscheduled pod may have been blocked by its volume, so a replacement with a new claim is assumed to
+    // start.
     let has_new_claim = |claim: &&Object| !cx.is_from_snapshot(claim) && !pods::is_controlled(claim, pod);
     (scheduled || !claims.iter().any(has_new_claim)).then_some(Obstacle::Stalled { scheduled })
 }
@@ -94,7 +95,7 @@ fn storage_obstacle(cx: &mut Sync<'_>, pod: &Object, claims: &[&Object]) -> Opti
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
             && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
-    // The volume's node may be missing only from the snapshot.
+    // If no known node matches the volumes' node affinity, the snapshot may just omit that node.
     let is_known = cx.list_ever(NODE, None).any(|node| {
         pinned
             .iter()

@@ -40,7 +40,7 @@ pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: Kind
         && names.text(kind.group) != GROUP
 }
 
-/// Whether a webhook is asked about a deletion, fails the removal of a finalizer, or may refuse a new pod.
+/// Whether a webhook intercepts a deletion, fails the removal of a finalizer, or may reject a new pod.
 pub(super) fn webhook_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, configuration: &Object) -> bool {
     let fields = cx.fields(configuration);
     let validates = cx.is(configuration.kind, VALIDATING);

@@ -98,7 +98,7 @@ impl<'a> Changes<'a> {
 }
 
 impl Disruption<'_> {
-    /// Whether a lost pod is older than `policy`, which therefore never admitted it.
+    /// Whether a lost pod was created before `policy`, and so was never checked against it.
     pub(super) fn predates(&self, policy: &Object) -> bool {
         let created = self.oldest.meta.creation_timestamp;
         created.is_some() && created < policy.meta.creation_timestamp

@@ -265,7 +265,8 @@ pub static LIMITS: &[Limit] = &[
         "Role, ClusterRole, RoleBinding, ClusterRoleBinding",
         "plugin/pkg/auth/authorizer/rbac",
         Check::Search(|cx, changes| {
-            // Roles that go together with an account, a pod or a namespace are taken to be theirs.
+            // RBAC objects that are deleted with a ServiceAccount, Pod or Namespace are assumed to be used
+            // only by it, and are not reported.
             let has_subject = |object: &&Object| {
                 [SERVICE_ACCOUNT, POD, NAMESPACE]
                     .iter()

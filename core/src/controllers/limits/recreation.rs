@@ -106,7 +106,8 @@ fn is_applied_by_flux(cx: &mut Sync<'_>, key: ObjectKey) -> Option<bool> {
     Some(cx.active(owner.key()).is_some() && cx.fields(owner)["spec"]["suspend"] != true)
 }
 
-/// The object's controller, in its namespace or cluster-scoped, unless it is being deleted or could create nothing.
+/// The object's controller, in its namespace or cluster-scoped. `None` if the controller or the object's
+/// namespace is terminating.
 fn live_controller<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
     let owner = controller_of(object)?;
     let kind = cx.cluster.kinds.known(owner.api_version, owner.kind)?;

@@ -281,7 +281,7 @@ impl Reconcilers {
         Some(message)
     }
 
-    /// Syncs the workloads whose pods were refused again.
+    /// Requeues the workloads whose pods admission rejected.
     pub(crate) fn retry_refused(&mut self, cx: &mut Context<'_>) {
         for key in core::mem::take(&mut self.refused).iter() {
             if let Some(entry) = self.cache.entries.get(key).cloned() {

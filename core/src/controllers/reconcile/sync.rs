@@ -176,7 +176,8 @@ impl<'a> Sync<'a> {
         }
     }
 
-    /// Whether the object was deleted, or a snapshot lacks it although it has its kind in that namespace.
+    /// Whether the object was deleted, or is missing from a snapshot that has other objects of its kind in
+    /// that namespace.
     pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
         let is_covered = |gaps: &Gaps| {
             let lists = self.cache.lists.get(&key.kind);

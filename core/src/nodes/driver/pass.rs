@@ -21,11 +21,11 @@ pub(super) struct PassProgress {
     pub(super) spent: Duration,
     /// The zone states at the start of the pass.
     initial_zone_states: Vec<(ZoneKey, Option<ZoneState>)>,
-    /// Whether the pass stays open for the taint loop, the next time that it races with it.
+    /// Whether the pass waits for the taint loop the next time that the two race.
     yields: bool,
-    /// A zone in which the pass raced with the taint loop.
+    /// The zone in which the pass raced with the taint loop, if any.
     racing_zone: Option<ZoneKey>,
-    /// The run of the taint loop that the pass waits for.
+    /// The time of the taint loop's run that the pass waits for.
     pub(super) open_until: Option<Time>,
 }
 

@@ -52,7 +52,7 @@ impl Driver for DeploymentController {
             Some(ControllerEvent::Did(key, SyncAction::Ends(error))) => Some((*key, error.clone())),
             _ => None,
         };
-        // Report first, because settling a sync changes its key's failure count.
+        // Report first, because `settle` changes the key's failure count in the work queue.
         report(events, self.queue(), cx);
         if let Some((key, error)) = ended {
             let events = self.settle(worker, key, error, cx.now);

@@ -16,7 +16,7 @@ impl DeploymentSync<'_, '_> {
         self.write_status_after(scaled, &old, Some(&new))
     }
 
-    /// `reconcileRollingReplicaSets`.
+    /// Scales the new ReplicaSet, or else the old ones (upstream: `reconcileRollingReplicaSets`).
     fn reconcile_rolling(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<(), Stop> {
         if self.scale_new(new, old)? {
             return Ok(());
@@ -36,7 +36,8 @@ impl DeploymentSync<'_, '_> {
         FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
     }
 
-    /// `syncRolloutStatusAfter`. If both the scaling and the status update fail, only the first error is kept.
+    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). If both fail, only the scaling
+    /// error is returned.
     pub(super) fn write_status_after(
         &mut self,
         scaled: Result<(), Stop>,

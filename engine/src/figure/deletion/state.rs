@@ -23,7 +23,7 @@ pub(super) enum Presence {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) enum Row {
     Note(String),
-    /// A note about a condition, which a small box keeps.
+    /// A status condition. Unlike a `Note`, it is also shown in a small box.
     Condition(String),
     Finalizer(String),
     Countdown(Countdown),
@@ -260,7 +260,7 @@ fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdow
     Some(Countdown { purpose, end, total })
 }
 
-/// The rest of the work after which an operator removes `finalizer`.
+/// The time left until an operator finishes its cleanup and removes `finalizer`.
 fn cleanup(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
     let mut controllers = world.config().finalizer_controllers.iter();
     let &(_, total) = controllers.find(|(name, _)| *name == finalizer)?;

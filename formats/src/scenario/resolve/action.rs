@@ -120,7 +120,7 @@ impl Resolver<'_> {
         let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
         let json = self.names.text(fields.unwrap_or_default()).to_owned();
         self.note_unapplied_body(field, &object.facts, &json, is_update);
-        // An update without such fields removes the stored ones.
+        // An update whose body has no allow-listed fields clears the stored ones.
         if self.reconcilers
             && let Some(fields) = fields.or_else(|| is_update.then(|| self.names.intern("{}")))
         {
@@ -234,7 +234,8 @@ impl Resolver<'_> {
             let mut keys = status.as_object().into_iter().flatten();
             return keys.all(|(key, _)| key == "phase");
         }
-        // The status of these kinds is not, or not only, kept as JSON, into which a patch is merged.
+        // A patch is merged into the stored JSON, but these kinds keep some or all of their status in typed
+        // fields.
         let is_typed = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
             || matches!((group, kind), ("", "Node" | "Namespace"));
         let merges_list = patch.form == PatchForm::Strategic && !status["conditions"].is_null();

@@ -30,7 +30,7 @@ pub struct Inputs {
     pub kinds: Value,
     /// The controllers to run on a snapshot. `None` for a drawing, and for anything that release 0.1.0 saved.
     pub controllers: Option<ControllerSet>,
-    /// The sample that must be loaded as the only file.
+    /// A sample that is not downloaded yet. Once it is, it becomes the only file.
     pub missing_sample: Option<Sample>,
 }
 

@@ -20,7 +20,8 @@ pub struct ScenarioSource {
     pub minor: Option<u32>,
     /// Whether the reconcilers that the file selects run. Links and stored data of release 0.1.0 count steps without them.
     pub reconcilers: bool,
-    /// Whether a random schedule varies `taintDuringPass`. Links without this field count steps without that.
+    /// Whether a random schedule varies `taintDuringPass`. It is off for share links without this field, so
+    /// that their step numbers stay valid.
     pub random_taint_order: bool,
 }
 

@@ -121,7 +121,8 @@ fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inv
             needs_approval |= !is_local || inventory.objects.iter().any(|one| Some(one.key()) == key);
         }
     }
-    // An approval counts only if it is newer than the deletion, so none covers a deletion that is still to come.
+    // An approval must be newer than `deletionTimestamp`, so it counts only if the Application was already
+    // terminating in the snapshot.
     let deleted_at = application.meta.deletion_timestamp;
     let is_approved = fields["metadata"]["annotations"][DELETION_APPROVED].is_string()
         && deleted_at.is_some_and(|at| at < Time::START);
@@ -136,8 +137,8 @@ fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inv
     inventory
 }
 
-/// The objects without owners that Argo CD tracks for the Application (`GetManagedLiveObjs`). `status.resources` stands
-/// in for tracking by label.
+/// The objects without owners that Argo CD tracks for the Application (`GetManagedLiveObjs`). Tracking by
+/// label is approximated with `status.resources`.
 fn managed<'a>(cx: &mut Sync<'a>, application: &Object, fields: &Value, policy: Policy) -> Inventory<'a> {
     let resources = items(&fields["status"]["resources"]).iter();
     let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
@@ -208,7 +209,7 @@ fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
     Some((numbers.next()?.ok()?, numbers.next()?.ok()?) >= (3, 4))
 }
 
-/// Whether the AppProject is known not to exist: the input has others, or it was deleted.
+/// Whether the AppProject is known not to exist: it was deleted, or the input has only other AppProjects.
 fn is_project_missing(cx: &Sync<'_>, project: &str) -> bool {
     !project.is_empty()
         && cx.list_ever(PROJECT, None).next().is_some()

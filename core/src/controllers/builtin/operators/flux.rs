@@ -119,7 +119,8 @@ fn missing_account(cx: &mut Sync<'_>, object: &Object, name: &str) -> Option<Exe
     if cx.last_known(key).is_some() {
         return Some(Exemption::AccountDeleted);
     }
-    // Every namespace has `default`, so an input with that account has all of them.
+    // Every namespace has a `default` ServiceAccount. If the input includes it, assume that the input lists
+    // all ServiceAccounts of the namespace.
     cx.list_ever(SERVICE_ACCOUNT, Some(namespace))
         .any(|account| cx.text(account.meta.name) == "default")
         .then_some(Exemption::AccountMissing)

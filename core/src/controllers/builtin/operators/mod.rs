@@ -79,7 +79,7 @@ pub enum Exemption {
 }
 
 impl Exemption {
-    /// Whether the input gives reason to expect that the objects are deleted after all.
+    /// Whether the input suggests that the objects may be deleted despite the exemption.
     pub fn is_doubtful(self) -> bool {
         use Exemption::*;
         matches!(

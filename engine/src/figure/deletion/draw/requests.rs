@@ -49,7 +49,8 @@ impl Scene<'_> {
                 )
             };
             let name_width = (text_width(&name, font) + 14.0).ceil();
-            // Above its object, a pill with a name would cover the edges and their labels.
+            // Omit the sender's name from a request drawn above its object, where it would cover the edges
+            // and their labels.
             let is_above = place(name_width + verb_width)
                 .1
                 .is_some_and(|spot| spot.y < target.y);

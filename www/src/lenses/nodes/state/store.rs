@@ -237,7 +237,8 @@ impl NodesState {
             }
             Msg::Open(state) => {
                 self.open(state.source, state.options);
-                // The same run is simulated again, because its captions may lack a language.
+                // Discard the results even if the run is the same: its captions may predate the loading of a
+                // language.
                 (self.results, self.openings) = (Default::default(), self.openings + 1);
                 (self.cursor, self.is_restored) = (Time(state.position.try_into().unwrap_or(i64::MAX)), true);
             }
