@@ -256,7 +256,7 @@ fn collect_concerns(
         );
     }
     if cx.is(key.kind, NAMESPACE) {
-        if cx.list_ever(CLAIM, None).next().is_none() {
+        if cx.list_including_deleted(CLAIM, None).next().is_none() {
             concerns.insert((Concern::ClaimsNotDumped, key));
         }
         for claim in cx

@@ -75,7 +75,7 @@ pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: Con
                 outages.push(Outage::new(key, "no-ready-pod"));
             }
         }
-        if makes_pods(cx, workload.object) {
+        if uses_references(cx, workload.object) {
             let missing = references::missing_for_admission(cx, workload.object).into_iter();
             let never_dumped = missing.filter(|missing| cx.last_known(*missing).is_none());
             outages.extend(
@@ -106,7 +106,7 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
     for &namespace in namespaces.iter() {
         for kind in WORKLOADS.into_iter().chain([CLAIM]) {
             for object in cx.list(kind, Some(namespace).filter(|name| *name != Name::EMPTY)) {
-                if !makes_pods(cx, object) {
+                if !uses_references(cx, object) {
                     continue;
                 }
                 // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer does.
@@ -125,7 +125,7 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
 }
 
 /// Whether the object remains and uses its references, unlike a finished Job or a ReplicaSet without replicas.
-fn makes_pods(cx: &mut Sync<'_>, object: &Object) -> bool {
+fn uses_references(cx: &mut Sync<'_>, object: &Object) -> bool {
     let is_idle = cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
         || cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object));
     !is_idle && cx.active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)

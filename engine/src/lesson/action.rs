@@ -13,7 +13,7 @@ use serde_json::Value;
 
 /// The delay between the displayed time and the user's action. Without it, the action would run before the
 /// simulation steps that are already displayed.
-pub(super) const REACTION: Duration = Duration::from_millis(1);
+pub(super) const ACTION_DELAY: Duration = Duration::from_millis(1);
 const MAX_ENTRIES: usize = 12;
 
 #[derive(Clone)]

@@ -1,6 +1,6 @@
 //! A reader's work on a challenge.
 
-use super::action::{REACTION, duration, world_at};
+use super::action::{ACTION_DELAY, duration, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::overrides::ScenarioDraft;
@@ -35,7 +35,7 @@ pub struct Attempt {
     namespace: String,
     goals: Vec<GoalStatus>,
     /// Whether every goal is met at the end of the run.
-    ends_well: bool,
+    meets_goals_at_end: bool,
 }
 
 impl Attempt {
@@ -80,7 +80,7 @@ impl Attempt {
                 .all(|goal| goal.is_met(story, story.last_moment()))
         };
         Ok(Attempt {
-            ends_well: goals.iter().all(|goal| goal.met) && (clock.is_none() || holds()),
+            meets_goals_at_end: goals.iter().all(|goal| goal.met) && (clock.is_none() || holds()),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
             waited: Duration(0),
@@ -162,7 +162,7 @@ impl Attempt {
     fn next_change(&self) -> (ScenarioDraft, Time) {
         let mut draft = ScenarioDraft::clone(&self.cursor.draft);
         if self.challenge.wait.is_some() {
-            return (draft, self.now() + REACTION);
+            return (draft, self.now() + ACTION_DELAY);
         }
         let at = self.challenge.commands_at.unwrap_or_else(|| {
             draft.remove("until");
@@ -249,7 +249,7 @@ impl Attempt {
 
     /// Whether every goal is met, and stays met if the reader does nothing more.
     pub fn is_solved(&self) -> bool {
-        self.ends_well
+        self.meets_goals_at_end
     }
 
     /// The scenario as JSON, with the reader's commands as actions.

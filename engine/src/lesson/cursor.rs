@@ -1,7 +1,7 @@
 //! The displayed moment of one simulation run, and the animation that leads to it.
 
 use super::LessonError;
-use super::action::{REACTION, UserAction, failure};
+use super::action::{ACTION_DELAY, UserAction, failure};
 use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
 use super::run_doubts::possible_causes;
@@ -25,7 +25,7 @@ pub(super) struct Cursor {
     pub rewinds: bool,
     /// A later run with the same events so far. It is drawn instead of `story`, so that the layout does not
     /// change when the user picks an option.
-    pub painted_by: Option<Rc<Story>>,
+    pub layout_story: Option<Rc<Story>>,
     /// How many options have restarted the run by overriding scenario fields.
     pub restarts: usize,
 }
@@ -38,7 +38,7 @@ impl Cursor {
             from: Moment::default(),
             to: Moment::default(),
             rewinds: false,
-            painted_by: None,
+            layout_story: None,
             restarts: 0,
         })
     }
@@ -96,7 +96,7 @@ impl Cursor {
         if self.story.world().now() < time {
             let mut draft = ScenarioDraft::clone(&self.draft);
             draft.run_until(time);
-            self.from = self.lasting(self.from);
+            self.from = self.stable_moment(self.from);
             self.story = draft.play()?.into();
         }
         self.to = self.story.moment_at(time);
@@ -111,7 +111,7 @@ impl Cursor {
         }
         let at = match self.to == Moment::default() {
             true => Time::START,
-            false => self.event().time + REACTION,
+            false => self.event().time + ACTION_DELAY,
         };
         let mut draft = ScenarioDraft::clone(&self.draft);
         draft.remove("expect");
@@ -124,7 +124,7 @@ impl Cursor {
         let mut cursor = Cursor::start(draft).map_err(|error| error.within(&action.field))?;
         cursor.restarts = self.restarts + usize::from(!action.set.is_empty());
         if action.set.is_empty() {
-            let moment = self.lasting(self.to);
+            let moment = self.stable_moment(self.to);
             cursor.to = match moment.time {
                 Some(time) => cursor.story.moment_at(time),
                 // With a random schedule, the earlier events of the two runs can differ.
@@ -137,10 +137,10 @@ impl Cursor {
         Ok(cursor)
     }
 
-    /// Sets `painted_by` to the run of `later`, if both runs have the same event at this cursor. Returns
+    /// Sets `layout_story` to the run of `later`, if both runs have the same event at this cursor. Returns
     /// whether they do.
-    pub(super) fn paint_like(&mut self, later: &Cursor) -> bool {
-        let index = self.lasting(self.to).event;
+    pub(super) fn share_layout_with(&mut self, later: &Cursor) -> bool {
+        let index = self.stable_moment(self.to).event;
         let event = |story: &Story| {
             story
                 .events()
@@ -149,15 +149,18 @@ impl Cursor {
         };
         let agrees = self.restarts == later.restarts && event(&self.story) == event(&later.story);
         if agrees && !Rc::ptr_eq(&self.story, &later.story) {
-            self.painted_by = Some(later.story.clone());
+            self.layout_story = Some(later.story.clone());
         }
         agrees
     }
 
     /// The story to draw, and the first and last moment of the animation in it.
     pub(super) fn painting(&self) -> (&Story, [Moment; 2]) {
-        match &self.painted_by {
-            Some(story) => (story, [self.from, self.to].map(|moment| self.lasting(moment))),
+        match &self.layout_story {
+            Some(story) => (
+                story,
+                [self.from, self.to].map(|moment| self.stable_moment(moment)),
+            ),
             None => (&self.story, [self.from, self.to]),
         }
     }
@@ -179,7 +182,7 @@ impl Cursor {
 
     /// Converts the `end` event to a time, because extending the run moves that event. Other moments are
     /// unchanged.
-    fn lasting(&self, moment: Moment) -> Moment {
+    fn stable_moment(&self, moment: Moment) -> Moment {
         match moment == self.story.last_moment() {
             true => self.story.moment_at(self.story.event_at(moment).time),
             false => moment,

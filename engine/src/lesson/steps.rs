@@ -155,7 +155,7 @@ impl Resolver<'_> {
                 .iter_mut()
                 .zip(&mut line.cursors)
             {
-                if !picture.paint_like(later) {
+                if !picture.share_layout_with(later) {
                     later.clone_from(picture);
                 }
             }

@@ -28,7 +28,7 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         let service = cx
             .last_known(key)
             .filter(|one| cx.label(one, "kube-aggregator.kubernetes.io/automanaged") == Some("true"))?;
-        cx.related_ever(key).next()?;
+        cx.related_including_deleted(key).next()?;
         match (cx.related(key).next(), cx.gone(key)) {
             (None, None) => cx.delete(Rule("CTL-22"), service),
             (Some(_), Some(_)) => cx.restore(Rule("CTL-22"), service),
@@ -117,7 +117,7 @@ fn lost_pods(cx: &mut Sync<'_>, service: &Object) -> bool {
         return false;
     };
     let selected = || {
-        cx.list_ever(POD, Some(service.meta.namespace))
+        cx.list_including_deleted(POD, Some(service.meta.namespace))
             .filter(|pod| selector.matches(&pod.meta.labels))
     };
     !selected()

@@ -55,7 +55,7 @@ fn driver_key(cx: &mut Sync<'_>, driver: &Value) -> Option<ObjectKey> {
 fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     let is_relevant =
         pods::node(object) != Name::EMPTY || cx.is(object.kind, CLAIM) && !cx.is_from_snapshot(object);
-    if !is_relevant || cx.list_ever(ATTACHMENT, None).next().is_none() {
+    if !is_relevant || cx.list_including_deleted(ATTACHMENT, None).next().is_none() {
         return Vec::new();
     }
     let claims = volumes::claim_keys(cx, object);
@@ -121,9 +121,9 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let spec = &fields["spec"];
     // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
     // VolumeAttachments.
-    let sample = cx.related_ever(key).next().or_else(|| {
+    let sample = cx.related_including_deleted(key).next().or_else(|| {
         let driver = driver_key(cx, &spec["csi"]["driver"])?;
-        cx.related_ever(driver).next()
+        cx.related_including_deleted(driver).next()
     })?;
     let users = users(cx, key, spec)?;
     let mut waiting = users.clone();
@@ -148,7 +148,9 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     }
     // A snapshot may omit VolumeAttachments, so for a pod from the snapshot, attach the volume only if it was
     // detached during the run.
-    let was_detached = cx.related_ever(key).any(|one| cx.get(one.key()).is_none());
+    let was_detached = cx
+        .related_including_deleted(key)
+        .any(|one| cx.get(one.key()).is_none());
     let pod = waiting
         .into_iter()
         .find(|pod| was_detached || !cx.is_from_snapshot(pod))?;
@@ -162,7 +164,7 @@ fn attach(cx: &mut Sync<'_>, volume: &Object, pod: &Object, driver: &str) -> Opt
     let node = nodes.find(|node| is_on(cx, pod, Some(*node)))?;
     // The name of an attachment is a hash of its volume and node, so an earlier name is used again.
     let earlier = cx
-        .related_ever(volume.key())
+        .related_including_deleted(volume.key())
         .find(|one| node_of(cx, one) == Some(node));
     let key = earlier
         .map(Object::key)

@@ -103,7 +103,7 @@ fn placements<'a>(cx: &mut Sync<'a>, set: &Object, spec: &Value) -> Option<Map<N
     // For the DaemonSets and nodes of a snapshot, consider only the nodes that had a pod. That is more reliable than
     // evaluating the scheduling constraints, which are only partly simulated.
     let had_pod = cx
-        .related_ever(set.key())
+        .related_including_deleted(set.key())
         .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))
         .map(pods::node);
     let unsynced = cx
@@ -178,7 +178,7 @@ fn scaled(value: &Value, total: usize, default: usize) -> usize {
 /// The newest ControllerRevision of a DaemonSet in a snapshot. It is created again if it was deleted.
 fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
-        .related_ever(set.key())
+        .related_including_deleted(set.key())
         .filter(|one| cx.is(one.kind, REVISION) && pods::is_controlled(one, set))
         .collect();
     let numbered = revisions

@@ -43,7 +43,7 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     sync: |cx, key| {
         let service = selecting(cx, key).filter(|service| !service.meta.is_deleting())?;
         for slice in cx
-            .related_ever(key)
+            .related_including_deleted(key)
             .filter(|slice| super::pods::is_controlled(slice, service))
         {
             if cx.gone(slice.key()).is_some() {

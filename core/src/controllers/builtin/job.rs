@@ -87,7 +87,7 @@ fn releases_pods(job: &Value) -> bool {
 }
 
 /// Whether the pod has been counted, and keeps its finalizer until a pod with its index replaces it.
-fn is_held(cx: &mut Sync<'_>, pod: &Object) -> bool {
+fn awaits_index_replacement(cx: &mut Sync<'_>, pod: &Object) -> bool {
     cx.fields(pod)["status"]["held"] == true
 }
 
@@ -115,7 +115,8 @@ fn sync_pod(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     if let Some(job) = cx.controller(pod) {
         let fields = cx.fields(job);
         let running = !job.meta.is_deleting() && !releases_pods(&fields);
-        if is_external(&fields) || running && (!has_ended(pod, &fields) || is_held(cx, pod)) {
+        if is_external(&fields) || running && (!has_ended(pod, &fields) || awaits_index_replacement(cx, pod))
+        {
             return None;
         }
         if running {
@@ -141,7 +142,7 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let (ended, active): (Vec<&Object>, Vec<&Object>) = owned.partition(|pod| has_ended(pod, &fields));
     let mut tracked = ended;
     tracked.retain(|pod| cx.has_finalizer(pod, TRACKING));
-    if !tracked.iter().all(|pod| is_held(cx, pod)) {
+    if !tracked.iter().all(|pod| awaits_index_replacement(cx, pod)) {
         return None;
     }
     for pod in tracked {

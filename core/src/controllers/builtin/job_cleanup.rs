@@ -59,13 +59,13 @@ fn has_failed(cx: &mut Sync<'_>, object: &Object) -> Option<bool> {
 }
 
 /// The Job, if it was created during the run or one of its pods has ended during the run.
-fn progressed<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
+fn changed_job<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
     cx.active(key)
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
 }
 
 fn expire(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    let job = progressed(cx, key)?;
+    let job = changed_job(cx, key)?;
     let fields = cx.fields(job);
     let ttl = fields["spec"]["ttlSecondsAfterFinished"]
         .as_i64()
@@ -81,7 +81,7 @@ fn expire(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 }
 
 fn trim_history(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    let job = progressed(cx, key)?;
+    let job = changed_job(cx, key)?;
     let cron_job = cx.controller(job).filter(|owner| cx.is(owner.kind, CRON_JOB))?;
     let fields = cx.fields(cron_job);
     fields["spec"].as_object()?;

@@ -15,7 +15,7 @@ pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 /// The annotation with the number of earlier failures of a pod's index.
 pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The exit code after SIGKILL. Every simulated container runs until its grace period ends.
-const KILLED: i64 = 137;
+const SIGKILL_EXIT_CODE: i64 = 137;
 
 /// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.
 fn action<'v>(cx: &mut Sync<'_>, pod: &Object, spec: &'v Value) -> &'v str {
@@ -43,7 +43,9 @@ fn action<'v>(cx: &mut Sync<'_>, pod: &Object, spec: &'v Value) -> &'v str {
     let matches = |rule: &&Value| match &rule["onExitCodes"] {
         Value::Null => items(&rule["onPodConditions"]).iter().any(has_condition),
         codes => {
-            let listed = items(&codes["values"]).iter().any(|code| *code == KILLED);
+            let listed = items(&codes["values"])
+                .iter()
+                .any(|code| *code == SIGKILL_EXIT_CODE);
             was_running && !orphaned && listed == (codes["operator"] == "In")
         }
     };

@@ -114,7 +114,7 @@ pub(super) fn best_volume<'a>(
 fn can_reach(cx: &mut Sync<'_>, pod: &Object, volume: &Value) -> bool {
     let required = &volume["nodeAffinity"]["required"];
     required.is_null()
-        || cx.list_ever(NODE, None).next().is_none()
+        || cx.list_including_deleted(NODE, None).next().is_none()
         || cx
             .list(NODE, None)
             .any(|node| placement::matches_terms(cx, required, node) && placement::may_run_on(cx, pod, node))
@@ -142,10 +142,10 @@ pub(super) fn lacks_volume(cx: &mut Sync<'_>, pod: &Object) -> bool {
         }
         let is_static = match class_of(cx, spec) {
             Some(class) => cx.fields(class)["provisioner"] == NO_PROVISIONER,
-            None => cx.list_ever(STORAGE_CLASS, None).next().is_some(),
+            None => cx.list_including_deleted(STORAGE_CLASS, None).next().is_some(),
         };
         is_static
-            && cx.list_ever(VOLUME, None).next().is_some()
+            && cx.list_including_deleted(VOLUME, None).next().is_some()
             && best_volume(cx, claim, Some(pod), &mut cx.list(VOLUME, None)).is_none()
     })
 }

@@ -150,7 +150,7 @@ pub(in crate::controllers) fn is_schedulable(cx: &mut Sync<'_>, pod: &Object) ->
     claims
         .iter()
         .all(|mount| cx.last_known(mount.claim).is_none() || cx.active(mount.claim).is_some())
-        && (cx.list_ever(NODE, None).next().is_none()
+        && (cx.list_including_deleted(NODE, None).next().is_none()
             || cx
                 .list(NODE, None)
                 .any(|node| fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])))

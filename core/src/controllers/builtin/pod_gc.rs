@@ -36,7 +36,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .find(|taint| [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE].contains(&taint.key))?;
     } else {
         // If a scenario has no Nodes at all, its pods are not treated as orphaned.
-        cx.list_ever(NODE, None).next()?;
+        cx.list_including_deleted(NODE, None).next()?;
         cx.wait_until(cx.gone(key)? + DELAY)?;
     }
     // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and

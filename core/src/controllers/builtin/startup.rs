@@ -88,7 +88,7 @@ fn storage_obstacle(cx: &mut Sync<'_>, pod: &Object, claims: &[&Object]) -> Opti
         }
     }
     pinned.first()?;
-    cx.list_ever(NODE, None).next()?;
+    cx.list_including_deleted(NODE, None).next()?;
     let fields = cx.fields(pod);
     let is_reachable = cx.list(NODE, None).any(|node| {
         pinned
@@ -97,7 +97,7 @@ fn storage_obstacle(cx: &mut Sync<'_>, pod: &Object, claims: &[&Object]) -> Opti
             && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
     // If no known node matches the volumes' node affinity, the snapshot may just omit that node.
-    let is_known = cx.list_ever(NODE, None).any(|node| {
+    let is_known = cx.list_including_deleted(NODE, None).any(|node| {
         pinned
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))

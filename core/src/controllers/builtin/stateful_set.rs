@@ -290,7 +290,7 @@ pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> 
     }
     // If the snapshot has no claims at all, check at least one ordinal: a set that is scaled to zero can still have
     // claims.
-    let min_ordinals = usize::from(cx.list_ever(CLAIM, None).next().is_none());
+    let min_ordinals = usize::from(cx.list_including_deleted(CLAIM, None).next().is_none());
     let ordinals = (pods::count(&spec["ordinals"]["start"], 0)..)
         .take(pods::count(&spec["replicas"], 1).clamp(min_ordinals, pods::BURST));
     let mut keys: Vec<ObjectKey> = ordinals

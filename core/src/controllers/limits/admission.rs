@@ -205,7 +205,9 @@ fn is_down(cx: &mut Sync<'_>, webhook: &Value) -> bool {
     };
     placement::selector(cx, service).is_some_and(|selector| {
         let mut pods = cx.list(POD, Some(key.namespace));
-        cx.list_ever(POD, Some(key.namespace)).next().is_some()
+        cx.list_including_deleted(POD, Some(key.namespace))
+            .next()
+            .is_some()
             && !pods.any(|pod| pods::is_healthy(pod) && selector.matches(&pod.meta.labels))
     })
 }

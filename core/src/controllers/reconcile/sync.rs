@@ -234,12 +234,12 @@ impl<'a> Sync<'a> {
         namespace: Option<Name>,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
-        self.list_ever(kind, namespace)
+        self.list_including_deleted(kind, namespace)
             .filter(|object| cache.entries[&object.key()].deleted.is_none())
     }
 
     /// Like [`Sync::list`], including deleted objects.
-    pub(crate) fn list_ever(
+    pub(crate) fn list_including_deleted(
         &self,
         kind: GroupKind,
         namespace: Option<Name>,
@@ -260,7 +260,10 @@ impl<'a> Sync<'a> {
     }
 
     /// Like [`Sync::related`], including deleted objects.
-    pub(crate) fn related_ever(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
+    pub(crate) fn related_including_deleted(
+        &self,
+        key: ObjectKey,
+    ) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.related(key)
             .chain(self.indexed((self.reconciler, key), true))
     }

@@ -200,8 +200,8 @@ fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t s
 /// no version label.
 fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
     let workloads = cx
-        .list_ever(STATEFUL_SET, None)
-        .chain(cx.list_ever(DEPLOYMENT, None));
+        .list_including_deleted(STATEFUL_SET, None)
+        .chain(cx.list_including_deleted(DEPLOYMENT, None));
     let mut controllers = workloads
         .filter(|one| cx.label(one, "app.kubernetes.io/name") == Some("argocd-application-controller"));
     let version = cx.label(controllers.next()?, "app.kubernetes.io/version")?;
@@ -212,7 +212,7 @@ fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
 /// Whether the AppProject is known not to exist: it was deleted, or the input has only other AppProjects.
 fn is_project_missing(cx: &Sync<'_>, project: &str) -> bool {
     !project.is_empty()
-        && cx.list_ever(PROJECT, None).next().is_some()
+        && cx.list_including_deleted(PROJECT, None).next().is_some()
         && !cx
             .list(PROJECT, None)
             .any(|one| cx.text(one.meta.name) == project)

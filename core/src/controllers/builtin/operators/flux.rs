@@ -121,7 +121,7 @@ fn missing_account(cx: &mut Sync<'_>, object: &Object, name: &str) -> Option<Exe
     }
     // Every namespace has a `default` ServiceAccount. If the input includes it, assume that the input lists
     // all ServiceAccounts of the namespace.
-    cx.list_ever(SERVICE_ACCOUNT, Some(namespace))
+    cx.list_including_deleted(SERVICE_ACCOUNT, Some(namespace))
         .any(|account| cx.text(account.meta.name) == "default")
         .then_some(Exemption::AccountMissing)
 }
