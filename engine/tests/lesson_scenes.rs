@@ -392,7 +392,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/reprot-a` never happens. Did you mean `removed Pod shop/report-a`?
         a.yaml:13: lesson.lang: Invalid value `German`. Examples: de, pt-BR.
         a.yaml:13: lesson: syntax error: a colon is not allowed here. If it is part of a text, put the text in quotes. Otherwise check the indentation.
-        a.yaml: syntax error: a no-break space follows `kubeloupe:`. Fix the syntax, or export the file again."#]].assert_eq(
+        a.yaml:1: this line has no-break spaces (U+00A0) in place of spaces, as text from a web page or chat can. Replace them with spaces, or save the output of kubectl to a file."#]].assert_eq(
         &errors
             .map(|error| error.lines().next().unwrap().to_owned())
             .join("\n"),

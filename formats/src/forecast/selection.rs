@@ -72,6 +72,7 @@ pub enum SelectionError {
         object: String,
     },
     /// The output of `kubectl apply` has an error.
+    #[non_exhaustive]
     DryRunFailed {
         /// The file name.
         source: String,
