@@ -88,7 +88,8 @@ await build({ ...lazy, entryPoints: others, platform: "neutral" });
 await build({ ...lazy, entryPoints: ["src/define.ts"], platform: "neutral", minifyIdentifiers: true });
 await build({ ...lazy, entryPoints: programs, platform: "node" });
 // But for the worker's, since some bundlers cannot split a worker.
-await build({ ...options, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });
+// Its errors reach the caller as data, so its classes need no names.
+await build({ ...options, minifyIdentifiers: true, entryPoints: ["src/worker-thread.ts"], platform: "neutral" });
 execFileSync(process.execPath, [fileURLToPath(new URL("node_modules/typescript/bin/tsc", import.meta.url))], {
   cwd: folder,
   stdio: "inherit",

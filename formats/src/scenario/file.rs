@@ -78,12 +78,7 @@ pub(super) fn read(
         ..Place::default()
     };
     if !file.has_format_version {
-        let pasted = "kubeloupe:\u{a0}".as_bytes();
-        let problem = match source.bytes.windows(pasted.len()).any(|text| text == pasted) {
-            true => Problem::Syntax("a no-break space follows `kubeloupe:`".to_owned()),
-            false => Problem::MissingField("kubeloupe"),
-        };
-        return Err(LoadError::of_document(place, problem));
+        return Err(LoadError::of_document(place, Problem::MissingField("kubeloupe")));
     }
     file.choice = file.choice.then(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
