@@ -43,6 +43,8 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     assert_eq!(json_at(&json, "causes.0.id"), "claim-in-use");
     assert_eq!(json_at(&json, "findings.0.deletedFor"), "3600s");
     assert_same(diagnosis.value("en"), &json);
+    // The test runner does not call the module's `start` function.
+    kubeloupe_formats::catalogue::chinese::link();
     assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
 }
 
