@@ -53,6 +53,14 @@ pub enum Concern {
     VolumeUnknown,
     /// The snapshot lacks some of the resources that this Argo CD or Flux object manages.
     InventoryIncomplete,
+    /// The snapshot may lack objects that are deleted with this workload or CRD.
+    DependentsMissing,
+    /// The Namespace is deleted, and the snapshot has no claims at all.
+    ClaimsNotDumped,
+    /// The claim is deleted, but the run did not apply its volume's reclaim policy.
+    VolumeNotReclaimed,
+    /// The new pod cannot be scheduled.
+    Unschedulable,
     /// The claim's data may be destroyed if Argo CD or Flux deletes what a warning names.
     DataLossPossible,
     /// The Application is assumed to remain, because its ApplicationSet's policy forbids deleting it.
@@ -65,14 +73,6 @@ pub enum Concern {
     HelmIgnoresPolicy,
     /// Like [`Concern::VolumeUnknown`], because listing claims or volumes is forbidden.
     VolumeForbidden,
-    /// The snapshot may lack objects that are deleted with this workload or CRD.
-    DependentsMissing,
-    /// The Namespace is deleted, and the snapshot has no claims at all.
-    ClaimsNotDumped,
-    /// The claim is deleted, but the run did not apply its volume's reclaim policy.
-    VolumeNotReclaimed,
-    /// The new pod cannot be scheduled.
-    Unschedulable,
     /// The new pod is on a node whose kubelet does not respond.
     NodeUnresponsive,
     /// No node that fits the new pod can reach its volume.
