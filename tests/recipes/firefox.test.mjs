@@ -42,14 +42,14 @@ test("firefox: a figure steps and opens the player", async (t) => {
 
 test("firefox: the app plays its demo, opens a lesson and steps a simulation", async (t) => {
   const page = await open(t, setting("URL"));
-  const question = await text(page, ".home-demo p");
-  await page.locator(".home-demo button.primary").click();
-  await page.waitForSelector(".home-demo button.ghost");
-  assert.notEqual(await text(page, ".home-demo p"), question);
+  const question = await text(page, ".home-demo >>> .caption");
+  await page.locator(".home-demo >>> ::-p-text(Delete the Deployment)").click();
+  await page.waitForSelector(".home-demo >>> ::-p-text(Start over)");
+  assert.notEqual(await text(page, ".home-demo >>> .caption"), question);
 
   await page.locator('.home-ways a[href="#/learn"]').click();
   await page.locator('a[href^="#/learn/"]').click();
-  await page.waitForSelector('.lesson[data-page="0"] svg text');
+  await page.waitForSelector('.lesson-screen >>> .loupe-player[data-page="0"] svg text');
 
   await page.evaluate(() => location.assign("#/expectations"));
   await page.waitForSelector('.expectations-lens .dock[data-complete="true"]');
