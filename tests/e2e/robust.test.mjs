@@ -94,7 +94,9 @@ const trap = (page) =>
     const [path] = JSON.parse(document.getElementById("assets").textContent)["kubeloupe-www.js"];
     const { default: init } = await import(new URL(path, location.href));
     const module = await init();
-    setTimeout(() => module.__wbindgen_free(0xffff_fff0, 64, 4));
+    // The export's name depends on whether the module has function names.
+    const [, free] = /wasm\.(\w+)\(deferred/.exec(await (await fetch(path)).text());
+    setTimeout(() => module[free](0xffff_fff0, 64, 4));
   });
 
 test("after a crash in any lens, the open cluster can be saved and restored", async (t) => {

@@ -7,11 +7,14 @@ use kubeloupe_core::versions::SUPPORTED_MINORS;
 use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 
-/// The controllers of a sample link that lists none. Do not extend this: a new controller would change its steps.
-const SAMPLE_CONTROLLERS: &str = "garbagecollector namespace kubelet nodelifecycle tainteviction \
-    replicaset deployment statefulset daemonset job replicationcontroller podgc pvc-protection \
-    persistentvolume-binder pv-protection ephemeral-volume endpoint endpointslice serviceaccount \
-    serviceaccount-token root-ca-cert-publisher crd-registration apiservice-availability";
+/// The controllers of a sample link, in the order in which they were added. A link gives the number of groups that it
+/// runs, 1 by default, or else a list of names. Add a group for new controllers: changing one would change steps.
+const SAMPLE_CONTROLLERS: [&str; 2] = [
+    "garbagecollector namespace kubelet nodelifecycle tainteviction replicaset deployment statefulset daemonset job \
+     replicationcontroller podgc pvc-protection persistentvolume-binder pv-protection ephemeral-volume endpoint \
+     endpointslice serviceaccount serviceaccount-token root-ca-cert-publisher crd-registration apiservice-availability",
+    "attachdetach ttl-after-finished cronjob",
+];
 
 /// The state of the app. The format is a superset of `#v1/` and `#v2/`, which have only `cluster`.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -166,21 +169,33 @@ fn write_sample(
     let actions = scenario["actions"].as_array().into_iter().flatten();
     let targets = actions
         .map(|action| ["apiVersion", "kind", "namespace", "name"].map(|field| &action["delete"][field]));
+    let names = scenario.get("controllers");
+    let groups = (1..=SAMPLE_CONTROLLERS.len()).find(|&count| sample_controllers(count).as_ref() == names);
     json!({
         "sample": scenario["sample"],
         "delete": targets.collect::<Vec<_>>(),
-        "controllers": scenario.get("controllers").filter(|names| **names != SAMPLE_CONTROLLERS.split(' ').collect::<Value>()),
+        "controllers": groups.map(Value::from).or(names.cloned()).filter(|value| *value != 1),
         "place": saved_position.to_json(),
     })
 }
 
+fn sample_controllers(groups: usize) -> Option<Value> {
+    let groups = SAMPLE_CONTROLLERS.get(..groups)?.iter();
+    Some(groups.flat_map(|names| names.split(' ')).collect())
+}
+
 fn read_sample(content: &Value, minor: u32) -> Option<Value> {
     let delete = |target: &Value| json!({ "delete": { "apiVersion": target[0], "kind": target[1], "namespace": target[2], "name": target[3] } });
+    let controllers = match content.get("controllers") {
+        None => sample_controllers(1)?,
+        Some(Value::Number(groups)) => sample_controllers(groups.as_u64()?.try_into().ok()?)?,
+        Some(names) => names.clone(),
+    };
     let scenario = json!({
         "sample": Sample::of_slug(content["sample"].as_str()?)?.slug,
         "kubernetes": format!("1.{minor}"),
         "snapshot": true,
-        "controllers": content.get("controllers").cloned().unwrap_or_else(|| SAMPLE_CONTROLLERS.split(' ').collect()),
+        "controllers": controllers,
         "actions": content["delete"].as_array()?.iter().map(delete).collect::<Value>(),
     });
     snapshot_controllers(&scenario).map(|_| scenario)
