@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { launch } from "../e2e/helpers/browser.mjs";
 import { importNotes, isOpen, previewDeletion } from "../e2e/helpers/drawers.mjs";
 import { eventuallyEqual } from "../e2e/helpers/eventually.mjs";
-import { version } from "../e2e/helpers/shell.mjs";
+import { chooseSource, version } from "../e2e/helpers/shell.mjs";
 import { assertReadOnly } from "./audit.ts";
 import type { User } from "./control-plane.ts";
 import type { Checks, LiveFixture } from "./live.ts";
@@ -34,6 +34,7 @@ export function appChecks({ plane, kubernetes, fromDump }: LiveFixture, app: str
       const page = await browser.newPage({ locale: "en-US", viewport: { width: 1440, height: 900 } });
       page.setDefaultTimeout(TIMEOUT_MS);
       await page.goto(`http://${host}/loupe/#/deletion`);
+      await chooseSource(page, "Read a live cluster");
       await page.getByRole("button", { name: "Read this cluster" }).click();
       await isOpen(page, host);
       await inspect(page);

@@ -31,6 +31,8 @@ fn json_at(json: &str, path: &str) -> JsValue {
 
 #[wasm_bindgen_test]
 fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
+    // The test runner does not call the module's `start` function.
+    kubeloupe_formats::catalogue::chinese::link();
     let mut question = question();
     question.now("2026-01-02T01:00:00Z").unwrap();
     let mut dump = DumpHandle::new(sources("claim.json", CLAIM), &question).unwrap();
@@ -43,8 +45,6 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     assert_eq!(json_at(&json, "causes.0.id"), "claim-in-use");
     assert_eq!(json_at(&json, "findings.0.deletedFor"), "3600s");
     assert_same(diagnosis.value("en"), &json);
-    // The test runner does not call the module's `start` function.
-    kubeloupe_formats::catalogue::chinese::link();
     assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
 }
 
