@@ -67,7 +67,7 @@ lesson:
           kubectl: kubectl label pod web-a app=web --overwrite
     - at: request Pod shop/web-a
       ask:
-        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, whoever created it. How many Pods will it then delete?
+        en: A ReplicaSet *adopts* every Pod that matches its selector and has no controller, regardless of who created it. How many Pods will it then delete?
         zh: 只要 Pod 与选择算符匹配、又没有控制器，ReplicaSet 就会*收养*它，无论它是谁创建的。之后 ReplicaSet 会删除几个 Pod？
       count: terminating Pod *
       choices:

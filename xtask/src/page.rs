@@ -20,8 +20,6 @@ pub(crate) struct Asset {
 
 #[derive(Debug, PartialEq, Clone, Copy)]
 pub(crate) enum AssetKind {
-    /// A file that the page loads on demand.
-    Copied,
     Css,
     Icon,
     Rust,
@@ -72,7 +70,6 @@ fn assets(html: &str) -> Outcome<Vec<Asset>> {
             (AssetKind::Script, attribute(tag, "src"), end)
         } else {
             let kind = match attribute(tag, "rel") {
-                Some("copy-file") => AssetKind::Copied,
                 Some("css") => AssetKind::Css,
                 Some("icon") => AssetKind::Icon,
                 Some("rust") => AssetKind::Rust,

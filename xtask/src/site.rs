@@ -88,7 +88,6 @@ pub(crate) fn assemble(
         let bytes = read(&workspace.path(&asset.file))?;
         Ok(match asset.kind {
             AssetKind::Rust => String::new(),
-            AssetKind::Copied => site.add(file, &bytes).map(|()| String::new())?,
             AssetKind::Css => style.take().map_or_else(String::new, |name| {
                 format!("<link rel=\"stylesheet\" href=\"./{name}\">")
             }),

@@ -29,10 +29,6 @@ export async function fetchAsset(name: string, options?: RequestInit): Promise<R
   return response;
 }
 
-export async function loadAsset(name: string): Promise<Uint8Array> {
-  return new Uint8Array(await (await fetchAsset(name)).arrayBuffer());
-}
-
 /** Imports a JavaScript module. */
 export async function importAsset<Exports>(name: string): Promise<Exports> {
   const element = packed(name) as { exports?: Exports } | null;
