@@ -67,12 +67,60 @@ var player_completions = (lang, variables) => lang.startsWith("zh") ? "补全建
 var player_run = (lang, variables) => lang.startsWith("zh") ? "运行" : "Run";
 var player_lesson = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 课" : "Lesson " + String(variables.number);
 var player_next_lesson = (lang, variables) => lang.startsWith("zh") ? "下一课" : "Next lesson";
+var player_puzzle = (lang, variables) => lang.startsWith("zh") ? "谜题 " + String(variables.number) : "Puzzle " + String(variables.number);
+var player_next_puzzle = (lang, variables) => lang.startsWith("zh") ? "下一个谜题" : "Next puzzle";
 var player_completed = (lang, variables) => lang.startsWith("zh") ? "已完成" : "Completed";
 var player_progress = (lang, variables) => lang.startsWith("zh") ? "共 " + String(variables.total) + " 节，已完成 " + String(variables.done) + " 节" : String(variables.done) + " of " + String(variables.total) + " completed";
 var player_export = (lang, variables) => lang.startsWith("zh") ? "导出进度" : "Export progress";
 var player_import = (lang, variables) => lang.startsWith("zh") ? "导入进度" : "Import progress";
 var player_imported = (lang, variables) => lang.startsWith("zh") ? "文件中共有 " + String(variables.total) + " 节课，已导入其中 " + String(variables.count) + " 节的进度。" : "Progress was imported for " + String(variables.count) + " of the " + String(variables.total) + " lessons in the file.";
 var player_import_invalid = (lang, variables) => lang.startsWith("zh") ? String(variables.name) + " 不是进度文件。请选择通过“导出进度”保存的文件。" : String(variables.name) + " is not a progress file. Choose a file that was saved with “Export progress”.";
+var puzzle_phases = (lang, variables) => lang.startsWith("zh") ? "谜题的两个部分" : "Parts of the puzzle";
+var puzzle_break = (lang, variables) => lang.startsWith("zh") ? "1 制造故障" : "1 Break it";
+var puzzle_fix = (lang, variables) => lang.startsWith("zh") ? "2 修复程序" : "2 Fix it";
+var puzzle_reset = (lang, variables) => lang.startsWith("zh") ? "重置程序" : "Reset the program";
+var puzzle_close = (lang, variables) => lang.startsWith("zh") ? "关闭" : "Close";
+var puzzle_go = (lang, variables) => lang.startsWith("zh") ? "查看 Go 代码" : "Show as Go";
+var puzzle_go_title = (lang, variables) => lang.startsWith("zh") ? "使用 controller-runtime 的 Go 代码" : "The program in Go, with controller-runtime";
+var puzzle_go_note = (lang, variables) => lang.startsWith("zh") ? "谜题讲解的是一种模式，并不会测试你自己的代码。" : "A puzzle teaches a pattern. It does not test your own code.";
+var puzzle_moves = (lang, variables) => lang.startsWith("zh") ? "已走 " + String(variables.count) + " 步" : "Moves so far: " + String(variables.count);
+var puzzle_shortest = (lang, variables) => lang.startsWith("zh") ? "最少 " + String(variables.count) + " 步" : "Shortest: " + String(variables.count);
+var puzzle_no_line = (lang, variables) => lang.startsWith("zh") ? "没有可运行的行" : "No line to run";
+var puzzle_no_event = (lang, variables) => lang.startsWith("zh") ? "没有待送达的 watch 事件" : "No watch event to deliver";
+var puzzle_broken = (lang, variables) => lang.startsWith("zh") ? "你成功制造了故障。" : "You broke it.";
+var puzzle_other = (lang, variables) => lang.startsWith("zh") ? "这个故障不是本题的目标。" : "This failure is not the goal.";
+var puzzle_ended = (lang, variables) => lang.startsWith("zh") ? "运行结束，没有出现故障。" : "The run ended without a failure.";
+var puzzle_move_limit = (lang, variables) => lang.startsWith("zh") ? "一次运行最多 " + String(variables.moves) + " 步。" : "A run can have at most " + String(variables.moves) + " moves.";
+var puzzle_restart = (lang, variables) => lang.startsWith("zh") ? "重新开始" : "Start again";
+var puzzle_to_fix = (lang, variables) => lang.startsWith("zh") ? "去修复" : "Now fix it";
+var puzzle_hint_move = (lang, variables) => lang.startsWith("zh") ? "请选择“" + String(variables.move) + "”。算上这一步，距离目标还有 " + String(variables.count) + " 步。" : "Choose “" + String(variables.move) + "”. Moves to the goal, including this one: " + String(variables.count) + ".";
+var puzzle_hint_undo = (lang, variables) => lang.startsWith("zh") ? "从这里已无法达成目标。请撤销上一步。" : "The goal cannot be reached from here. Undo your last move.";
+var puzzle_hint_none = (lang, variables) => lang.startsWith("zh") ? "对于这个程序，任何顺序都无法达成目标。" : "No order of moves reaches the goal with this program.";
+var puzzle_hint_done = (lang, variables) => lang.startsWith("zh") ? "你已达成目标。现在请修复程序。" : "You have reached the goal. Now fix the program.";
+var puzzle_fix_goal = (lang, variables) => lang.startsWith("zh") ? "目标：任何顺序都不会导致故障。" : "Goal: no order of moves causes a failure.";
+var puzzle_fix_how = (lang, variables) => lang.startsWith("zh") ? "拖动一行即可移动它，也可以选中后使用按钮。选择带下划线的词可以修改它。" : "Drag a line to move it, or select it and use the buttons. Select an underlined word to change it.";
+var puzzle_fix_start = (lang, variables) => lang.startsWith("zh") ? "请修改程序，然后选择“检查”来尝试所有顺序。" : "Edit the program, then select Check to try every order of moves.";
+var puzzle_line = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 行：" + String(variables.text) : "Line " + String(variables.number) + ": " + String(variables.text);
+var puzzle_line_nested = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 行，位于代码块中：" + String(variables.text) : "Line " + String(variables.number) + ", in a block: " + String(variables.text);
+var puzzle_argument = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 行的参数" : "Argument in line " + String(variables.number);
+var puzzle_move_up = (lang, variables) => lang.startsWith("zh") ? "上移此行" : "Move the line up";
+var puzzle_move_down = (lang, variables) => lang.startsWith("zh") ? "下移此行" : "Move the line down";
+var puzzle_remove = (lang, variables) => lang.startsWith("zh") ? "删除此行" : "Remove the line";
+var puzzle_add = (lang, variables) => lang.startsWith("zh") ? "添加一行" : "Add a line";
+var puzzle_add_after = (lang, variables) => lang.startsWith("zh") ? "在第 " + String(variables.number) + " 行之后添加一行" : "Add a line after line " + String(variables.number);
+var puzzle_too_long = (lang, variables) => lang.startsWith("zh") ? "程序最多 " + String(variables.lines) + " 行。请先删除一行再添加。" : "A program can have at most " + String(variables.lines) + " lines. Remove a line before you add another.";
+var puzzle_hint_check = (lang, variables) => lang.startsWith("zh") ? "选择“检查”可以查看导致故障的最短顺序。" : "Select Check to see the shortest order that fails.";
+var puzzle_checking = (lang, variables) => lang.startsWith("zh") ? "正在尝试所有顺序…" : "Trying every order of moves…";
+var puzzle_states = (lang, variables) => lang.startsWith("zh") ? "已检查 " + String(variables.count) + " 个状态" : "States so far: " + String(variables.count);
+var puzzle_cancel = (lang, variables) => lang.startsWith("zh") ? "取消" : "Cancel";
+var puzzle_cancelled = (lang, variables) => lang.startsWith("zh") ? "检查已取消。" : "The check was cancelled.";
+var puzzle_fails = (lang, variables) => lang.startsWith("zh") ? "这个程序仍会出现故障。" : "This program can still fail.";
+var puzzle_replay = (lang, variables) => lang.startsWith("zh") ? "这是导致故障的最短顺序。" : "This is the shortest order of moves that fails.";
+var puzzle_replay_position = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 步，共 " + String(variables.count) + " 步。" : "Move " + String(variables.number) + " of " + String(variables.count) + ".";
+var puzzle_holds = (lang, variables) => lang.startsWith("zh") ? "修复成功。" : "Your fix holds.";
+var puzzle_holds_next = (lang, variables) => lang.startsWith("zh") ? "谜题已解开。你可以继续修改，尝试另一种修复方法。" : "The puzzle is solved. You can keep editing to try another fix.";
+var puzzle_bounds = (lang, variables) => lang.startsWith("zh") ? "检查所作的假设" : "What the check assumes";
+var puzzle_rule = (lang, variables) => lang.startsWith("zh") ? "请记住这条规则" : "The rule to remember";
 var site_learn = (lang, variables) => lang.startsWith("zh") ? "学习" : "Learn";
 var site_workbench = (lang, variables) => lang.startsWith("zh") ? "工作台" : "Workbench";
 var site_more_options = (lang, variables) => lang.startsWith("zh") ? "更多选项" : "More options";
@@ -95,21 +143,24 @@ var site_home_draw_about = (lang, variables) => lang.startsWith("zh") ? "连接�
 var site_list_title = (lang, variables) => lang.startsWith("zh") ? "学习控制器的工作原理" : "Learn how the controllers work";
 var site_list_about = (lang, variables) => lang.startsWith("zh") ? "每节课约五分钟：先动手，再预测，最后在模拟集群中完成挑战。" : "Each lesson takes about five minutes: act, predict, then solve a challenge in a simulated cluster.";
 var site_list_progress = (lang, variables) => lang.startsWith("zh") ? "共 " + String(variables.total) + " 节，已完成 " + String(variables.done) + " 节。进度只保存在本设备上。" : String(variables.done) + " of " + String(variables.total) + " completed. Progress stays on this device.";
-var site_list_own = (lang, variables) => lang.startsWith("zh") ? "要播放自己编写的课程，请把文件拖放到本页面。" : "To play your own lesson or course, drop its files on this page.";
+var site_puzzles_jump = (lang, variables) => lang.startsWith("zh") ? "前往谜题" : "Go to the puzzles";
+var site_puzzles_title = (lang, variables) => lang.startsWith("zh") ? "谜题：先让控制器出错，再修复它" : "Puzzles: break a controller, then fix it";
+var site_puzzles_about = (lang, variables) => lang.startsWith("zh") ? "每个谜题都是一段有缺陷的简短调谐程序。先选出让它出错的事件顺序，再修改它，直到任何顺序都不会出错。" : "Each puzzle is a short reconciler with a bug. Choose the order of events that makes it fail, then change it until no order does.";
+var site_puzzles_progress = (lang, variables) => lang.startsWith("zh") ? "共 " + String(variables.total) + " 个，已完成 " + String(variables.done) + " 个。" : String(variables.done) + " of " + String(variables.total) + " completed.";
+var site_list_own = (lang, variables) => lang.startsWith("zh") ? "要打开自己编写的课程或谜题，请把文件拖放到本页面。" : "To play your own lesson, puzzle or course, drop its files on this page.";
 var site_list_open = (lang, variables) => lang.startsWith("zh") ? "打开课程文件" : "Open lesson files";
 var site_completed = (lang, variables) => lang.startsWith("zh") ? "已完成" : "Completed";
 var site_continue = (lang, variables) => lang.startsWith("zh") ? "继续" : "Continue";
 var site_start = (lang, variables) => lang.startsWith("zh") ? "开始" : "Start";
 var site_course_title = (lang, variables) => lang.startsWith("zh") ? "你的课程" : "Your course";
 var site_course_about = (lang, variables) => lang.startsWith("zh") ? "浏览器会保存进度，但不会保存文件。刷新页面后，请重新打开这些文件。" : "The browser keeps your progress, but not the files. After a reload, open them again.";
-var site_lesson_number = (lang, variables) => lang.startsWith("zh") ? "第 " + String(variables.number) + " 课" : "Lesson " + String(variables.number);
-var site_next_lesson = (lang, variables) => lang.startsWith("zh") ? "下一课" : "Next lesson";
 var site_all_lessons = (lang, variables) => lang.startsWith("zh") ? "全部课程" : "All lessons";
+var site_all_puzzles = (lang, variables) => lang.startsWith("zh") ? "全部谜题" : "All puzzles";
 var site_copy_link = (lang, variables) => lang.startsWith("zh") ? "复制链接" : "Copy link";
 var site_copied = (lang, variables) => lang.startsWith("zh") ? "已复制。" : "Copied.";
 var site_copy_failed = (lang, variables) => lang.startsWith("zh") ? "浏览器阻止了对剪贴板的访问。" : "The browser blocked access to the clipboard.";
 var site_link_about = (lang, variables) => lang.startsWith("zh") ? "链接包含整个文件，其中包括答案和所有 Secret 数据。" : "The link contains the whole file, including its solutions and any Secret data.";
-var site_no_link = (lang, variables) => lang.startsWith("zh") ? "链接容纳不下这节课。请直接发送文件。" : "This lesson does not fit into a link. Send its files instead.";
+var site_no_link = (lang, variables) => lang.startsWith("zh") ? "链接容纳不下这个文件。请直接发送文件。" : "This file does not fit into a link. Send the file instead.";
 var site_drop_here = (lang, variables) => lang.startsWith("zh") ? "松开以打开文件" : "Drop files to open them";
 var site_pasted_name = (lang, variables) => lang.startsWith("zh") ? "粘贴的内容" : "pasted";
 var site_cancel = (lang, variables) => lang.startsWith("zh") ? "取消" : "Cancel";
@@ -119,6 +170,7 @@ var site_warnings = (lang, variables) => lang.startsWith("zh") ? "警告" : "War
 var site_load_failed = (lang, variables) => lang.startsWith("zh") ? "无法加载模拟器。" : "The simulator could not be loaded.";
 var site_unknown_route = (lang, variables) => lang.startsWith("zh") ? "找不到页面：" + String(variables.route) : "Page not found: " + String(variables.route);
 var site_link_broken = (lang, variables) => lang.startsWith("zh") ? "此链接不完整或已损坏。请向发送者索取完整链接。" : "This link is incomplete or damaged. Ask the sender for the full link.";
+var site_state_broken = (lang, variables) => lang.startsWith("zh") ? "此链接中的程序和操作已损坏或与本谜题不符，因此谜题从头开始。请向发送者索取完整链接。" : "The program and moves in this link are damaged or do not fit this puzzle, so it starts from the beginning. Ask the sender for the full link.";
 var site_file_not_stored = (lang, variables) => lang.startsWith("zh") ? "浏览器不会保存课程文件。请重新打开文件以继续，或使用课程链接。" : "Lesson files are not stored in the browser. Open them again to continue, or use the lesson's link.";
 var site_file_missing = (lang, variables) => lang.startsWith("zh") ? "打开的文件中没有 " + String(variables.name) + "。请同时打开所有文件，或拖放它们所在的文件夹。" : String(variables.name) + " is not among the opened files. Open all the files together, or drop their folder.";
 var site_files_unused = (lang, variables) => lang.startsWith("zh") ? "以下文件不属于任何课程，已跳过：" + String(variables.names) : "These files are not part of any lesson, and were skipped: " + String(variables.names);
@@ -590,29 +642,29 @@ var Challenge = class {
     for (const input of this.#pending.splice(0)) this.send(input);
   }
   #call(action) {
-    let turn;
+    let turn2;
     try {
-      turn = JSON.parse(action(this.#handle));
+      turn2 = JSON.parse(action(this.#handle));
     } catch (error) {
       this.#fail(error);
       return;
     }
-    const hasChanged = turn.clip.beats.length > 0;
-    if (turn.output) this.prompt?.print(turn.output, hasChanged);
-    this.#enable(turn.canUndo);
+    const hasChanged = turn2.clip.beats.length > 0;
+    if (turn2.output) this.prompt?.print(turn2.output, hasChanged);
+    this.#enable(turn2.canUndo);
     if (!hasChanged) {
-      if (turn.message && !turn.output) this.#showVerdict(turn);
+      if (turn2.message && !turn2.output) this.#showVerdict(turn2);
       return;
     }
     const { wording } = this.#options;
-    const moves = turn.moves.map((move) => ({
-      ...move,
-      label: wording.translate(move.label),
-      ...move.group && { group: wording.translate(move.group) },
-      run: () => this.send({ play: move.id })
+    const moves = turn2.moves.map((move2) => ({
+      ...move2,
+      label: wording.translate(move2.label),
+      ...move2.group && { group: wording.translate(move2.group) },
+      run: () => this.send({ play: move2.id })
     }));
     this.#status.replaceChildren();
-    this.#options.onTurn(turn, moves, () => this.#showVerdict(turn));
+    this.#options.onTurn(turn2, moves, () => this.#showVerdict(turn2));
   }
   #showVerdict({ solved, message, moves, canUndo }) {
     const { wording, file, onVerdict } = this.#options;
@@ -944,6 +996,8 @@ var DEFAULTS = {
   run: player_run,
   lesson: player_lesson,
   nextLesson: player_next_lesson,
+  puzzle: player_puzzle,
+  nextPuzzle: player_next_puzzle,
   completed: player_completed,
   progress: player_progress,
   export: player_export,
@@ -1400,7 +1454,7 @@ function drawGroup(parent, group2) {
 var THRESHOLD = 8;
 function listenForConnections(picture, connect) {
   const line = createSvg("path", { class: "connection" });
-  let drag;
+  let drag2;
   const handleAt = ({ clientX, clientY }) => picture.getRootNode().elementFromPoint(clientX, clientY)?.closest("[data-handle]") ?? void 0;
   const coordinates = ({ clientX, clientY }) => {
     const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(
@@ -1409,29 +1463,29 @@ function listenForConnections(picture, connect) {
     return `${x} ${y}`;
   };
   const end = () => {
-    drag?.target?.classList.remove("drop-target");
+    drag2?.target?.classList.remove("drop-target");
     line.remove();
-    drag = void 0;
+    drag2 = void 0;
   };
   picture.addEventListener("pointerdown", (start) => {
     const source = handleAt(start);
     const canStart = start.button === 0 && (start.pointerType !== "touch" || source?.hasAttribute("aria-pressed"));
-    drag = source && canStart ? { source, start } : void 0;
+    drag2 = source && canStart ? { source, start } : void 0;
   });
-  picture.addEventListener("touchmove", (event) => drag && event.preventDefault(), { passive: false });
+  picture.addEventListener("touchmove", (event) => drag2 && event.preventDefault(), { passive: false });
   picture.addEventListener("pointermove", (event) => {
-    if (!drag || event.buttons === 0) return end();
-    if (Math.hypot(event.clientX - drag.start.clientX, event.clientY - drag.start.clientY) < THRESHOLD) return;
+    if (!drag2 || event.buttons === 0) return end();
+    if (Math.hypot(event.clientX - drag2.start.clientX, event.clientY - drag2.start.clientY) < THRESHOLD) return;
     picture.setPointerCapture(event.pointerId);
-    update(line, { d: `M${coordinates(drag.start)}L${coordinates(event)}` });
+    update(line, { d: `M${coordinates(drag2.start)}L${coordinates(event)}` });
     picture.append(line);
-    drag.target?.classList.remove("drop-target");
-    drag.target = handleAt(event);
-    if (drag.target === drag.source) drag.target = void 0;
-    drag.target?.classList.add("drop-target");
+    drag2.target?.classList.remove("drop-target");
+    drag2.target = handleAt(event);
+    if (drag2.target === drag2.source) drag2.target = void 0;
+    drag2.target?.classList.add("drop-target");
   });
   picture.addEventListener("pointerup", () => {
-    const [from, to] = [drag?.source, drag?.target].map((element) => element?.getAttribute("data-control"));
+    const [from, to] = [drag2?.source, drag2?.target].map((element) => element?.getAttribute("data-control"));
     end();
     if (from && to) connect(from, to);
   });
@@ -1572,9 +1626,9 @@ var Stage = class extends Picture {
     for (const type of ["focusin", "focusout"]) this.element.addEventListener(type, () => this.#drawRings());
   }
   /** Plays a clip that is given as JSON. `position` and `seconds` are those of its end. */
-  load(json, position, seconds) {
+  load(json2, position, seconds) {
     let reported = -PROGRESS_MS;
-    this.play(JSON.parse(json), this.#end, (progress) => {
+    this.play(JSON.parse(json2), this.#end, (progress) => {
       if (progress && performance.now() - reported < PROGRESS_MS) return;
       reported = performance.now();
       this.#emit({ type: "progress", progress: progress ?? null });
@@ -1704,10 +1758,10 @@ var Pictures = class {
     this.element.append(this.#content);
   }
   show(showing, wording) {
-    const { clips, labels = [], sideBySide, current } = showing;
+    const { clips, labels: labels2 = [], sideBySide, current } = showing;
     this.#showing = showing;
     this.#tab = Math.min(current ?? 0, clips.length - 1);
-    const tabs = clips.length > 1 && !sideBySide ? labels : [];
+    const tabs = clips.length > 1 && !sideBySide ? labels2 : [];
     this.#tabs.replaceChildren(...tabs.map((label, tab) => button2("", richText(label), () => this.#showTab(tab))));
     setAttributes(this.#tabs, wording.label("variants"));
     setAttributes(this.element, { "aria-label": wording.text("picture") });
@@ -1751,7 +1805,7 @@ var Pictures = class {
     this.#play(stills, (progress) => progress || onProgress?.());
   }
   #play(clips, onProgress) {
-    const { labels, sideBySide, current, controls = [] } = this.#showing;
+    const { labels: labels2, sideBySide, current, controls = [] } = this.#showing;
     const shown = sideBySide ? [...clips.keys()] : [this.#tab];
     for (const { element, stage } of this.#columns.splice(shown.length)) {
       stage.close();
@@ -1765,7 +1819,7 @@ var Pictures = class {
     let moving = shown.length;
     this.#columns.forEach(({ element, label, stage }, column) => {
       const variant = shown[column] ?? 0;
-      const name = shown.length > 1 ? labels?.[variant] : void 0;
+      const name = shown.length > 1 ? labels2?.[variant] : void 0;
       label.replaceChildren(name ? richText(name) : "");
       setAttributes(element, name ? { role: "group", "aria-label": plain(name) } : { role: "none" });
       if (!name) element.removeAttribute("aria-label");
@@ -1779,8 +1833,8 @@ var Pictures = class {
   }
   #addColumn() {
     const [label, host] = [create("p", { class: "variant-label" }), create("div", { class: "variant-picture" })];
-    const stage = new Stage(host, (json) => {
-      const { type, control } = JSON.parse(json);
+    const stage = new Stage(host, (json2) => {
+      const { type, control } = JSON.parse(json2);
       if (type === "activate") this.#onActivate(control);
     });
     stage.element.setAttribute("tabindex", "-1");
@@ -2214,7 +2268,7 @@ var LessonPlayer = class {
       engine,
       wording: this.#wording,
       inputs: this.#inputs,
-      onTurn: (...turn) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn)),
+      onTurn: (...turn2) => this.#route.isChallenge && this.#keepingFocus(() => this.#scenes.drawTurn(...turn2)),
       onVerdict: () => {
         this.#showNavigation();
         if (layout2 !== "page" && !this.#challenge?.solved) return;
@@ -2353,6 +2407,30 @@ var flag = oneOf(void 0, true, false);
 var stringMap = matching(
   (value) => isObject(value) && Object.values(value).every((text2) => typeof text2 === "string")
 );
+
+// src/lesson/course-file.ts
+var fields = {
+  kubeloupeCourse: oneOf(1),
+  title: optional(string),
+  strings: optional(stringMap),
+  lessons: list(string, 1, 100)
+};
+var isPuzzleName = (name) => /^puzzles\/[\w-]+$/.test(name);
+function isCourseFile(text2) {
+  return /^\s*\{/.test(text2) && /"kubeloupeCourse"\s*:/.test(text2);
+}
+function parseCourseFile(name, text2, lang) {
+  let file;
+  try {
+    file = JSON.parse(text2);
+  } catch (error) {
+    throw new Error(`${name}: ${error.message}`);
+  }
+  const field = object(fields)(file)?.slice(1) ?? Object.keys(file).find((key2) => !Object.hasOwn(fields, key2));
+  if (field !== void 0)
+    throw new Error(element_course_invalid(lang, { name, field: field || "kubeloupeCourse" }));
+  return file;
+}
 
 // src/lesson/frame-file.ts
 var VERSION = 1;
@@ -2599,15 +2677,24 @@ async function reportProgress(response) {
 // src/site/routes.ts
 var HOME = "#/";
 var LEARN = "#/learn";
+var PUZZLES = `${LEARN}/puzzles`;
 var LESSON_FILE = `${LEARN}/file`;
 var COURSE = `${LEARN}/course`;
 var currentRoute = () => location.hash.replace(/\/+$/, "");
+function splitState(link) {
+  const [, route2 = link, state] = /^(#\/learn\/(?:puzzles|file)\/[^/]+)\/(.+)$/.exec(link) ?? [];
+  return [route2, state];
+}
 var isHome = (route2) => route2 === "" || route2 === "#";
 var isSiteRoute = (route2) => isHome(route2) || `${route2}/`.startsWith(`${LEARN}/`);
 
 // src/site/library.ts
 var CACHED_ENGINE_MS = 2e3;
 var files = /* @__PURE__ */ new Map();
+var isPuzzle = (entry) => "source" in entry;
+function sectionOf({ route: route2, lessons }, hasPuzzles) {
+  return route2 === LEARN ? lessons.filter((entry) => isPuzzle(entry) === hasPuzzles) : lessons;
+}
 async function builtInCourse(onProgress) {
   const list3 = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
   const lessons = list3.map(
@@ -2616,7 +2703,7 @@ async function builtInCourse(onProgress) {
       route: `${LEARN}/${id}`,
       title: (lang) => title[lang],
       question: (lang) => question[lang],
-      load: (lang, layout2, onProgress2) => loadBuiltIn(id, lang, layout2, onProgress2)
+      ...isPuzzleName(id) ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) } : { load: (lang, layout2, onProgress2) => loadBuiltIn(id, lang, layout2, onProgress2) }
     })
   );
   return { route: LEARN, title: site_list_title, lessons, warnings: [] };
@@ -3435,10 +3522,12 @@ var player_default = '/* How the app adapts the player. */\n.site-lesson,\n.site
 // src/site/player-host.ts
 var PLAYER_SHEET = new CSSStyleSheet();
 PLAYER_SHEET.replaceSync(styles_default + player_default);
-function playerHost(className) {
+function playerHost(className, styles = "") {
   const [host, content] = [create("div", { class: "player-host" }), create("div", { class: className })];
   const shadow = host.attachShadow({ mode: "open" });
-  shadow.adoptedStyleSheets = [PLAYER_SHEET];
+  const sheet2 = new CSSStyleSheet();
+  sheet2.replaceSync(styles);
+  shadow.adoptedStyleSheets = [PLAYER_SHEET, sheet2];
   shadow.append(content);
   return { host, content };
 }
@@ -3505,14 +3594,14 @@ var progressFile = object({
 var unsaved = /* @__PURE__ */ new Map();
 function loadProgress(id) {
   try {
-    const { page, completed } = JSON.parse(unsaved.get(id) ?? localStorage.getItem(key(id)) ?? "{}");
-    return { page: Number.isInteger(page) && page > 0 ? page : 0, completed: completed === true };
+    const { page, completed, puzzle } = JSON.parse(unsaved.get(id) ?? localStorage.getItem(key(id)) ?? "{}");
+    return { page: Number.isInteger(page) && page > 0 ? page : 0, completed: completed === true, puzzle };
   } catch {
     return { page: 0, completed: false };
   }
 }
-function saveProgress(id, { page, completed }) {
-  const record = JSON.stringify({ page, completed: completed || loadProgress(id).completed });
+function saveProgress(id, { page, completed, puzzle }) {
+  const record = JSON.stringify({ page, completed: completed || loadProgress(id).completed, puzzle });
   try {
     localStorage.setItem(key(id), record);
     unsaved.delete(id);
@@ -3534,8 +3623,8 @@ function progressButtons({ lessons, lang, strings, onImport }) {
   const input = create("input", { type: "file", accept: ".json,application/json", hidden: "" });
   const download2 = () => {
     const records = lessons.map(({ id, file, title }) => ({ id, file, title, ...loadProgress(id) }));
-    const json = JSON.stringify({ kubeloupeProgress: 1, lessons: records }, void 0, 2);
-    const href = URL.createObjectURL(new Blob([json], { type: "application/json" }));
+    const json2 = JSON.stringify({ kubeloupeProgress: 1, lessons: records }, void 0, 2);
+    const href = URL.createObjectURL(new Blob([json2], { type: "application/json" }));
     create("a", { href, download: FILE_NAME }).click();
     setTimeout(() => URL.revokeObjectURL(href), 6e4);
   };
@@ -3549,8 +3638,10 @@ function progressButtons({ lessons, lang, strings, onImport }) {
       const lesson = findLesson(lessons, record);
       return lesson ? { ...record, id: lesson.id } : [];
     });
-    for (const { id, page, completed } of known)
-      saveProgress(id, { page: Math.max(page, loadProgress(id).page), completed });
+    for (const { id, page, completed, puzzle } of known) {
+      const own = loadProgress(id);
+      saveProgress(id, { page: Math.max(page, own.page), completed, puzzle: own.puzzle ?? puzzle });
+    }
     status.replaceChildren(wording.span("imported", { count: known.length, total: records.length }));
     onImport();
   });
@@ -3593,16 +3684,27 @@ var LessonList = class {
   async update() {
     const course = await withProgress(this.element, this.#options.load);
     const [lang, { ownCourse }] = [language(), this.#options];
-    const [summary, list3] = [create("p", { class: "lesson-progress" }), create("ol", {})];
-    const onImport = () => showProgress(course, summary, list3);
+    const [first, puzzles] = [create("div", { class: "lessons" }), create("div", { class: "puzzles" })];
+    const isBuiltIn = course.route === LEARN;
+    const onImport = () => {
+      first.replaceChildren(...section(course, sectionOf(course, false)));
+      if (isBuiltIn) puzzles.replaceChildren(...section(course, sectionOf(course, true)));
+    };
+    const heading = create("h2", { tabindex: "-1" }, site_puzzles_title(lang));
+    const jump = create("a", { href: PUZZLES }, site_puzzles_jump(lang));
+    jump.addEventListener("click", () => heading.scrollIntoView());
     const lessons = course.lessons.map(({ id, file, title }) => ({ id, file, title: title(lang) }));
     onImport();
     this.element.replaceChildren(
       create("h1", {}, course.title(lang)),
-      create("p", {}, (course.route === LEARN ? site_list_about : site_course_about)(lang)),
+      create(
+        "p",
+        {},
+        ...isBuiltIn ? [site_list_about(lang), " ", jump] : [site_course_about(lang)]
+      ),
       ...warningList(site_warnings(lang), course.warnings),
-      summary,
-      list3,
+      first,
+      ...isBuiltIn ? [heading, create("p", {}, site_puzzles_about(lang)), puzzles] : [],
       progressButtons({ lessons, lang, strings: course.strings, onImport }),
       create(
         "p",
@@ -3612,6 +3714,10 @@ var LessonList = class {
         ownCourse ? create("a", { href: ownCourse.route }, ownCourse.title(lang)) : ""
       )
     );
+    if (this.#options.startsAtPuzzles) heading.scrollIntoView();
+  }
+  focus() {
+    if (this.#options.startsAtPuzzles) this.element.querySelector("h2")?.focus({ preventScroll: true });
   }
   #filePicker() {
     const input = create("input", { type: "file", multiple: "", accept: ".yaml,.yml,.json" });
@@ -3622,18 +3728,21 @@ var LessonList = class {
     return create("label", { class: "file ghost" }, site_list_open(language()), input);
   }
 };
-function showProgress({ lessons, strings }, summary, list3) {
+function section({ strings }, lessons) {
   const lang = language();
   const wording = new Wording(lang, strings);
   const all = lessons.map((lesson) => ({ lesson, ...loadProgress(lesson.id) }));
   const [done, total] = [all.filter(({ completed }) => completed).length, all.length];
   const suggested = all.findIndex(({ completed }) => !completed);
-  summary.replaceChildren(
+  const describe = lessons.some(isPuzzle) ? site_puzzles_progress : site_list_progress;
+  const summary = create(
+    "p",
+    { class: "lesson-progress" },
     create("progress", { "aria-hidden": "true", max: String(total), value: String(done) }),
-    wording.replacement("progress", { done, total }) ?? site_list_progress(lang, { done, total })
+    wording.replacement("progress", { done, total }) ?? describe(lang, { done, total })
   );
-  const items = all.map(({ lesson, page, completed }, index2) => {
-    const unfinished = page > 0 ? site_continue(lang) : index2 === suggested ? site_start(lang) : "";
+  const items = all.map(({ lesson, page, completed, puzzle }, index2) => {
+    const unfinished = page > 0 || puzzle ? site_continue(lang) : index2 === suggested ? site_start(lang) : "";
     const marked = { lang: lesson.textLanguage?.(lang) ?? lang };
     const link = create(
       "a",
@@ -3645,14 +3754,42 @@ function showProgress({ lessons, strings }, summary, list3) {
     );
     return create("li", { class: completed ? "completed" : index2 === suggested ? "suggested" : "" }, link);
   });
-  list3.replaceChildren(...items);
+  return [summary, create("ol", {}, ...items)];
+}
+
+// src/site/header.ts
+function labels(entry, course) {
+  const [lang, entries2] = [language(), course ? sectionOf(course, isPuzzle(entry)) : []];
+  const number = entries2.findIndex(({ route: route2 }) => route2 === entry.route) + 1;
+  const [next, strings, list3] = [entries2[number], course?.strings, course?.route ?? LEARN];
+  const wording = new Wording(lang, strings);
+  const back = isPuzzle(entry) && list3 === LEARN ? { label: site_all_puzzles(lang), href: PUZZLES } : { label: site_all_lessons(lang), href: list3 };
+  return {
+    strings,
+    kicker: number > 0 ? wording.text(isPuzzle(entry) ? "puzzle" : "lesson", { number }) : "",
+    onward: next ? { label: wording.text(isPuzzle(next) ? "nextPuzzle" : "nextLesson"), href: next.route } : back
+  };
+}
+function shareControls(fragment, about, suffix = () => "") {
+  const lang = language();
+  if (fragment === null) return [create("small", {}, site_no_link(lang))];
+  const note = create("small", { role: "status" }, about);
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(location.href.replace(/#.*|$/, fragment + suffix()));
+      note.textContent = `${site_copied(lang)} ${about}`;
+    } catch {
+      report(site_copy_failed(lang));
+    }
+  };
+  return [button3({ class: "loupe-button" }, copy, site_copy_link(lang)), note];
 }
 
 // src/site/lesson-screen.ts
 var LessonScreen = class {
   name = "lesson";
   element = create("main", { class: "lesson-screen" });
-  lesson;
+  #lesson;
   #course;
   #workbench;
   #share = create("div", { class: "share" });
@@ -3661,19 +3798,22 @@ var LessonScreen = class {
   /** The language and layout of the latest update. */
   #version = "";
   constructor(lesson, course, workbench) {
-    this.lesson = lesson;
+    this.#lesson = lesson;
     this.#course = course;
     this.#workbench = workbench;
   }
+  get route() {
+    return this.#lesson.route;
+  }
   async update() {
-    const [lang, stage, { own }] = [language(), layout(), this.lesson];
+    const [lang, stage, { own }] = [language(), layout(), this.#lesson];
     const version = `${lang} ${stage}`;
     if (version === this.#version) return;
     this.#version = version;
-    const file = await withProgress(this.element, (onProgress) => this.lesson.load(lang, stage, onProgress));
+    const file = await withProgress(this.element, (onProgress) => this.#lesson.load(lang, stage, onProgress));
     if (version !== this.#version) return;
-    if (own) this.#share.replaceChildren(...shareControls(own.link));
-    if (this.#player !== void 0) return this.#player.setFile(file, lang, this.#labels());
+    if (own) this.#share.replaceChildren(...shareControls(own.link, site_link_about(lang)));
+    if (this.#player !== void 0) return this.#player.setFile(file, lang, labels(this.#lesson, this.#course));
     this.#player = this.#createPlayer(file);
     if (own) this.#player.header.append(this.#share);
     this.element.replaceChildren(...warningList(site_warnings(lang), own?.warnings ?? []), this.#place.host);
@@ -3693,76 +3833,1111 @@ var LessonScreen = class {
     this.#player?.close();
   }
   #createPlayer(file) {
-    const { id } = this.lesson;
+    const { id } = this.#lesson;
     return new LessonPlayer({
       file,
       layout: "page",
       lang: language(),
       start: { page: loadProgress(id).page },
-      ...this.#labels(),
+      ...labels(this.#lesson, this.#course),
       engine: (onProgress) => prepareFor([file.source.text], language(), onProgress),
       onTry: (request) => this.#openInWorkbench(request),
       emit: (type) => saveProgress(id, { page: this.#player?.position.page ?? 0, completed: type === "complete" })
     });
   }
-  #labels() {
-    const [lang, lessons] = [language(), this.#course?.lessons ?? []];
-    const index2 = lessons.findIndex(({ route: route2 }) => route2 === this.lesson.route);
-    const next = lessons[index2 + 1];
-    const [strings, number] = [this.#course?.strings, index2 + 1];
-    const wording = new Wording(lang, strings);
-    return {
-      strings,
-      kicker: index2 < 0 ? "" : wording.replacement("lesson", { number }) ?? site_lesson_number(lang, { number }),
-      onward: next ? { label: wording.replacement("nextLesson") ?? site_next_lesson(lang), href: next.route } : { label: site_all_lessons(lang), href: this.#course?.route ?? LEARN }
-    };
-  }
   #openInWorkbench(request) {
     const { source, lens } = request.file;
     this.#workbench.request((page) => {
       prepareFor([source.text], language()).then((module) => {
-        const file = { ...source, name: this.lesson.title(language()), text: scenarioOf(module, request) };
+        const file = { ...source, name: this.#lesson.title(language()), text: scenarioOf(module, request) };
         page.openScenario(JSON.stringify(file), lens);
       }).catch(report);
     });
   }
 };
-function shareControls(fragment) {
-  const lang = language();
-  if (fragment === null) return [create("small", {}, site_no_link(lang))];
-  const note = create("small", { role: "status" }, site_link_about(lang));
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(location.href.replace(/#.*|$/, fragment));
-      note.textContent = `${site_copied(lang)} ${site_link_about(lang)}`;
-    } catch {
-      report(site_copy_failed(lang));
+
+// src/puzzle/edits.ts
+var INDENT = "  ";
+var isNested = (line = "") => line.startsWith(INDENT);
+var isSame = (one, other) => one.join("\n") === other.join("\n");
+function move(draft, direction) {
+  const { program, selected } = draft;
+  const [line = "", neighbour] = [program[selected], program[selected + direction]];
+  if (opensBlock(line)) return moveBlock(draft, direction);
+  const put = (index2, nested) => insert(splice(program, selected, 1), index2, [indented(line, nested)]);
+  if (direction > 0 && isNested(line) && !isNested(neighbour)) return put(selected, false);
+  if (neighbour === void 0) return void 0;
+  if (direction < 0 && !isNested(line) && continuesBlock(neighbour)) return put(selected, true);
+  return put(selected + direction, direction < 0 ? isNested(neighbour) : continuesBlock(neighbour));
+}
+function placements(draft) {
+  const all = [draft];
+  for (let above = move(draft, -1); above; above = move(above, -1)) all.unshift(above);
+  for (let below = move(draft, 1); below; below = move(below, 1)) all.push(below);
+  return all;
+}
+function add({ program, selected }, text2) {
+  if (opensBlock(text2)) return insert(program, blockEnd(program, selected), [text2]);
+  return insert(program, Math.min(selected + 1, program.length), [indented(text2, continuesBlock(program[selected]))]);
+}
+function remove({ program, selected }) {
+  const end = opensBlock(program[selected]) ? blockEnd(program, selected) : selected + 1;
+  const kept = program.slice(selected + 1, end).map((line) => indented(line, false));
+  const rest = splice(program, selected, end - selected, kept);
+  return { program: rest, selected: Math.max(0, Math.min(selected, rest.length - 1)) };
+}
+function rewrite({ program, selected }, text2) {
+  return { program: splice(program, selected, 1, [indented(text2, isNested(program[selected]))]), selected };
+}
+function moveBlock({ program, selected }, direction) {
+  const block = program.slice(selected, blockEnd(program, selected));
+  const rest = splice(program, selected, block.length);
+  if (selected === (direction < 0 ? 0 : rest.length)) return void 0;
+  let index2 = selected + direction;
+  while (isNested(rest[index2])) index2 += direction;
+  return insert(rest, index2, block);
+}
+function blockEnd(program, index2) {
+  const end = program.findIndex((line, other) => other > index2 && !isNested(line));
+  return end < 0 ? program.length : end;
+}
+var opensBlock = (line = "") => line.endsWith(":");
+var continuesBlock = (line = "") => opensBlock(line) || isNested(line);
+var indented = (line, nested) => (nested ? INDENT : "") + line.trimStart();
+var insert = (program, index2, lines) => ({
+  program: splice(program, index2, 0, lines),
+  selected: index2
+});
+var splice = (program, start, count, lines = []) => [
+  ...program.slice(0, start),
+  ...lines,
+  ...program.slice(start + count)
+];
+
+// src/puzzle/attempt.ts
+var MAX_UNDOS = 200;
+var Attempt = class {
+  program;
+  selected = 0;
+  moves;
+  #history = [];
+  constructor(program, moves) {
+    this.program = program;
+    this.moves = moves;
+  }
+  get canUndoEdit() {
+    return this.#history.length > 0;
+  }
+  /** Clears the moves, because they may be impossible in another program. Returns whether the program changed. */
+  edit({ program, selected }) {
+    if (isSame(program, this.program)) return false;
+    this.#history.push({ program: this.program, selected: this.selected, moves: this.moves });
+    if (this.#history.length > MAX_UNDOS) this.#history.shift();
+    Object.assign(this, { program, selected, moves: [] });
+    return true;
+  }
+  /** Also restores the moves that the edit cleared. */
+  undoEdit() {
+    Object.assign(this, this.#history.pop());
+  }
+};
+
+// src/puzzle/break-phase.ts
+var SLOTS = { run: 0, deliver: 1, act: 2, collect: 2, crash: 3, fail: 3 };
+var BreakPhase = class {
+  #context;
+  #onFix;
+  #turn;
+  #shortest;
+  #hinting = new AbortController();
+  constructor(context, onFix) {
+    const { puzzle, attempt, view, signal } = context;
+    this.#context = context;
+    this.#onFix = onFix;
+    view.listing.show(puzzle.describe(attempt.program));
+    this.#show(false);
+    void puzzle.search({ program: attempt.program, forGoal: true, signal }).then((verdict) => {
+      this.#shortest = verdict;
+      if (verdict) this.#showScore();
+    });
+  }
+  async hint() {
+    const { lang, puzzle, attempt, view } = this.#context;
+    if (this.#turn.outcome === "broken") return view.dock.say(puzzle_hint_done(lang));
+    this.#hinting.abort();
+    this.#hinting = new AbortController();
+    const signal = AbortSignal.any([this.#context.signal, this.#hinting.signal]);
+    const { program, moves } = attempt;
+    const isOpen = this.#offers.length > 0;
+    const verdict = isOpen ? await puzzle.search({ program, moves, forGoal: true, signal }) : void 0;
+    if (isOpen && !verdict) return;
+    const [move2, label] = this.#offers.find(([offered]) => offered === verdict?.moves[0]) ?? [];
+    if (verdict?.result === "tooLarge") return view.dock.say(verdict.message);
+    if (label) view.dock.say(puzzle_hint_move(lang, { move: label, count: verdict?.moves.length ?? 0 }));
+    else if (moves.length === 0 || this.#shortest?.result === "holds")
+      return view.dock.say(puzzle_hint_none(lang));
+    else view.dock.say(puzzle_hint_undo(lang));
+    this.#offer(move2 ?? "undo");
+  }
+  get #offers() {
+    const { puzzle, attempt } = this.#context;
+    return attempt.moves.length < puzzle.level.maxMoves ? this.#turn.offers : [];
+  }
+  #play(moves) {
+    const { attempt, view, onChange } = this.#context;
+    const isForward = moves.length > attempt.moves.length;
+    this.#hinting.abort();
+    attempt.moves = moves;
+    this.#show(isForward);
+    if (isForward && moves.length === 1) view.reveal(view.scene.element);
+    onChange();
+  }
+  #show(animates) {
+    const { attempt, view } = this.#context;
+    const turn2 = view.scene.show(attempt.program, attempt.moves, animates);
+    this.#turn = turn2;
+    view.element.dataset.outcome = turn2.outcome;
+    view.goal.textContent = turn2.goal;
+    view.mark(attempt.program, turn2.next, turn2.next);
+    const result = this.#result();
+    view.dock.say(...result ? [create("b", {}, result), " "] : [], turn2.caption);
+    this.#showScore();
+    this.#offer();
+  }
+  #result() {
+    const { lang, puzzle } = this.#context;
+    return {
+      broken: puzzle_broken(lang),
+      other: puzzle_other(lang),
+      ended: puzzle_ended(lang),
+      open: this.#offers.length > 0 ? void 0 : puzzle_move_limit(lang, { moves: puzzle.level.maxMoves })
+    }[this.#turn.outcome];
+  }
+  #showScore() {
+    const { lang, attempt, view } = this.#context;
+    const shortest = this.#shortest?.result === "fails" ? this.#shortest.moves.length : void 0;
+    view.bar.replaceChildren(
+      create("span", { class: "count-moves" }, puzzle_moves(lang, { count: attempt.moves.length })),
+      shortest === void 0 ? "" : create("span", { class: "par" }, puzzle_shortest(lang, { count: shortest }))
+    );
+  }
+  #offer(hinted) {
+    const { lang, attempt, view } = this.#context;
+    const [{ moves }, offers, isBroken] = [attempt, this.#offers, this.#turn.outcome === "broken"];
+    const slots = [void 0, void 0, void 0, void 0];
+    const className = (name) => name === hinted ? `${name} hinted` : name;
+    const displaced = [];
+    for (const [index2, [move2, label]] of offers.entries()) {
+      const run2 = () => this.#play([...moves, move2]);
+      const action = { label, run: run2, className: className(move2), quiet: hinted ? move2 !== hinted : index2 > 0 };
+      if (slots[SLOTS[move2]]) displaced.push(action);
+      else slots[SLOTS[move2]] = action;
     }
-  };
-  return [button3({ class: "loupe-button" }, copy, site_copy_link(lang)), note];
+    for (const action of displaced) slots[slots.lastIndexOf(void 0)] = action;
+    if (isBroken) slots[0] = { label: puzzle_to_fix(lang), run: this.#onFix, className: "to-fix" };
+    else {
+      slots[0] ??= { label: puzzle_no_line(lang), quiet: true };
+      slots[1] ??= { label: puzzle_no_event(lang), quiet: true };
+    }
+    if (offers.length === 0 && moves.length > 0) {
+      slots[3] = { label: puzzle_restart(lang), run: () => this.#play([]), className: "start", quiet: true };
+    }
+    const run = moves.length > 0 ? () => this.#play(moves.slice(0, -1)) : void 0;
+    const isMain = run && (hinted === "undo" || offers.length === 0 && !isBroken);
+    view.dock.offer([
+      ...slots,
+      { label: player_undo(lang), run, className: className("undo"), quiet: !isMain }
+    ]);
+  }
+};
+
+// src/puzzle/dialogs.ts
+function showGo(parent, lang, code) {
+  const note = create("p", { class: "note" }, puzzle_go_note(lang));
+  showDialog(
+    parent,
+    lang,
+    puzzle_go_title(lang),
+    note,
+    create("pre", { tabindex: "0", translate: "no" }, code)
+  );
+}
+function showPalette(parent, lang, palette, selected, onChoose) {
+  const choices = palette.map((line) => {
+    const choice = button2("", create("code", { translate: "no" }, line.text), () => {
+      dialog.close();
+      onChoose(line);
+    });
+    choice.append(" ", create("span", { class: "note" }, line.about));
+    return choice;
+  });
+  const list3 = create("div", { class: "palette" }, ...choices);
+  list3.addEventListener("keydown", (event) => {
+    const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (!step) return;
+    event.preventDefault();
+    choices[choices.indexOf(event.target) + step]?.focus();
+  });
+  const dialog = showDialog(parent, lang, puzzle_add_after(lang, { number: selected + 1 }), list3);
+  choices[0]?.focus();
+}
+function showDialog(parent, lang, title, ...content) {
+  const close = button2("", puzzle_close(lang), () => dialog.close());
+  const head = create("div", { class: "dialog-head" }, create("b", {}, title), close);
+  const dialog = create("dialog", { "aria-label": title, closedby: "any" }, head, ...content);
+  dialog.addEventListener("close", () => dialog.remove());
+  dialog.addEventListener("keydown", (event) => event.stopPropagation());
+  parent.append(dialog);
+  dialog.showModal();
+  return dialog;
 }
 
-// src/lesson/course-file.ts
-var fields = {
-  kubeloupeCourse: oneOf(1),
-  title: optional(string),
-  strings: optional(stringMap),
-  lessons: list(string, 1, 100)
-};
-function isCourseFile(text2) {
-  return /^\s*\{/.test(text2) && /"kubeloupeCourse"\s*:/.test(text2);
-}
-function parseCourseFile(name, text2, lang) {
-  let file;
-  try {
-    file = JSON.parse(text2);
-  } catch (error) {
-    throw new Error(`${name}: ${error.message}`);
+// src/slices.ts
+var SLICE_MS = 12;
+var MAX_BUDGET = 2048;
+async function inSlices(work, { signal, onProgress }, progress) {
+  signal?.throwIfAborted();
+  let budget = 64;
+  for (; ; ) {
+    const end = performance.now() + SLICE_MS;
+    let done = false;
+    let before = performance.now();
+    while (!done && before < end) {
+      const result = work(budget);
+      if (typeof result !== "boolean") {
+        await abortable(result, signal);
+        before = performance.now();
+        continue;
+      }
+      done = result;
+      const now = performance.now();
+      const took = Math.max(now - before, 0.01);
+      budget = Math.min(Math.max(Math.round(budget * Math.min(Math.max(SLICE_MS / 4 / took, 0.25), 4)), 1), MAX_BUDGET);
+      before = now;
+    }
+    onProgress?.(progress());
+    if (done) {
+      return;
+    }
+    await turn();
+    signal?.throwIfAborted();
   }
-  const field = object(fields)(file)?.slice(1) ?? Object.keys(file).find((key2) => !Object.hasOwn(fields, key2));
-  if (field !== void 0)
-    throw new Error(element_course_invalid(lang, { name, field: field || "kubeloupeCourse" }));
-  return file;
+}
+function abortable(promise, signal) {
+  if (signal === void 0) {
+    return promise;
+  }
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason);
+    signal.addEventListener("abort", abort, { once: true });
+    promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
+    signal.throwIfAborted();
+  });
+}
+function turn() {
+  const { setImmediate } = globalThis;
+  return new Promise((resolve) => {
+    if (setImmediate !== void 0) {
+      setImmediate(resolve);
+      return;
+    }
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
+    port2.postMessage(void 0);
+  });
+}
+
+// src/puzzle/engine.ts
+var json = JSON.stringify;
+var Puzzle = class {
+  level;
+  #handle;
+  constructor(engine, { name, text: text2 }, lang) {
+    this.#handle = new engine.PuzzleHandle(name, text2, lang);
+    this.level = JSON.parse(this.#handle.level());
+  }
+  describe(program) {
+    return JSON.parse(this.#handle.describe(json(program)));
+  }
+  play(program, moves, layout2) {
+    return JSON.parse(this.#handle.play(json(program), json(moves), json(layout2)));
+  }
+  go(program) {
+    return this.#handle.go(json(program));
+  }
+  /** Searches in slices. The result is `undefined` if the search was cancelled. */
+  async search({ program, moves = [], forGoal = false, signal, onProgress }) {
+    const search = this.#handle.search(json(program), json(moves), forGoal);
+    let verdict;
+    const advance = () => {
+      verdict = search.advance();
+      return verdict !== void 0;
+    };
+    try {
+      await inSlices(advance, { signal, onProgress: () => onProgress?.(search.states()) }, () => ({
+        phase: "running"
+      }));
+    } catch (error) {
+      if (!signal.aborted) reportError(error);
+    } finally {
+      search.free();
+    }
+    return verdict === void 0 || signal.aborted ? void 0 : JSON.parse(verdict);
+  }
+  close() {
+    this.#handle.free();
+  }
+};
+
+// src/puzzle/dock.ts
+var SLOTS2 = 5;
+var LINK_SLOT = 2;
+var Dock = class {
+  element;
+  /** Repeats the marked line where the program can be out of sight. */
+  line = create("p", { class: "marked-line", "aria-hidden": "true" });
+  #caption = create("p", { class: "caption", part: "caption", "aria-live": "polite", "aria-atomic": "true" });
+  #buttons = Array.from({ length: SLOTS2 }, (_, slot) => button2("", "", () => this.activate(slot)));
+  #link = create("a", {});
+  #actions = [];
+  constructor() {
+    for (const [slot, element] of this.#buttons.entries()) element.dataset.slot = String(slot);
+    this.#link.dataset.slot = String(LINK_SLOT);
+    this.#link.addEventListener("click", () => this.activate(LINK_SLOT));
+    const controls = create("div", { class: "slots" }, ...this.#buttons);
+    this.#buttons[LINK_SLOT]?.after(this.#link);
+    this.element = create("div", { class: "dock" }, this.line, this.#caption, controls);
+  }
+  say(...content) {
+    this.#caption.replaceChildren(...content);
+  }
+  /** An action without `run` or `href` is disabled, and one that is not `quiet` is the main button. */
+  offer(actions) {
+    const focused = this.element.querySelector(":focus");
+    this.#actions = actions;
+    this.#link.hidden = true;
+    this.#buttons.forEach((slotButton, slot) => {
+      const action = actions[slot];
+      slotButton.hidden = !action || !!action.href;
+      if (!action) return;
+      const element = action.href ? this.#link : slotButton;
+      element.hidden = false;
+      element.className = `loupe-button ${action.quiet ? "" : "next"} ${action.className ?? ""}`;
+      element.replaceChildren(action.label);
+      setAttributes(element, action.href ? { href: action.href } : { "aria-disabled": !action.run });
+    });
+    if (focused?.hidden) this.focus();
+  }
+  activate(slot) {
+    this.#actions[slot]?.run?.();
+  }
+  undo() {
+    this.activate(SLOTS2 - 1);
+  }
+  /** Focuses the hinted button, or else the main one. */
+  focus() {
+    const find = (selector) => this.element.querySelector(`${selector}:not([hidden])`);
+    (find(".hinted") ?? find(".next") ?? find("button"))?.focus({ preventScroll: true });
+  }
+};
+
+// src/puzzle/drag.ts
+var SLOP_PX = 5;
+var INDENT_PX = 24;
+function drag(start, { listing, draft, signal, onPreview, onDrop }) {
+  const list3 = listing.element;
+  const listY = (clientY) => clientY - list3.getBoundingClientRect().top + list3.scrollTop;
+  const [places, tops, startY] = [placements(draft), listing.rows.map((row) => row.offsetTop), listY(start.clientY)];
+  const nested = ({ program, selected }) => isNested(program[selected]);
+  const ended = new AbortController();
+  const options = { signal: AbortSignal.any([signal, ended.signal]) };
+  let current;
+  const follow = ({ pointerId, clientX, clientY }) => {
+    const [dx, dy] = [clientX - start.clientX, listY(clientY) - startY];
+    if (pointerId !== start.pointerId || !current && Math.hypot(dx, dy) < SLOP_PX) return;
+    list3.setPointerCapture(pointerId);
+    list3.classList.add("dragging");
+    const top = (tops[draft.selected] ?? 0) + dy;
+    const wantsNested = Math.abs(dx) < INDENT_PX ? nested(draft) : dx > 0;
+    const cost = (place2) => Math.abs((tops[place2.selected] ?? 0) - top) + Number(nested(place2) !== wantsNested);
+    const nearest = places.reduce((best, place2) => cost(place2) < cost(best) ? place2 : best);
+    if (nearest !== (current ?? draft)) onPreview(nearest);
+    current = nearest;
+  };
+  const end = ({ pointerId, type }) => {
+    if (pointerId !== start.pointerId) return;
+    ended.abort();
+    list3.classList.remove("dragging");
+    if (current) onDrop(type === "pointerup" ? current : draft);
+  };
+  addEventListener("pointermove", follow, options);
+  addEventListener("pointerup", end, options);
+  addEventListener("pointercancel", end, options);
+}
+
+// src/puzzle/editor.ts
+var Editor = class {
+  #options;
+  /** Each tool with the result of using it. */
+  #tools;
+  constructor(options) {
+    const { lang, view, attempt, signal } = options;
+    this.#options = options;
+    const tool = (name, label, keys, result) => {
+      const element = button2(`icon ${name}`, "", () => this.#apply(result()));
+      setAttributes(element, { "aria-label": label, "aria-keyshortcuts": keys, title: `${label} (${keys})` });
+      return [element, result];
+    };
+    this.#tools = [
+      tool("up", puzzle_move_up(lang), "Shift+ArrowUp", () => move(attempt, -1)),
+      tool("down", puzzle_move_down(lang), "Shift+ArrowDown", () => move(attempt, 1)),
+      tool("remove", puzzle_remove(lang), "Delete", () => this.#withoutLine())
+    ];
+    const adder = button2("add", puzzle_add(lang), () => this.#add());
+    adder.hidden = options.puzzle.level.palette.length === 0;
+    view.bar.replaceChildren(create("div", { class: "line-tools" }, ...this.#tools.map(([element]) => element), adder));
+    const list3 = view.listing.element;
+    list3.addEventListener("focusin", ({ target }) => this.#select(view.listing.indexOf(target)), { signal });
+    list3.addEventListener("pointerdown", (event) => this.#onPointerDown(event), { signal });
+    list3.addEventListener("click", ({ target }) => this.#onClick(target), { signal });
+    list3.addEventListener("keydown", (event) => this.#onKey(event), { signal });
+    list3.addEventListener("change", ({ target }) => this.#onChange(target), { signal });
+  }
+  /** Shows the learner's program, or the preview of a drag. */
+  show({ program, selected } = this.#options.attempt) {
+    const { view, puzzle } = this.#options;
+    view.listing.showEditable(puzzle.describe(program), selected);
+    this.#enableTools();
+  }
+  /** What the selected line does. */
+  get about() {
+    const { puzzle, attempt } = this.#options;
+    return puzzle.describe(attempt.program)[attempt.selected]?.about ?? "";
+  }
+  #apply(draft) {
+    if (draft) this.#options.onEdit(draft);
+  }
+  /** The last line stays, so that there is always a selection. */
+  #withoutLine() {
+    const { attempt } = this.#options;
+    return attempt.program.length > 1 ? remove(attempt) : void 0;
+  }
+  #enableTools() {
+    for (const [element, result] of this.#tools) element.ariaDisabled = String(!result());
+  }
+  #select(index2) {
+    const { view, attempt, onExplain } = this.#options;
+    if (index2 < 0 || view.listing.element.classList.contains("dragging")) return;
+    attempt.selected = index2;
+    view.listing.select(index2);
+    this.#enableTools();
+    onExplain(this.about);
+  }
+  #add() {
+    const { lang, view, puzzle, attempt, onExplain } = this.#options;
+    const { palette, maxLines } = puzzle.level;
+    if (attempt.program.length >= maxLines) {
+      onExplain(puzzle_too_long(lang, { lines: maxLines }));
+      return;
+    }
+    showPalette(view.element, lang, palette, attempt.selected, ({ text: text2 }) => {
+      this.#apply(add(attempt, text2));
+      view.listing.focus(attempt.selected);
+    });
+  }
+  #onChange(select) {
+    const { view, attempt } = this.#options;
+    this.#apply(rewrite({ program: attempt.program, selected: view.listing.indexOf(select) }, select.value));
+  }
+  #onClick(target) {
+    const { listing } = this.#options.view;
+    if (!target.closest("select")) listing.focus(listing.indexOf(target));
+  }
+  #onPointerDown(event) {
+    const { view, attempt, signal } = this.#options;
+    const [{ listing }, target] = [view, event.target];
+    const index2 = listing.indexOf(target);
+    if (index2 < 0 || event.button !== 0 || !event.isPrimary || target.closest("select")) return;
+    if (event.pointerType === "touch" && !target.matches("button")) return;
+    this.#select(index2);
+    drag(event, {
+      listing,
+      signal,
+      draft: { program: attempt.program, selected: index2 },
+      onPreview: (draft) => this.show(draft),
+      onDrop: (draft) => {
+        this.#apply(draft);
+        listing.focus(attempt.selected);
+      }
+    });
+  }
+  #onKey(event) {
+    const { view, attempt } = this.#options;
+    const direction = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (!event.target.matches("button") || event.ctrlKey || event.metaKey) return;
+    if (direction && (event.shiftKey || event.altKey)) this.#apply(move(attempt, direction));
+    else if (direction) view.listing.focus(attempt.selected + direction);
+    else if (event.key === "Delete" || event.key === "Backspace") this.#apply(this.#withoutLine());
+    else return;
+    event.preventDefault();
+  }
+};
+
+// src/puzzle/replay.ts
+var MOVE_MS = 600;
+var CHARACTER_MS2 = { en: 30, zh: 60 };
+var Replay = class {
+  #context;
+  #moves;
+  #onUpdate;
+  #played = 0;
+  #isPlaying = false;
+  #timer;
+  /** `onUpdate` is called when `controls` has changed. */
+  constructor(context, moves, onUpdate) {
+    this.#context = context;
+    this.#moves = moves;
+    this.#onUpdate = onUpdate;
+  }
+  /** Back, Play or Pause, and Next. */
+  get controls() {
+    const { lang } = this.#context;
+    const stepper = (direction) => this.#canStep(direction) ? () => this.step(direction) : void 0;
+    const toggle = this.#isPlaying ? { label: player_pause(lang), run: () => this.pause() } : { label: player_play(lang), run: () => this.#play() };
+    const controls = [
+      { label: player_back(lang), run: stepper(-1) },
+      toggle,
+      { label: player_next(lang), run: stepper(1) }
+    ];
+    return this.#moves.length > 0 ? controls.map((control) => ({ ...control, quiet: true })) : [];
+  }
+  start() {
+    this.#isPlaying = !prefersReducedMotion();
+    this.#seek(0);
+  }
+  step(direction) {
+    this.pause();
+    if (this.#canStep(direction)) this.#seek(this.#played + direction);
+  }
+  pause() {
+    this.close();
+    this.#onUpdate();
+  }
+  close() {
+    clearTimeout(this.#timer);
+    this.#isPlaying = false;
+  }
+  #canStep(direction) {
+    return this.#played !== (direction < 0 ? 0 : this.#moves.length);
+  }
+  #play() {
+    this.#isPlaying = true;
+    this.#seek(this.#canStep(1) ? this.#played + 1 : 0);
+  }
+  #seek(played) {
+    const { lang, attempt, view } = this.#context;
+    const count = this.#moves.length;
+    const turn2 = view.scene.show(attempt.program, this.#moves.slice(0, played), played > this.#played);
+    this.#played = played;
+    view.mark(attempt.program, turn2.next, turn2.last);
+    const caption = played === 0 && count > 0 ? puzzle_replay(lang) : turn2.caption;
+    const position = puzzle_replay_position(lang, { number: played, count });
+    view.dock.say(...played > 0 ? [create("b", {}, position), " "] : [], caption);
+    this.#isPlaying &&= played < count;
+    if (this.#isPlaying) {
+      const readingMs = caption.length * CHARACTER_MS2[lang === "en" ? "en" : "zh"];
+      const motionMs = turn2.clip.beats.reduce((sum, { millis }) => sum + millis, 0);
+      this.#timer = window.setTimeout(() => this.#seek(played + 1), MOVE_MS + Math.max(readingMs, motionMs));
+    }
+    this.#onUpdate();
+  }
+};
+
+// src/puzzle/fix-phase.ts
+var FixPhase = class {
+  #options;
+  #editor;
+  #checking;
+  #verdict;
+  #replay;
+  constructor(options) {
+    const { lang, attempt, view, signal } = options;
+    this.#options = options;
+    this.#editor = new Editor({
+      ...options,
+      onEdit: (draft) => attempt.edit(draft) ? this.#onEdited() : this.#editor.show(),
+      onExplain: (text2) => {
+        this.#replay?.pause();
+        if (!this.#checking) view.dock.say(text2);
+      }
+    });
+    signal.addEventListener("abort", () => this.#stop());
+    this.#editor.show();
+    this.#showUnchecked(puzzle_fix_start(lang));
+  }
+  hint() {
+    const { lang, puzzle, view } = this.#options;
+    const text2 = puzzle.level.hint ? richText(puzzle.level.hint) : new Text(puzzle_hint_check(lang));
+    view.hint.replaceChildren(...view.hint.firstChild ? [] : [feedback("neutral", void 0, text2)]);
+    view.reveal(view.hint);
+  }
+  step(direction) {
+    this.#replay?.step(direction);
+    return this.#replay !== void 0;
+  }
+  #stop() {
+    this.#checking?.abort();
+    this.#replay?.close();
+    this.#checking = this.#replay = this.#verdict = void 0;
+  }
+  #onEdited() {
+    this.#stop();
+    this.#editor.show();
+    this.#showUnchecked(this.#editor.about);
+    this.#options.onChange();
+  }
+  /** Until the first edit, the picture keeps the state that the learner reached in Break it. */
+  #showUnchecked(...caption) {
+    const { attempt, view } = this.#options;
+    view.showVerdict(void 0);
+    view.scene.show(attempt.program, attempt.moves);
+    view.mark(attempt.program, null, null);
+    view.dock.say(...caption);
+    this.#offer();
+  }
+  async #check() {
+    const { lang, puzzle, attempt, view, onComplete } = this.#options;
+    this.#stop();
+    this.#checking = new AbortController();
+    const count = create("span", { class: "states", "aria-hidden": "true" });
+    this.#showUnchecked(puzzle_checking(lang), " ", count);
+    const onProgress = (states) => {
+      count.textContent = puzzle_states(lang, { count: states.toLocaleString(lang) });
+    };
+    const verdict = await puzzle.search({ program: attempt.program, signal: this.#checking.signal, onProgress });
+    if (!verdict) return;
+    [this.#checking, this.#verdict] = [void 0, verdict];
+    view.showVerdict(verdict);
+    if (verdict.result === "fails") {
+      this.#replay = new Replay(this.#options, verdict.moves, () => this.#offer());
+      this.#replay.start();
+    } else {
+      view.dock.say(verdict.result === "holds" ? puzzle_holds_next(lang) : puzzle_fix_start(lang));
+      this.#offer();
+    }
+    view.reveal(view.verdict, "start");
+    if (verdict.result === "holds") onComplete();
+  }
+  #offer() {
+    const { lang, attempt, view, onward } = this.#options;
+    const holds = this.#verdict?.result === "holds";
+    const cancel = () => {
+      this.#stop();
+      this.#showUnchecked(puzzle_cancelled(lang));
+    };
+    const undo = () => {
+      attempt.undoEdit();
+      this.#onEdited();
+    };
+    const slots = [
+      this.#checking ? { label: puzzle_cancel(lang), run: cancel, quiet: true } : { label: player_check(lang), run: () => void this.#check(), quiet: holds },
+      ...this.#replay?.controls ?? []
+    ];
+    if (holds) slots[LINK_SLOT] = onward;
+    slots[4] = { label: player_undo(lang), run: attempt.canUndoEdit ? undo : void 0, quiet: true };
+    view.dock.offer(slots);
+  }
+};
+
+// src/puzzle/scene.ts
+var STACKED_WIDTH = 600;
+var DEFAULT_LAYOUT = { width: 800, height: 400 };
+var BASE_FONT_PX = 15;
+var Scene = class {
+  element;
+  #puzzle;
+  #picture = new Picture();
+  #resized = new ResizeObserver(() => requestAnimationFrame(() => this.refit()));
+  #layout = DEFAULT_LAYOUT;
+  #shown;
+  constructor(puzzle, label) {
+    this.#puzzle = puzzle;
+    this.element = create("div", { class: "places", role: "group", "aria-label": label }, this.#picture.element);
+    this.#resized.observe(this.element);
+  }
+  /** Shows the state after `moves`. With `animates`, it plays the motion of the last one. */
+  show(program, moves, animates = false) {
+    this.#layout = this.#measure();
+    this.#shown = [program, moves];
+    const turn2 = this.#puzzle.play(program, moves, this.#layout);
+    this.#picture.play(animates ? turn2.clip : { ...turn2.clip, beats: blendTo(turn2.clip.beats) });
+    return turn2;
+  }
+  refit() {
+    const { width, height } = this.#measure();
+    const fits = width === this.#layout.width && (width < STACKED_WIDTH || height === this.#layout.height);
+    if (fits || !this.#shown) return;
+    this.show(...this.#shown);
+    this.#picture.stop();
+  }
+  close() {
+    this.#shown = void 0;
+    this.#resized.disconnect();
+    this.#picture.stop();
+  }
+  #measure() {
+    const { clientWidth, clientHeight } = this.element;
+    if (clientWidth === 0) return this.#layout;
+    const textScale = Number.parseFloat(getComputedStyle(this.element).fontSize) / BASE_FONT_PX;
+    const scale = Math.max(1, Math.min(textScale, clientWidth / (STACKED_WIDTH + 1)));
+    return { width: Math.floor(clientWidth / scale), height: Math.max(Math.floor(clientHeight / scale), 240) };
+  }
+};
+
+// src/puzzle/listing.ts
+var Listing = class {
+  element = create("ol", { class: "listing", translate: "no" });
+  #lang;
+  constructor(lang, heading) {
+    this.#lang = lang;
+    this.element.ariaLabel = heading;
+  }
+  get rows() {
+    return [...this.element.children];
+  }
+  /** The index of the line that holds an element, or -1. */
+  indexOf(target) {
+    return this.rows.findIndex((row) => row.contains(target));
+  }
+  show(lines) {
+    const row = (line, index2) => this.#row(line, create("span", { class: "number" }, String(index2 + 1)), [line.text]);
+    this.element.replaceChildren(...lines.map(row));
+    this.element.tabIndex = 0;
+  }
+  /** Gives each line a handle, and each argument a `select`. The focus follows the selected line. */
+  showEditable(lines, selected) {
+    const controls = (row2) => [
+      ...row2?.querySelectorAll("button, select") ?? []
+    ];
+    const focused = this.element.querySelector(":focus");
+    const place2 = focused ? controls(focused.closest("li")).indexOf(focused) : -1;
+    const row = (line, index2) => {
+      const name = line.nested ? puzzle_line_nested : puzzle_line;
+      const label = name(this.#lang, { number: index2 + 1, text: line.text });
+      const handle = create("button", { type: "button", class: "number", "aria-label": label }, String(index2 + 1));
+      return this.#row(
+        line,
+        handle,
+        line.parts.map((part) => this.#part(part, index2))
+      );
+    };
+    this.element.replaceChildren(...lines.map(row));
+    this.element.removeAttribute("tabindex");
+    this.select(selected);
+    controls(this.rows[selected])[place2]?.focus({ preventScroll: true });
+    this.#reveal(selected);
+  }
+  /** Only the controls of the selected line are tab stops. */
+  select(selected) {
+    for (const [index2, row] of this.rows.entries()) {
+      row.classList.toggle("selected", index2 === selected);
+      row.querySelector("button")?.setAttribute("aria-pressed", String(index2 === selected));
+      for (const control of row.querySelectorAll("button, select")) {
+        control.tabIndex = index2 === selected ? 0 : -1;
+      }
+    }
+  }
+  focus(index2) {
+    this.rows[index2]?.querySelector("button")?.focus();
+  }
+  /** Marks the line that runs next, and highlights a line. */
+  mark(next, highlighted) {
+    for (const [index2, row] of this.rows.entries()) {
+      row.ariaCurrent = index2 === next ? "step" : null;
+      row.classList.toggle("highlighted", index2 === highlighted);
+    }
+    this.#reveal(highlighted ?? -1);
+  }
+  /** Scrolls the list, but not the page. */
+  #reveal(index2) {
+    const [list3, row] = [this.element, this.rows[index2]];
+    if (!row) return;
+    const lowest = row.offsetTop + row.offsetHeight - list3.clientHeight;
+    list3.scrollTop = Math.max(lowest, Math.min(list3.scrollTop, row.offsetTop));
+  }
+  #row({ nested }, number, text2) {
+    return create("li", nested ? { class: "nested" } : {}, number, create("span", { class: "text" }, ...text2));
+  }
+  /** A transparent `select` covers the text, which gives the argument its width. Its values are whole lines. */
+  #part({ text: text2, options }, index2) {
+    if (options.length < 2) return text2;
+    const label = puzzle_argument(this.#lang, { number: index2 + 1 });
+    const choices = options.map(([value, line]) => new Option(value, line, value === text2, value === text2));
+    const select = create("select", { "aria-label": label }, ...choices);
+    return create("span", { class: "argument" }, create("span", { "aria-hidden": "true" }, text2), select);
+  }
+};
+
+// src/puzzle/view.ts
+var View2 = class {
+  element;
+  titles;
+  listing;
+  scene;
+  dock = new Dock();
+  /** The goal of Break it. */
+  goal = create("p", { class: "goal" });
+  /** Holds the count of moves, or the tools for the selected line. */
+  bar = create("div", { class: "bar" });
+  hint = create("div", { role: "status" });
+  verdict = create("div", { class: "verdict", role: "status" });
+  reset;
+  #tabs;
+  #lang;
+  #level;
+  constructor({ lang, puzzle, isPage, kicker, header, onPhase, onHint, onGo, onReset }) {
+    const { level } = puzzle;
+    this.#lang = lang;
+    this.#level = level;
+    this.listing = new Listing(lang, level.heading);
+    this.scene = new Scene(puzzle, player_picture(lang));
+    const title = create(isPage ? "h1" : "p", { class: "title" }, kicker ? `${kicker} · ` : "", richText(level.title));
+    this.titles = create("div", { class: "titles" }, title);
+    this.reset = button2("", puzzle_reset(lang), onReset);
+    this.#tabs = {
+      break: button2("", puzzle_break(lang), () => onPhase("break")),
+      fix: button2("", puzzle_fix(lang), () => onPhase("fix"))
+    };
+    const task = (phase, goal2, text2) => create("div", { "data-task": phase }, goal2, create("p", { class: "note" }, text2));
+    const side = create(
+      "div",
+      { class: "side" },
+      create(
+        "div",
+        { class: "phases", role: "group", "aria-label": puzzle_phases(lang) },
+        ...Object.values(this.#tabs)
+      ),
+      create(
+        "div",
+        { class: "tasks" },
+        task("break", this.goal, level.story ? richText(level.story) : ""),
+        task("fix", create("p", { class: "goal" }, puzzle_fix_goal(lang)), puzzle_fix_how(lang))
+      ),
+      create(
+        "div",
+        { class: "program" },
+        create("div", { class: "program-head" }, create("span", { translate: "no" }, level.heading), this.bar),
+        this.listing.element
+      ),
+      create(
+        "div",
+        { class: "helpers" },
+        button2("", player_hint(lang), onHint),
+        button2("", puzzle_go(lang), onGo),
+        this.reset
+      )
+    );
+    const stage = create("div", { class: "stage" }, this.hint, this.verdict, this.scene.element);
+    this.element = create("div", { class: "board" }, header, side, stage, this.dock.element);
+  }
+  /** Selects a tab, and clears what the other phase showed. */
+  showPhase(phase) {
+    for (const [name, tab] of Object.entries(this.#tabs)) tab.ariaPressed = String(name === phase);
+    this.element.dataset.phase = phase;
+    delete this.element.dataset.outcome;
+    this.hint.replaceChildren();
+    this.showVerdict(void 0);
+  }
+  mark(program, next, highlighted) {
+    this.listing.mark(next, highlighted);
+    this.dock.line.textContent = highlighted === null ? "" : `${highlighted + 1}  ${program[highlighted]?.trim()}`;
+  }
+  showVerdict(verdict) {
+    if (this.verdict.matches(":focus-within")) this.dock.focus();
+    this.element.dataset.verdict = verdict?.result ?? "";
+    this.verdict.replaceChildren(...verdict ? this.#describe(verdict) : []);
+  }
+  /** Scrolls a part of the stage out from under the dock, in the layouts that stack it below the program. */
+  reveal(element, block = "nearest") {
+    const covered = element.getBoundingClientRect().bottom - this.dock.element.getBoundingClientRect().top;
+    element.style.scrollMarginBottom = `${this.dock.element.offsetHeight}px`;
+    if (covered > 0) element.scrollIntoView({ block });
+  }
+  revealProgram() {
+    this.#tabs.break.scrollIntoView({ block: "nearest" });
+  }
+  #describe({ result, message }) {
+    const [lang, { rule, bounds: bounds2 }] = [this.#lang, this.#level];
+    if (result === "tooLarge") return [feedback("neutral", void 0, new Text(message))];
+    if (result === "fails") return [feedback("wrong", new Text(puzzle_fails(lang)), new Text(message))];
+    const box = feedback("right", new Text(puzzle_holds(lang)), new Text(message));
+    const list3 = create("ul", {}, ...bounds2.map((bound) => create("li", {}, bound)));
+    box.append(create("details", {}, create("summary", {}, puzzle_bounds(lang)), list3));
+    if (!rule) return [box];
+    const heading = create("p", { class: "kind" }, puzzle_rule(lang));
+    return [box, create("div", { class: "rule" }, heading, create("p", {}, richText(rule)))];
+  }
+};
+
+// src/puzzle/player.ts
+var PuzzlePlayer = class {
+  element;
+  /** The title row. Controls that are appended to it stay there. */
+  header = create("div", { class: "head" });
+  #attempt;
+  #options;
+  #puzzle;
+  #view;
+  #phase;
+  #phaseName;
+  #phaseEnd = new AbortController();
+  #isClosed = false;
+  /** Throws if the file or `start` is invalid. */
+  constructor(options) {
+    const { engine, source, lang, layout: layout2, start } = options;
+    this.#options = options;
+    this.#puzzle = new Puzzle(engine, source, lang);
+    this.#attempt = new Attempt(start?.program ?? this.#puzzle.level.program, start?.moves ?? []);
+    this.#phaseName = start?.phase === "fix" ? "fix" : "break";
+    try {
+      this.#puzzle.play(this.#attempt.program, this.#attempt.moves, DEFAULT_LAYOUT);
+    } catch (error) {
+      this.#puzzle.close();
+      throw error;
+    }
+    this.element = create("div", {
+      class: "loupe-player puzzle",
+      part: "puzzle",
+      "data-layout": layout2,
+      tabindex: "-1"
+    });
+    this.element.addEventListener("keydown", (event) => this.handleKey(event));
+    this.#build();
+  }
+  get state() {
+    return { phase: this.#phaseName, program: [...this.#attempt.program], moves: [...this.#attempt.moves] };
+  }
+  /** Appends the player and draws it at once. Otherwise it draws itself after the browser has given it a size. */
+  mount(parent) {
+    parent.append(this.element);
+    this.#view.scene.refit();
+  }
+  /** Keeps the program and the moves. */
+  setLanguage(lang, labels2 = {}) {
+    const puzzle = new Puzzle(this.#options.engine, this.#options.source, lang);
+    this.#release();
+    this.#options = { ...this.#options, ...labels2, lang };
+    this.#puzzle = puzzle;
+    this.#keepingFocus(() => this.#build());
+  }
+  /** Handles Undo and the keys that step through a replay. Returns whether the event was one of them. */
+  handleKey(event) {
+    const { key: key2, altKey, shiftKey, defaultPrevented } = event;
+    const target = event.composedPath()[0];
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[key2];
+    if (defaultPrevented || altKey || shiftKey || target.matches?.("input, textarea")) return false;
+    if (event.ctrlKey || event.metaKey) {
+      if (key2 !== "z") return false;
+      this.#view.dock.undo();
+    } else if (!direction || target.matches?.("select") || !this.#phase.step?.(direction)) {
+      return false;
+    }
+    event.preventDefault();
+    return true;
+  }
+  close() {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.element.remove();
+    this.#release();
+  }
+  get #lang() {
+    return /^zh/i.test(this.#options.lang) ? "zh-Hans" : "en";
+  }
+  #release() {
+    this.#phaseEnd.abort();
+    this.#view.scene.close();
+    this.#view.titles.remove();
+    this.#puzzle.close();
+  }
+  #build() {
+    const [lang, puzzle, attempt] = [this.#lang, this.#puzzle, this.#attempt];
+    this.#view = new View2({
+      lang,
+      puzzle,
+      isPage: this.#options.layout === "page",
+      kicker: this.#options.kicker,
+      header: this.header,
+      onPhase: (phase) => phase === this.#phaseName || this.#switchTo(phase),
+      onHint: () => this.#phase.hint(),
+      onGo: () => showGo(this.#view.element, lang, puzzle.go(attempt.program)),
+      onReset: () => {
+        attempt.edit({ program: puzzle.level.program, selected: 0 });
+        this.#switchTo(this.#phaseName);
+      }
+    });
+    this.header.prepend(this.#view.titles);
+    this.element.lang = lang;
+    this.element.replaceChildren(this.#view.element);
+    this.#startPhase();
+  }
+  #switchTo(phase) {
+    this.#phaseName = phase;
+    this.#keepingFocus(() => this.#startPhase());
+    this.#view.revealProgram();
+    this.#emit("change");
+  }
+  #startPhase() {
+    const [view, puzzle, attempt, { onward }] = [this.#view, this.#puzzle, this.#attempt, this.#options];
+    this.#phaseEnd.abort();
+    this.#phaseEnd = new AbortController();
+    const showReset = () => {
+      view.reset.hidden = isSame(attempt.program, puzzle.level.program);
+    };
+    const onChange = () => {
+      this.#keepingFocus(showReset);
+      this.#emit("change");
+    };
+    const context = { lang: this.#lang, puzzle, attempt, view, signal: this.#phaseEnd.signal, onChange };
+    view.showPhase(this.#phaseName);
+    showReset();
+    this.#phase = this.#phaseName === "break" ? new BreakPhase(context, () => this.#switchTo("fix")) : new FixPhase({
+      ...context,
+      onward: onward && { ...onward, run: onward.onSelect },
+      onComplete: () => this.#emit("complete")
+    });
+  }
+  /** A change can remove or hide the focused control, and the keys must still work afterwards. */
+  #keepingFocus(change) {
+    const hadFocus = this.element.matches(":focus-within");
+    change();
+    const hasFocus = this.element.matches(":focus") || this.element.querySelector(":focus:not([hidden])");
+    if (hadFocus && !hasFocus) this.#view.dock.focus();
+  }
+  /** Listeners run later, so that they can call the player. */
+  #emit(type) {
+    queueMicrotask(() => this.#isClosed || this.#options.emit(type, this.state));
+  }
+};
+
+// src/puzzle-host.ts
+function readLevel({ engine, source, lang }) {
+  const puzzle = new engine.PuzzleHandle(source.name, source.text, lang);
+  const level = JSON.parse(puzzle.level());
+  puzzle.free();
+  return level;
+}
+function resumePuzzle({ start, ...options }, onInvalid) {
+  try {
+    return new PuzzlePlayer({ ...options, start });
+  } catch (error) {
+    if (start === void 0 || error instanceof WebAssembly.RuntimeError) throw error;
+    onInvalid?.();
+    return new PuzzlePlayer(options);
+  }
 }
 
 // src/site/own-lessons.ts
@@ -3787,7 +4962,7 @@ async function readFiles(module, files2, layout2) {
     const route2 = isSingle ? LESSON_FILE : `${COURSE}/${index2 + 1}`;
     const file = findFile(files2, name);
     if (file) unused.delete(file);
-    const lesson = file ? readLesson(module, file, route2, layout2) : (await builtInCourse()).lessons.find(({ id }) => id === name);
+    const lesson = file ? readEntry(module, file, route2, layout2) : (await builtInCourse()).lessons.find(({ id }) => id === name);
     if (lesson === void 0) throw new Error(site_file_missing(lang, { name }));
     lessons.push({ ...lesson, route: route2 });
     await new Promise((resume) => setTimeout(resume));
@@ -3799,6 +4974,28 @@ async function readFiles(module, files2, layout2) {
   }
   const title = (lang2) => list3?.title ?? site_course_title(lang2);
   return { route: COURSE, title, lessons, warnings, strings: list3?.strings };
+}
+function readEntry(module, file, route2, layout2) {
+  return module.isPuzzle(file.text) ? readPuzzle(module, file, route2) : readLesson(module, file, route2, layout2);
+}
+function readPuzzle(module, { name, text: text2 }, route2) {
+  const levels = /* @__PURE__ */ new Map();
+  const level = (lang) => {
+    const level2 = levels.get(lang) ?? readLevel({ engine: module, source: { name, text: text2 }, lang });
+    levels.set(lang, level2);
+    return level2;
+  };
+  level(language());
+  return {
+    id: fileId(text2),
+    file: name,
+    route: route2,
+    title: (lang) => plain(level(lang).title) || name,
+    question: (lang) => plain(level(lang).question ?? void 0),
+    textLanguage: (lang) => level(lang).title.lang,
+    source: () => ({ name, text: text2 }),
+    own: { link: module.packLesson(text2) ?? null, warnings: [] }
+  };
 }
 function readLesson(module, { name, text: text2 }, route2, layout2) {
   const precomputed = /^\s*\{/.test(text2) && text2.includes('"kubeloupeFigure"');
@@ -3854,11 +5051,89 @@ function findFile(files2, name) {
 }
 var namesOf = (files2) => files2.map(({ name }) => name).join(", ");
 
+// src/puzzle/layout.css
+var layout_default2 = '/* The parts are stacked, and the dock stays in sight. From 1040 px, the program is beside the picture. */\n.loupe-player.puzzle[data-layout] {\n  display: block;\n  container-type: inline-size;\n\n  &[data-layout="page"] {\n    overflow: hidden auto;\n    scroll-padding-block: 8px 200px;\n  }\n\n  .board {\n    display: flex;\n    flex-direction: column;\n    min-height: 100%;\n    border-radius: inherit;\n  }\n\n  .head {\n    padding: 8px 16px;\n  }\n\n  .title {\n    flex: 1;\n    order: 0;\n    font-size: 1.07em;\n  }\n\n  .side {\n    display: flex;\n    flex-direction: column;\n    gap: 0.65em;\n    padding: 12px 16px;\n    background: var(--bg);\n  }\n\n  .phases,\n  .helpers {\n    display: flex;\n    flex-wrap: wrap;\n    gap: 8px;\n\n    .loupe-button {\n      min-height: 2.3em;\n      padding-inline: 1em;\n      background: var(--panel);\n      font-size: 0.93em;\n    }\n  }\n\n  .phases .loupe-button {\n    min-width: 7.5em;\n    border-radius: 2em;\n\n    &[aria-pressed="true"] {\n      border-color: var(--accent);\n      background: var(--accent);\n      color: var(--on-accent);\n      font-weight: 600;\n    }\n  }\n\n  /* Both tasks share a cell, so that changing the tab does not move the program. */\n  .tasks {\n    display: grid;\n\n    > * {\n      grid-area: 1 / 1;\n    }\n  }\n\n  [data-phase="break"] [data-task="fix"],\n  [data-phase="fix"] [data-task="break"] {\n    visibility: hidden;\n  }\n\n  .goal {\n    margin-bottom: 0.25em;\n    font-size: 1.13em;\n    font-weight: 650;\n    line-height: 1.3;\n  }\n\n  .stage {\n    position: relative;\n    display: flex;\n    flex: 1;\n    flex-direction: column;\n    gap: 8px;\n    min-width: 0;\n    padding: 12px 16px;\n  }\n\n  .picture {\n    width: 100%;\n  }\n\n  .feedback {\n    gap: 0.1em;\n  }\n\n  [data-verdict="holds"] {\n    .places,\n    .stage > :first-child {\n      display: none;\n    }\n\n    .verdict {\n      display: grid;\n      gap: 1.2em;\n      width: min(38em, 100%);\n      margin: auto;\n    }\n\n    .feedback {\n      gap: 0.4em;\n      padding: 1em 1.2em;\n    }\n\n    .feedback > b,\n    .rule > :last-child {\n      font-size: 1.27em;\n      line-height: 1.4;\n    }\n  }\n\n  summary {\n    color: var(--ink-soft);\n    cursor: pointer;\n  }\n\n  details ul {\n    padding: 0.3em 0 0 1.2em;\n    font-size: 0.87em;\n  }\n\n  .rule {\n    padding: 0.2em 0 0.2em 1em;\n    border-left: 3px solid var(--accent);\n  }\n\n  .dock {\n    position: sticky;\n    bottom: 0;\n    z-index: 2;\n    display: grid;\n    gap: 6px;\n    padding: 8px 16px 10px;\n    border-top: 1px solid var(--line);\n    border-radius: inherit;\n    border-start-start-radius: 0;\n    border-start-end-radius: 0;\n    background: var(--panel);\n  }\n\n  .caption {\n    min-height: 3lh;\n    font-size: 0.93em;\n    line-height: 1.35;\n  }\n\n  [data-outcome="broken"] .caption b {\n    color: var(--kept);\n  }\n\n  :is([data-outcome="other"], [data-outcome="ended"]) .caption b {\n    color: var(--stuck);\n  }\n\n  .states {\n    color: var(--ink-soft);\n    font-variant-numeric: tabular-nums;\n  }\n\n  /* Slots are placed by number, so that an empty one moves no other. */\n  .slots {\n    display: grid;\n    grid-template: "a b b" 2.9em "c d e" 2.9em / 1.25fr 1fr auto;\n    gap: 6px;\n\n    .loupe-button {\n      min-width: 0;\n      padding-inline: 6px;\n      font-size: 0.87em;\n      line-height: 1.1;\n      text-align: center;\n      white-space: normal;\n    }\n\n    .hinted {\n      box-shadow:\n        0 0 0 2px var(--panel),\n        0 0 0 5px var(--stuck);\n    }\n\n    [data-slot="0"] { grid-area: a; }\n    [data-slot="1"] { grid-area: b; }\n    [data-slot="2"] { grid-area: c; }\n    [data-slot="3"] { grid-area: d; }\n    [data-slot="4"] { grid-area: e; min-width: 4.6em; }\n  }\n\n  [data-phase="fix"] .slots {\n    grid-template: "a b c d e" 2.9em / 1.3fr 1fr 1fr 1fr auto;\n  }\n\n  [data-phase="fix"][data-verdict="holds"] .slots [data-slot="2"] {\n    grid-column: b / d;\n  }\n\n  @container (width >= 632px) {\n    .places {\n      height: 24em;\n      contain: size;\n    }\n\n    .picture {\n      max-height: 100%;\n    }\n\n    .caption {\n      min-height: 2lh;\n      font-size: 1em;\n    }\n\n    .slots {\n      grid-template: "a b c d e" 2.9em / 0.8fr 1.1fr 1.4fr 1fr auto;\n    }\n\n    [data-phase="fix"] .slots {\n      grid-template-columns: 11em repeat(2, 6em) minmax(6em, 1fr) auto;\n\n      [data-slot="3"] {\n        width: 6.5em;\n      }\n    }\n  }\n\n  @container (700px <= width < 1040px) {\n    .side {\n      display: grid;\n      grid-template: "phases program" auto "tasks program" 1fr "helpers program" auto / 1fr 27em;\n      column-gap: 20px;\n    }\n\n    .program {\n      grid-area: program;\n    }\n  }\n\n  @container (width >= 1040px) {\n    .board {\n      display: grid;\n      grid-template: "side head" auto "side stage" minmax(0, 1fr) "dock dock" auto / 29em minmax(0, 1fr);\n    }\n\n    &[data-layout="page"] .board {\n      height: 100%;\n      min-height: 32em;\n    }\n\n    .head {\n      grid-area: head;\n      padding: 12px 20px 0;\n    }\n\n    .title {\n      font-size: 1.2em;\n    }\n\n    .side {\n      grid-area: side;\n      min-height: 0;\n      padding-inline: 20px;\n    }\n\n    .stage {\n      grid-area: stage;\n      padding: 10px 20px 12px;\n      overflow: auto;\n    }\n\n    .places {\n      flex: 1;\n      height: auto;\n      min-height: 14em;\n    }\n\n    .dock {\n      grid-area: dock;\n      padding: 10px 20px 12px;\n    }\n\n    .marked-line {\n      display: none;\n    }\n\n    .caption {\n      align-content: center;\n      font-size: 1.13em;\n    }\n\n    .slots {\n      column-gap: 10px;\n\n      .loupe-button {\n        padding-inline: 14px;\n        font-size: 0.97em;\n      }\n    }\n  }\n}\n';
+
+// src/puzzle/program.css
+var program_default = '/* The program, its editing tools and the dialogs. */\n.loupe-player.puzzle {\n  .program {\n    display: flex;\n    flex-direction: column;\n    min-height: 0;\n  }\n\n  .program-head {\n    display: flex;\n    flex: none;\n    align-items: center;\n    justify-content: space-between;\n    gap: 8px;\n    min-height: 2.75em;\n    color: var(--ink-soft);\n    font-size: 0.87em;\n\n    > span {\n      font: 0.95em var(--mono);\n    }\n  }\n\n  .bar,\n  .line-tools {\n    display: flex;\n    flex: none;\n    gap: 0.9em;\n    font-variant-numeric: tabular-nums;\n  }\n\n  .line-tools {\n    gap: 4px;\n\n    .loupe-button {\n      min-width: 2.5em;\n      min-height: 2.3em;\n      background: var(--panel);\n      font-size: 1em;\n    }\n  }\n\n  .icon::before {\n    content: "";\n    width: 0.95em;\n    height: 0.95em;\n    background: currentcolor;\n    clip-path: polygon(50% 0, 95% 45%, 85% 55%, 57% 28%, 57% 100%, 43% 100%, 43% 28%, 15% 55%, 5% 45%);\n    forced-color-adjust: none;\n  }\n\n  .down::before {\n    rotate: 180deg;\n  }\n\n  .remove::before {\n    clip-path: polygon(15% 5%, 50% 40%, 85% 5%, 95% 15%, 60% 50%, 95% 85%, 85% 95%, 50% 60%, 15% 95%, 5% 85%, 40% 50%, 5% 15%);\n  }\n\n  .listing,\n  .marked-line,\n  dialog :is(pre, code) {\n    font: 0.9em / 1.4 var(--mono);\n    font-variant-ligatures: none;\n  }\n\n  .listing {\n    position: relative;\n    display: flex;\n    flex-direction: column;\n    padding: 4px;\n    overflow: hidden auto;\n    border: 1px solid var(--line);\n    border-radius: var(--radius);\n    background: var(--panel);\n\n    /* Rows give up their spacing before the list scrolls. */\n    li {\n      display: flex;\n      flex: 0 1 auto;\n      align-items: center;\n      height: 2.2em;\n      min-height: min-content;\n      border-radius: 5px;\n    }\n\n    .text {\n      padding-block: 0.1em;\n    }\n\n    .nested .text {\n      margin-left: 0.5ch;\n      padding-left: 1.5ch;\n    }\n\n    .highlighted {\n      background: var(--accent-bg);\n      color: var(--accent);\n      font-weight: 600;\n    }\n\n    .selected {\n      box-shadow: inset 0 0 0 1.5px var(--accent);\n    }\n  }\n\n  .number {\n    position: relative;\n    display: flex;\n    flex: none;\n    align-items: center;\n    align-self: stretch;\n    justify-content: end;\n    width: 3.5em;\n    padding: 0 0.9em 0 0;\n    border: 0;\n    border-radius: 5px;\n    outline-offset: -2px;\n    background: none;\n    color: var(--ink-faint);\n    font: 400 0.87em var(--mono);\n\n    &::before {\n      position: absolute;\n      left: 0.4em;\n      width: 8px;\n      forced-color-adjust: none;\n    }\n  }\n\n  button.number {\n    cursor: grab;\n    touch-action: none;\n\n    /* A grip of six dots. */\n    &::before {\n      content: "";\n      height: 12px;\n      background: radial-gradient(circle, currentcolor 1px, transparent 1.4px) 0 0 / 4px 4px;\n    }\n  }\n\n  [aria-current] .number::before {\n    content: "";\n    height: 9px;\n    background: var(--accent);\n    clip-path: polygon(0 0, 100% 50%, 0 100%);\n  }\n\n  [data-phase="fix"] .listing li {\n    cursor: grab;\n    user-select: none;\n  }\n\n  .dragging {\n    cursor: grabbing;\n\n    .selected {\n      background: var(--accent-bg);\n    }\n  }\n\n  .argument {\n    position: relative;\n    display: inline-block;\n    border-radius: 3px;\n    color: var(--accent);\n    text-decoration: underline dashed 1px;\n    text-underline-offset: 0.25em;\n\n    &:hover {\n      background: var(--accent-bg);\n    }\n\n    &:has(:focus-visible) {\n      outline: 2px solid var(--accent);\n    }\n\n    /* Safari on iOS zooms in on a control with smaller text. */\n    select {\n      position: absolute;\n      inset: -3px 0;\n      width: 100%;\n      font-size: 16px;\n      opacity: 0;\n      cursor: pointer;\n    }\n  }\n\n  .marked-line {\n    height: 1lh;\n    overflow: hidden;\n    color: var(--accent);\n    font-size: 0.83em;\n    font-weight: 600;\n    text-overflow: ellipsis;\n    white-space: pre;\n  }\n\n  [data-phase="fix"]:not([data-verdict="fails"]) .marked-line {\n    display: none;\n  }\n\n  dialog {\n    display: flex;\n    flex-direction: column;\n    gap: 10px;\n    width: min(56em, 100vw - 16px);\n    max-width: none;\n    max-height: calc(100dvh - 32px);\n    padding: 12px 16px 16px;\n    border: 1px solid var(--line-strong);\n    border-radius: 12px;\n    background: var(--panel);\n    box-shadow: var(--shadow-high);\n    color: var(--ink);\n\n    &:not([open]) {\n      display: none;\n    }\n\n    &:has(.palette) {\n      width: min(30em, 100vw - 16px);\n    }\n\n    &::backdrop {\n      background: rgb(0 0 0 / 0.25);\n    }\n\n    pre {\n      padding: 12px;\n      overflow: auto;\n      border-radius: var(--radius);\n      background: var(--sunk);\n      tab-size: 4;\n    }\n  }\n\n  .dialog-head {\n    display: flex;\n    align-items: center;\n    justify-content: space-between;\n    gap: 12px;\n  }\n\n  .palette {\n    display: grid;\n    gap: 6px;\n    overflow: auto;\n\n    .loupe-button {\n      display: grid;\n      justify-content: start;\n      gap: 2px;\n      min-height: auto;\n      padding: 7px 12px;\n      outline-offset: -2px;\n      font-size: 1em;\n      text-align: start;\n      white-space: normal;\n    }\n\n    code {\n      padding: 0;\n      background: none;\n      font-weight: 600;\n    }\n  }\n}\n';
+
+// src/puzzle/styles.ts
+var styles_default2 = layout_default2 + program_default;
+
+// src/site/puzzle-screen.ts
+var PuzzleScreen = class {
+  name = "lesson";
+  element = create("main", { class: "lesson-screen" });
+  /** Ends with the state from a link, until the learner changes it. */
+  route;
+  #puzzle;
+  #course;
+  #share = create("div", { class: "share" });
+  #place = playerHost("site-lesson site-puzzle", styles_default2);
+  #player;
+  /** The language of the latest update. */
+  #lang = "";
+  constructor(puzzle, course, route2) {
+    this.#puzzle = puzzle;
+    this.#course = course;
+    this.route = route2;
+  }
+  async update() {
+    const [lang, { id, own }] = [language(), this.#puzzle];
+    if (lang === this.#lang) return;
+    this.#lang = lang;
+    const module = await withProgress(this.element, (onProgress) => prepare(lang, onProgress));
+    if (lang !== this.#lang) return;
+    const state = () => module.packLesson(JSON.stringify(this.#player?.state))?.slice(LESSON_FILE.length) ?? "";
+    const about = own ? site_link_about(lang) : "";
+    this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
+    if (this.#player !== void 0) return this.#player.setLanguage(lang, labels(this.#puzzle, this.#course));
+    this.#player = this.#createPlayer(module);
+    this.#player.header.append(this.#share);
+    this.element.replaceChildren(...warningList(site_warnings(lang), own?.warnings ?? []), this.#place.host);
+    this.#player.mount(this.#place.content);
+  }
+  handleKey(event) {
+    return this.#player?.handleKey(event) ?? false;
+  }
+  focus() {
+    this.#player?.element.focus({ preventScroll: true });
+  }
+  present(isPresenting) {
+    this.#place.content.toggleAttribute("data-presenting", isPresenting);
+  }
+  close() {
+    this.#lang = "";
+    this.#player?.close();
+  }
+  #createPlayer(engine) {
+    const [lang, { id, source }, [, packed2]] = [language(), this.#puzzle, splitState(this.route)];
+    const reportLink = () => packed2 && report(site_state_broken(lang));
+    const start = packed2 === void 0 ? loadProgress(id).puzzle : unpackState(engine, packed2);
+    if (!start) reportLink();
+    const emit = (type, puzzle) => {
+      saveProgress(id, { page: 0, completed: type === "complete", puzzle });
+      if (currentRoute() === this.route) history.replaceState(null, "", this.#puzzle.route);
+      this.route = this.#puzzle.route;
+    };
+    const options = { engine, source: source(engine), lang, start, emit, ...labels(this.#puzzle, this.#course) };
+    return resumePuzzle({ ...options, layout: "page" }, reportLink);
+  }
+};
+function unpackState(module, packed2) {
+  const json2 = module.unpackLesson(packed2);
+  try {
+    return JSON.parse(json2 ?? "");
+  } catch {
+    return void 0;
+  }
+}
+
 // src/site/router.ts
 var Router = class {
   #workbench;
   #home;
-  /** The last lesson. It keeps its answers and moves behind other screens. */
+  /** The last lesson or puzzle. It keeps its answers and moves behind other screens. */
   #open;
   #file;
   #course;
@@ -3873,26 +5148,28 @@ var Router = class {
       this.#home ??= new Home(this.#workbench);
       return this.#home;
     }
-    if (route2 === LEARN) return new LessonList({ load: builtInCourse, ownCourse: course, onFiles });
+    if (route2 === LEARN || route2 === PUZZLES) {
+      return new LessonList({ load: builtInCourse, ownCourse: course, startsAtPuzzles: route2 === PUZZLES, onFiles });
+    }
     if (route2 === COURSE && course) return new LessonList({ load: async () => course, onFiles });
-    return this.#open?.lesson.route === route2 ? this.#open : void 0;
+    return this.#open?.route === route2 ? this.#open : void 0;
   }
   /**
-   * The screen of a lesson, or `undefined` if the user has left the route meanwhile. `waitingRoom` shows the progress.
+   * The screen of a lesson or puzzle, or `undefined` if the user has left the route meanwhile. `waitingRoom` shows the progress.
    * Throws an error for people if there is no such lesson.
    */
   async findLesson(route2, waitingRoom) {
-    const [lesson, course] = await this.#lookUp(route2, waitingRoom);
+    const [entry, course] = await this.#lookUp(splitState(route2)[0], waitingRoom);
     if (route2 !== currentRoute()) return void 0;
     this.#closeLesson();
-    this.#open = new LessonScreen(lesson, course, this.#workbench);
+    this.#open = isPuzzle(entry) ? new PuzzleScreen(entry, course, route2) : new LessonScreen(entry, course, this.#workbench);
     return this.#open;
   }
   /** Reads lesson files and returns their route. Throws an error for people, and keeps what is open, if one is invalid. */
   async open(files2) {
     const texts = files2.map(({ text: text2 }) => text2);
     const opened = await readFiles(await prepareFor(texts, language()), files2, layout());
-    if (this.#open?.lesson.route.startsWith(opened.route)) this.#closeLesson();
+    if (this.#open?.route.startsWith(opened.route)) this.#closeLesson();
     if ("lessons" in opened) {
       this.#course = opened;
     } else {
@@ -3905,7 +5182,7 @@ var Router = class {
     if (route2.startsWith(`${LESSON_FILE}/`)) {
       const [module, text2] = await withProgress(waitingRoom, (onProgress) => unpackLink(route2, onProgress));
       if (text2 === void 0) throw new Error(site_link_broken(lang));
-      return [readLesson(module, { name: "lesson", text: text2 }, route2, layout())];
+      return [readEntry(module, { name: "lesson", text: text2 }, route2, layout())];
     }
     if (route2 === LESSON_FILE && this.#file) return [this.#file];
     const isOwnCourse = `${route2}/`.startsWith(`${COURSE}/`);

@@ -1,6 +1,6 @@
-//! The lessons in `www/lessons`, which the build script converts to JSON, so that they open without the YAML module.
+//! The files in `www/lessons` and `www/puzzles`, converted to JSON so that they open without the YAML module.
 
-/// The id and the content of each file, in the order of their numbers.
+/// The id and the content of each file, in the order of their numbers. A puzzle's id starts with `puzzles/`.
 pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// `BuiltInList` of `web/npm/src/site/compile.ts`.

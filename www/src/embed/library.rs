@@ -1,22 +1,23 @@
-//! The built-in lessons, and links to lesson files.
+//! The built-in lessons and puzzles, and links to their files.
 
 use crate::lessons;
 use crate::state::{LEARN_ROUTE, pack_link, unpack_text};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// The ids of the built-in lessons.
+/// The ids of the built-in lessons, without the puzzles.
 #[wasm_bindgen(js_name = lessonNames)]
 pub fn lesson_names() -> Vec<String> {
-    lessons::FILES.iter().map(|&(id, _)| id.to_owned()).collect()
+    let ids = lessons::FILES.iter().map(|&(id, _)| id.to_owned());
+    ids.filter(|id| !id.starts_with("puzzles/")).collect()
 }
 
-/// The id, title and question of each built-in lesson, as JSON.
+/// The id, title and question of each built-in lesson and puzzle, as JSON.
 #[wasm_bindgen(js_name = lessonList)]
 pub fn lesson_list() -> String {
     lessons::LIST.to_owned()
 }
 
-/// The file of a built-in lesson, or of the home page's figure for `home`, as JSON.
+/// The file of a built-in lesson or puzzle, or of the home page's figure for `home`, as JSON.
 #[wasm_bindgen(js_name = lessonSource)]
 pub fn lesson_source(id: &str) -> Option<String> {
     let mut files = lessons::FILES.iter().chain([&lessons::HOME]);

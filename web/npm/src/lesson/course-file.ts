@@ -6,7 +6,7 @@ export interface CourseFile {
   title?: string;
   /** Replacements for the player's own strings. */
   strings?: Strings;
-  /** The names of built-in lessons, or URLs relative to the list. */
+  /** The names of built-in lessons and puzzles, or URLs relative to the list. */
   lessons: string[];
 }
 
@@ -16,6 +16,9 @@ const fields = {
   strings: optional(stringMap),
   lessons: list(string, 1, 100),
 };
+
+/** Whether a name has the form of a built-in puzzle's: `puzzles/ID`. */
+export const isPuzzleName = (name: string): boolean => /^puzzles\/[\w-]+$/.test(name);
 
 /** Whether a text is meant to be a course list, even a damaged one. */
 export function isCourseFile(text: string): boolean {

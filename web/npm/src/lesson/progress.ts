@@ -1,5 +1,6 @@
 // A reader's progress, in `localStorage`. Each lesson has its own key, so tabs do not overwrite each other.
 import { button, create } from "../element/dom.js";
+import type { PuzzleState } from "../puzzle/player.js";
 import { between, flag, list, object, oneOf, optional, string } from "./check.js";
 import { type Strings, Wording } from "./strings.js";
 
@@ -10,6 +11,8 @@ export interface LessonProgress {
   /** The current step of the main line, from 0. */
   page: number;
   completed: boolean;
+  /** The learner's work on a puzzle. The player validates it. */
+  puzzle?: PuzzleState | undefined;
 }
 
 interface Identity {
@@ -37,16 +40,16 @@ const unsaved = new Map<string, string>();
 /** A missing or damaged record counts as no progress. */
 export function loadProgress(id: string): LessonProgress {
   try {
-    const { page, completed } = JSON.parse(unsaved.get(id) ?? localStorage.getItem(key(id)) ?? "{}");
-    return { page: Number.isInteger(page) && page > 0 ? page : 0, completed: completed === true };
+    const { page, completed, puzzle } = JSON.parse(unsaved.get(id) ?? localStorage.getItem(key(id)) ?? "{}");
+    return { page: Number.isInteger(page) && page > 0 ? page : 0, completed: completed === true, puzzle };
   } catch {
     return { page: 0, completed: false };
   }
 }
 
 /** A completed lesson stays completed. */
-export function saveProgress(id: string, { page, completed }: LessonProgress): void {
-  const record = JSON.stringify({ page, completed: completed || loadProgress(id).completed });
+export function saveProgress(id: string, { page, completed, puzzle }: LessonProgress): void {
+  const record = JSON.stringify({ page, completed: completed || loadProgress(id).completed, puzzle });
   try {
     localStorage.setItem(key(id), record);
     unsaved.delete(id);
@@ -87,8 +90,10 @@ export function progressButtons({ lessons, lang, strings, onImport }: ProgressOp
       const lesson = findLesson(lessons, record);
       return lesson ? { ...record, id: lesson.id } : [];
     });
-    for (const { id, page, completed } of known)
-      saveProgress(id, { page: Math.max(page, loadProgress(id).page), completed });
+    for (const { id, page, completed, puzzle } of known) {
+      const own = loadProgress(id);
+      saveProgress(id, { page: Math.max(page, own.page), completed, puzzle: own.puzzle ?? puzzle });
+    }
     status.replaceChildren(wording.span("imported", { count: known.length, total: records.length }));
     onImport();
   });

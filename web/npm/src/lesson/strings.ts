@@ -54,6 +54,8 @@ const DEFAULTS = {
   run: messages.player_run,
   lesson: messages.player_lesson,
   nextLesson: messages.player_next_lesson,
+  puzzle: messages.player_puzzle,
+  nextPuzzle: messages.player_next_puzzle,
   completed: messages.player_completed,
   progress: messages.player_progress,
   export: messages.player_export,

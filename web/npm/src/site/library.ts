@@ -1,5 +1,6 @@
-// The built-in lessons. They are precomputed if the site has their files, and otherwise come from the engine.
+// The built-in lessons and puzzles. Lessons are precomputed if the site has their files, and otherwise come from the engine.
 import * as messages from "../../dist/locales/messages.js";
+import { isPuzzleName } from "../lesson/course-file.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
 import type { Strings } from "../lesson/strings.js";
 import type { FrameFile } from "../lesson/types.js";
@@ -9,8 +10,19 @@ import { type Module, type OnProgress, prepare } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { LEARN } from "./routes.js";
 
-export interface Lesson {
-  /** Identifies the stored progress: the id of a built-in lesson, or a file's checksum. */
+/** What a course lists. */
+export type Entry = Lesson | Puzzle;
+
+export interface Lesson extends Listing {
+  load(lang: Language, layout: Layout, onProgress: OnProgress): Promise<FrameFile>;
+}
+
+export interface Puzzle extends Listing {
+  source(module: Module): { name: string; text: string };
+}
+
+interface Listing {
+  /** Identifies the stored progress: the id of a built-in lesson or puzzle, or a file's checksum. */
   id: string;
   /** The name of the file that the user opened. */
   file?: string;
@@ -19,8 +31,7 @@ export interface Lesson {
   question(lang: Language): string;
   /** The language of the title and the question, if it can differ from the reader's. */
   textLanguage?(lang: Language): string;
-  load(lang: Language, layout: Layout, onProgress: OnProgress): Promise<FrameFile>;
-  /** Only for a lesson that the user opened. A `link` of `null` means that it does not fit into one. */
+  /** Only for a file that the user opened. A `link` of `null` means that it does not fit into one. */
   own?: { link: string | null; warnings: string[] };
 }
 
@@ -28,7 +39,7 @@ export interface Course {
   /** The route of its list. */
   route: string;
   title(lang: Language): string;
-  lessons: Lesson[];
+  lessons: Entry[];
   warnings: string[];
   /** Replacements for the player's strings, from a course list. */
   strings?: Strings | undefined;
@@ -39,15 +50,24 @@ const CACHED_ENGINE_MS = 2000;
 
 const files = new Map<string, Promise<string | undefined>>();
 
+export const isPuzzle = (entry: Entry): entry is Puzzle => "source" in entry;
+
+/** The entries that are numbered together. The built-in lessons and puzzles are apart, but a user's course mixes them. */
+export function sectionOf({ route, lessons }: Course, hasPuzzles: boolean): Entry[] {
+  return route === LEARN ? lessons.filter((entry) => isPuzzle(entry) === hasPuzzles) : lessons;
+}
+
 export async function builtInCourse(onProgress?: OnProgress): Promise<Course> {
   const list: BuiltInList = JSON.parse(await read(LIST_FILE, (module) => module.lessonList(), onProgress));
   const lessons = list.map(
-    ({ id, title, question }): Lesson => ({
+    ({ id, title, question }): Entry => ({
       id,
       route: `${LEARN}/${id}`,
       title: (lang) => title[lang],
       question: (lang) => question[lang],
-      load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress),
+      ...(isPuzzleName(id)
+        ? { source: (module) => ({ name: id, text: module.lessonSource(id) ?? "" }) }
+        : { load: (lang, layout, onProgress) => loadBuiltIn(id, lang, layout, onProgress) }),
     }),
   );
   return { route: LEARN, title: messages.site_list_title, lessons, warnings: [] };

@@ -1,13 +1,15 @@
-// Lessons and courses from the user's files and links. They are kept only in memory.
+// Lessons, puzzles and courses from the user's files and links. They are kept only in memory.
 import * as messages from "../../dist/locales/messages.js";
 import { isCourseFile, parseCourseFile } from "../lesson/course-file.js";
 import { parseFrameFile } from "../lesson/frame-file.js";
 import { fileId } from "../lesson/progress.js";
 import { plain } from "../lesson/script.js";
 import type { FrameFile } from "../lesson/types.js";
+import { readLevel } from "../puzzle-host.js";
+import type { Level } from "../puzzle-types.js";
 import { draw, type Layout } from "./compile.js";
 import { isCrash } from "./crash.js";
-import { builtInCourse, type Course, type Lesson } from "./library.js";
+import { builtInCourse, type Course, type Entry, type Lesson, type Puzzle } from "./library.js";
 import { type Module, type OnProgress, prepare, prepareFor } from "./module.js";
 import { type Language, language } from "./preferences.js";
 import { COURSE, LESSON_FILE } from "./routes.js";
@@ -24,8 +26,8 @@ export async function unpackLink(route: string, onProgress: OnProgress): Promise
   return [await prepareFor(text === undefined ? [] : [text], language()), text];
 }
 
-/** One lesson, or a course if there are several or a list. Throws an error for people if a file is invalid. */
-export async function readFiles(module: Module, files: OpenedFile[], layout: Layout): Promise<Lesson | Course> {
+/** One lesson or puzzle, or a course if there are several or a list. Throws an error for people if a file is invalid. */
+export async function readFiles(module: Module, files: OpenedFile[], layout: Layout): Promise<Entry | Course> {
   const lang = language();
   const lists = files.filter(({ text }) => isCourseFile(text));
   if (lists.length > 1) throw new Error(messages.site_several_lists(lang, { names: namesOf(lists) }));
@@ -37,13 +39,13 @@ export async function readFiles(module: Module, files: OpenedFile[], layout: Lay
 
   const unused = new Set(files.filter((file) => file !== listFile));
   const isSingle = list === undefined && names.length === 1;
-  const lessons: Lesson[] = [];
+  const lessons: Entry[] = [];
   for (const [index, name] of names.entries()) {
     const route = isSingle ? LESSON_FILE : `${COURSE}/${index + 1}`;
     const file = findFile(files, name);
     if (file) unused.delete(file);
     const lesson = file
-      ? readLesson(module, file, route, layout)
+      ? readEntry(module, file, route, layout)
       : (await builtInCourse()).lessons.find(({ id }) => id === name);
     if (lesson === undefined) throw new Error(messages.site_file_missing(lang, { name }));
     lessons.push({ ...lesson, route });
@@ -59,8 +61,33 @@ export async function readFiles(module: Module, files: OpenedFile[], layout: Lay
   return { route: COURSE, title, lessons, warnings, strings: list?.strings };
 }
 
-/** Reads a lesson, or its frame file. Throws an error for people if it is invalid. */
-export function readLesson(module: Module, { name, text }: TextFile, route: string, layout: Layout): Lesson {
+/** Reads a puzzle, a lesson or a lesson's frame file. Throws an error for people if it is invalid. */
+export function readEntry(module: Module, file: TextFile, route: string, layout: Layout): Entry {
+  return module.isPuzzle(file.text) ? readPuzzle(module, file, route) : readLesson(module, file, route, layout);
+}
+
+function readPuzzle(module: Module, { name, text }: TextFile, route: string): Puzzle {
+  const levels = new Map<Language, Level>();
+  const level = (lang: Language): Level => {
+    const level = levels.get(lang) ?? readLevel({ engine: module, source: { name, text }, lang });
+    levels.set(lang, level);
+    return level;
+  };
+  // An invalid file fails here, before it replaces what is open.
+  level(language());
+  return {
+    id: fileId(text),
+    file: name,
+    route,
+    title: (lang) => plain(level(lang).title) || name,
+    question: (lang) => plain(level(lang).question ?? undefined),
+    textLanguage: (lang) => level(lang).title.lang,
+    source: () => ({ name, text }),
+    own: { link: module.packLesson(text) ?? null, warnings: [] },
+  };
+}
+
+function readLesson(module: Module, { name, text }: TextFile, route: string, layout: Layout): Lesson {
   const precomputed = /^\s*\{/.test(text) && text.includes('"kubeloupeFigure"');
   const files = new Map<string, FrameFile>();
   let warnings: string[] | undefined;

@@ -7,10 +7,12 @@ export const PLAYER_SHEET = new CSSStyleSheet();
 PLAYER_SHEET.replaceSync(playerStyles + siteStyles);
 
 /** A place for the player, in a shadow tree, because the workbench's style sheets use some of its class names. */
-export function playerHost(className: string): { host: HTMLElement; content: HTMLElement } {
+export function playerHost(className: string, styles = ""): { host: HTMLElement; content: HTMLElement } {
   const [host, content] = [create("div", { class: "player-host" }), create("div", { class: className })];
   const shadow = host.attachShadow({ mode: "open" });
-  shadow.adoptedStyleSheets = [PLAYER_SHEET];
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(styles);
+  shadow.adoptedStyleSheets = [PLAYER_SHEET, sheet];
   shadow.append(content);
   return { host, content };
 }

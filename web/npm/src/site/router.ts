@@ -4,21 +4,22 @@ import { create } from "../element/dom.js";
 import { Home } from "./home.js";
 import { LessonList } from "./lesson-list.js";
 import { LessonScreen } from "./lesson-screen.js";
-import { builtInCourse, type Course, type Lesson, prefetch } from "./library.js";
+import { builtInCourse, type Course, type Entry, isPuzzle, prefetch } from "./library.js";
 import { prepareFor } from "./module.js";
 import { withProgress } from "./notices.js";
-import { readFiles, readLesson, unpackLink } from "./own-lessons.js";
+import { readEntry, readFiles, unpackLink } from "./own-lessons.js";
 import { language } from "./preferences.js";
-import { COURSE, currentRoute, isHome, LEARN, LESSON_FILE } from "./routes.js";
+import { PuzzleScreen } from "./puzzle-screen.js";
+import { COURSE, currentRoute, isHome, LEARN, LESSON_FILE, PUZZLES, splitState } from "./routes.js";
 import { layout, type Screen } from "./screen.js";
 import type { OpenedFile, Workbench } from "./workbench.js";
 
 export class Router {
   readonly #workbench: Workbench;
   #home: Home | undefined;
-  /** The last lesson. It keeps its answers and moves behind other screens. */
-  #open: LessonScreen | undefined;
-  #file: Lesson | undefined;
+  /** The last lesson or puzzle. It keeps its answers and moves behind other screens. */
+  #open: LessonScreen | PuzzleScreen | undefined;
+  #file: Entry | undefined;
   #course: Course | undefined;
 
   constructor(workbench: Workbench) {
@@ -33,20 +34,24 @@ export class Router {
       this.#home ??= new Home(this.#workbench);
       return this.#home;
     }
-    if (route === LEARN) return new LessonList({ load: builtInCourse, ownCourse: course, onFiles });
+    if (route === LEARN || route === PUZZLES) {
+      return new LessonList({ load: builtInCourse, ownCourse: course, startsAtPuzzles: route === PUZZLES, onFiles });
+    }
     if (route === COURSE && course) return new LessonList({ load: async () => course, onFiles });
-    return this.#open?.lesson.route === route ? this.#open : undefined;
+    return this.#open?.route === route ? this.#open : undefined;
   }
 
   /**
-   * The screen of a lesson, or `undefined` if the user has left the route meanwhile. `waitingRoom` shows the progress.
+   * The screen of a lesson or puzzle, or `undefined` if the user has left the route meanwhile. `waitingRoom` shows the progress.
    * Throws an error for people if there is no such lesson.
    */
   async findLesson(route: string, waitingRoom: Element): Promise<Screen | undefined> {
-    const [lesson, course] = await this.#lookUp(route, waitingRoom);
+    const [entry, course] = await this.#lookUp(splitState(route)[0], waitingRoom);
     if (route !== currentRoute()) return undefined;
     this.#closeLesson();
-    this.#open = new LessonScreen(lesson, course, this.#workbench);
+    this.#open = isPuzzle(entry)
+      ? new PuzzleScreen(entry, course, route)
+      : new LessonScreen(entry, course, this.#workbench);
     return this.#open;
   }
 
@@ -54,7 +59,7 @@ export class Router {
   async open(files: OpenedFile[]): Promise<string> {
     const texts = files.map(({ text }) => text);
     const opened = await readFiles(await prepareFor(texts, language()), files, layout());
-    if (this.#open?.lesson.route.startsWith(opened.route)) this.#closeLesson();
+    if (this.#open?.route.startsWith(opened.route)) this.#closeLesson();
     if ("lessons" in opened) {
       this.#course = opened;
     } else {
@@ -63,12 +68,12 @@ export class Router {
     return opened.route;
   }
 
-  async #lookUp(route: string, waitingRoom: Element): Promise<[Lesson, Course?]> {
+  async #lookUp(route: string, waitingRoom: Element): Promise<[Entry, Course?]> {
     const lang = language();
     if (route.startsWith(`${LESSON_FILE}/`)) {
       const [module, text] = await withProgress(waitingRoom, (onProgress) => unpackLink(route, onProgress));
       if (text === undefined) throw new Error(messages.site_link_broken(lang));
-      return [readLesson(module, { name: "lesson", text }, route, layout())];
+      return [readEntry(module, { name: "lesson", text }, route, layout())];
     }
     if (route === LESSON_FILE && this.#file) return [this.#file];
     const isOwnCourse = `${route}/`.startsWith(`${COURSE}/`);

@@ -1,4 +1,4 @@
-//! Recognises lessons and courses among the inputs. The workbench passes them to its host, which has the player.
+//! Recognises lessons, puzzles and courses among the inputs. The workbench passes them to its host, which plays them.
 
 use super::{Input, Inputs, is_scenario};
 use kubeloupe_engine::lesson;
@@ -7,8 +7,10 @@ use serde_json::{Value, json};
 
 impl Inputs {
     /// Each file as `{ name, text, isLesson }`, or `None` if the files are a cluster or a plain scenario.
+    /// A puzzle counts as a lesson.
     pub fn lessons(&self) -> Option<Value> {
-        let lessons: Vec<bool> = self.files.iter().map(is_lesson).collect();
+        let is_played = |file| is_lesson(file) || is_puzzle(file);
+        let lessons: Vec<bool> = self.files.iter().map(is_played).collect();
         let files = || self.files.iter().zip(&lessons);
         // A folder of dumps stays a cluster even if it has a lesson, unless the lesson references them all.
         let has_objects = files().any(|(file, &is_lesson)| {
@@ -37,6 +39,13 @@ fn is_lesson(file: &Input) -> bool {
     text.contains("lesson")
         && (has_json_key(file, "kubeloupeFigure")
             || is_scenario(file) && (text.contains("\nlesson:") || lesson::is_lesson(source)))
+}
+
+/// A scenario with a `puzzle` section, even one with syntax errors.
+fn is_puzzle(file: &Input) -> bool {
+    let text = text(file);
+    (text.starts_with("puzzle:") || text.contains("\npuzzle:") || has_json_key(file, "puzzle"))
+        && is_scenario(file)
 }
 
 fn has_json_key(file: &Input, key: &str) -> bool {
@@ -87,6 +96,13 @@ mod tests {
         assert_eq!(classify(&[list]), Some(vec![false]));
         let with_file = format!("{LESSON}files: [1.yaml]\n");
         assert_eq!(classify(&[&with_file, POD]), Some(vec![true, false]));
+    }
+
+    #[test]
+    fn puzzles_go_to_the_player() {
+        let (yaml, json) = ("kubeloupe: v1\npuzzle: [\n", r#"{"kubeloupe":"v1","puzzle":{}}"#);
+        assert_eq!(classify(&[yaml, json, LESSON]), Some(vec![true; 3]));
+        assert_eq!(classify(&["kubeloupe: v1\ntitle: A puzzle\n"]), None);
     }
 
     #[test]

@@ -1,0 +1,92 @@
+import * as messages from "../../dist/locales/messages.js";
+import { create } from "../element/dom.js";
+import { loadProgress, saveProgress } from "../lesson/progress.js";
+import type { PuzzlePlayer, PuzzleState } from "../puzzle/player.js";
+import puzzleStyles from "../puzzle/styles.js";
+import { resumePuzzle } from "../puzzle-host.js";
+import { labels, shareControls } from "./header.js";
+import type { Course, Puzzle } from "./library.js";
+import { type Module, prepare } from "./module.js";
+import { report, withProgress } from "./notices.js";
+import { playerHost } from "./player-host.js";
+import { language } from "./preferences.js";
+import { currentRoute, LEARN, LESSON_FILE, splitState } from "./routes.js";
+import { type Screen, warningList } from "./screen.js";
+
+/** Plays one puzzle and stores the learner's work. The state in a link replaces that work only after a change. */
+export class PuzzleScreen implements Screen {
+  readonly name = "lesson";
+  readonly element = create("main", { class: "lesson-screen" });
+  /** Ends with the state from a link, until the learner changes it. */
+  route: string;
+  readonly #puzzle: Puzzle;
+  readonly #course: Course | undefined;
+  readonly #share = create("div", { class: "share" });
+  readonly #place = playerHost("site-lesson site-puzzle", puzzleStyles);
+  #player: PuzzlePlayer | undefined;
+  /** The language of the latest update. */
+  #lang = "";
+
+  constructor(puzzle: Puzzle, course: Course | undefined, route: string) {
+    this.#puzzle = puzzle;
+    this.#course = course;
+    this.route = route;
+  }
+
+  async update(): Promise<void> {
+    const [lang, { id, own }] = [language(), this.#puzzle];
+    if (lang === this.#lang) return;
+    this.#lang = lang;
+    const module = await withProgress(this.element, (onProgress) => prepare(lang, onProgress));
+    if (lang !== this.#lang) return;
+    // `packLesson` starts its result with the route of a file.
+    const state = () => module.packLesson(JSON.stringify(this.#player?.state))?.slice(LESSON_FILE.length) ?? "";
+    const about = own ? messages.site_link_about(lang) : "";
+    this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
+    if (this.#player !== undefined) return this.#player.setLanguage(lang, labels(this.#puzzle, this.#course));
+    this.#player = this.#createPlayer(module);
+    this.#player.header.append(this.#share);
+    this.element.replaceChildren(...warningList(messages.site_warnings(lang), own?.warnings ?? []), this.#place.host);
+    this.#player.mount(this.#place.content);
+  }
+
+  handleKey(event: KeyboardEvent): boolean {
+    return this.#player?.handleKey(event) ?? false;
+  }
+
+  focus(): void {
+    this.#player?.element.focus({ preventScroll: true });
+  }
+
+  present(isPresenting: boolean): void {
+    this.#place.content.toggleAttribute("data-presenting", isPresenting);
+  }
+
+  close(): void {
+    this.#lang = "";
+    this.#player?.close();
+  }
+
+  #createPlayer(engine: Module): PuzzlePlayer {
+    const [lang, { id, source }, [, packed]] = [language(), this.#puzzle, splitState(this.route)];
+    const reportLink = () => packed && report(messages.site_state_broken(lang));
+    const start = packed === undefined ? loadProgress(id).puzzle : unpackState(engine, packed);
+    if (!start) reportLink();
+    const emit = (type: string, puzzle: PuzzleState) => {
+      saveProgress(id, { page: 0, completed: type === "complete", puzzle });
+      if (currentRoute() === this.route) history.replaceState(null, "", this.#puzzle.route);
+      this.route = this.#puzzle.route;
+    };
+    const options = { engine, source: source(engine), lang, start, emit, ...labels(this.#puzzle, this.#course) };
+    return resumePuzzle({ ...options, layout: "page" }, reportLink);
+  }
+}
+
+function unpackState(module: Module, packed: string): PuzzleState | undefined {
+  const json = module.unpackLesson(packed);
+  try {
+    return JSON.parse(json ?? "");
+  } catch {
+    return undefined;
+  }
+}
