@@ -12,6 +12,7 @@ cli_use_hash = A pod-template-hash has at most 10 characters, from 4 5 6 7 8 9 b
 cli_example = Example: { $command }
 cli_two_formats = the output can be { $first } or { $second }, not both.
 cli_use_one_format = Use one of -o, --json and --markdown.
+cli_puzzle_option = { $name } is a puzzle, to which --{ $option } does not apply. Remove the option.
 cli_events_conflict = --events cannot be combined with --{ $option }.
 cli_markdown_conflict = --markdown cannot be combined with --json or --trace.
 cli_json_needs_compare = --json requires --compare GRAPH.

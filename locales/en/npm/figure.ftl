@@ -26,3 +26,4 @@ figure_invalid_step = invalid step; this figure has frames 0 to { $last }
 figure_unknown_option = invalid option "{ $option }"; write NAME=VALUE, where NAME is one of { $names }
 figure_no_folder = set the `folder` option to read files
 figure_file_outside = it is outside the scenario's folder; move it there
+figure_puzzle = a puzzle cannot be drawn as a figure; publish the file, and embed it with <kube-loupe puzzle="URL">

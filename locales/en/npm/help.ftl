@@ -86,6 +86,9 @@ run_details =
 
     For a lesson, also checks its captions, answers its predictions and runs its challenge's solutions.
 
+    For a puzzle, checks only that its program can be broken, that its fixes hold and that its wrong fixes fail. The
+    JSON has the checks under `puzzle`, and --trace adds the API requests of each run.
+
     Options override the scenario's settings. For a folder, all *.scenario.yaml and *.scenario.json files in it are run.
 
 graph_summary = Prints a dump's ownership graph in DOT format, or compares it with a running garbage collector's graph.

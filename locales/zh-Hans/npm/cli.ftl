@@ -12,6 +12,7 @@ cli_use_hash = pod-template-hash 最多有 10 个字符，取自 4 5 6 7 8 9 b c
 cli_example = 示例：{ $command }
 cli_two_formats = 不能同时输出 { $first } 和 { $second }。
 cli_use_one_format = -o、--json 和 --markdown 只能使用一个。
+cli_puzzle_option = { $name } 是谜题，--{ $option } 对它不适用。请去掉该选项。
 cli_events_conflict = --events 不能与 --{ $option } 同时使用。
 cli_markdown_conflict = --markdown 不能与 --json 或 --trace 同时使用。
 cli_json_needs_compare = --json 必须与 --compare GRAPH 一起使用。

@@ -26,3 +26,4 @@ figure_invalid_step = step 无效；此插图的帧编号为 0 到 { $last }
 figure_unknown_option = 选项“{ $option }”无效；请写成 NAME=VALUE，其中 NAME 是 { $names } 之一
 figure_no_folder = 请设置 `folder` 选项以读取文件
 figure_file_outside = 该文件不在场景所在的目录中；请将其移入该目录
+figure_puzzle = 谜题不能绘制成插图；请发布该文件，并用 <kube-loupe puzzle="URL"> 嵌入

@@ -79,7 +79,10 @@ export function figure(scenario: string, options: FigureOptions = {}): Figure {
     }
     return new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(resolve(folder, file)));
   };
-  const { FigureHandle } = loadPlayer();
+  const { FigureHandle, isPuzzle } = loadPlayer();
+  if (isPuzzle(scenario)) {
+    throw new FigureError("input", name, [{ message: messages.figure_puzzle(lang) }]);
+  }
   let handle: InstanceType<typeof FigureHandle> | undefined;
   try {
     // Earlier releases ignored the `lesson` section, so a mistake in it must not fail their builds.

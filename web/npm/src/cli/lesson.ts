@@ -30,13 +30,25 @@ export function checkLesson({ name, bytes }: Source): LessonReport | undefined {
   return json === undefined ? undefined : JSON.parse(json);
 }
 
+/** Checks a file's `puzzle` section, if it has one. With `trace`, the report also has the requests of its `runs`. */
+export function checkPuzzle({ name, bytes }: Source, trace: boolean): LessonReport | undefined {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  if (!buffer.includes("puzzle") || !loadPlayer().isPuzzle(buffer.toString())) {
+    return undefined;
+  }
+  return JSON.parse(withFailure(() => loadPlayer().checkPuzzle(name, bytes, lang, trace)));
+}
+
 /** The lines that report likely mistakes in a scenario or its lesson. */
 export function warningLines({ name, bytes }: Source, result: ScenarioResult, lesson?: LessonReport): string[] {
   // Finding them needs the player's module and a second run.
   const isSuspect =
     result.refused.some(({ code }) => code === 404) || result.objects.some(({ fate }) => fate === "stuck");
   const find = (): Warning[] => JSON.parse(loadPlayer().scenarioWarnings(name, bytes, lang));
-  const warnings = lesson?.warnings ?? (isSuspect && bytes.length <= MAX_WARNED_BYTES ? find() : []);
+  return describeWarnings(name, lesson?.warnings ?? (isSuspect && bytes.length <= MAX_WARNED_BYTES ? find() : []));
+}
+
+export function describeWarnings(name: string, warnings: readonly Warning[]): string[] {
   return warnings.map(({ line, field, message }) => {
     return `kubeloupe: ${tr("figure_warning", { text: `${name}:${line}: ${field}: ${message}` })}`;
   });

@@ -5,6 +5,12 @@ import type { LessonReport } from "./lesson.js";
 import { milestones, zoneName } from "./milestones.js";
 import { outcomeIn, overview } from "./summary.js";
 
+/** The checks of a lesson or puzzle, under a heading of the given level. */
+export function checksMarkdown(level: "#" | "##", { title, checks }: LessonReport): string[] {
+  const rows = checks.map(({ ok, line, field, message }) => [ok ? "✓" : "✗", `${line}`, field, message]);
+  return [`${level} ${plain(title)}`, "", ...table(tr("run_lesson_columns"), rows)];
+}
+
 /** A scenario's result as Markdown. */
 export function runMarkdown(name: string, result: ScenarioResult, lesson?: LessonReport): string[] {
   const lines = [
@@ -21,8 +27,7 @@ export function runMarkdown(name: string, result: ScenarioResult, lesson?: Lesso
     lines.push("", `## ${tr("run_check_heading")}`, "", ...table(tr("run_check_columns"), rows));
   }
   if (lesson !== undefined) {
-    const rows = lesson.checks.map(({ ok, line, field, message }) => [ok ? "✓" : "✗", `${line}`, field, message]);
-    lines.push("", `## ${plain(lesson.title)}`, "", ...table(tr("run_lesson_columns"), rows));
+    lines.push("", ...checksMarkdown("##", lesson));
   }
   const zones = result.zones.filter(({ size }) => size !== undefined);
   if (zones.length > 0) {

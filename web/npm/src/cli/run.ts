@@ -8,8 +8,8 @@ import type { Command } from "./command.js";
 import { withEngine } from "./engine.js";
 import { complaint, describe, type ExitCode, Failure } from "./failure.js";
 import { lang, tr } from "./language.js";
-import { checkLesson, listEvents, warningLines } from "./lesson.js";
-import { runMarkdown } from "./markdown.js";
+import { checkLesson, checkPuzzle, describeWarnings, type LessonReport, listEvents, warningLines } from "./lesson.js";
+import { checksMarkdown, runMarkdown } from "./markdown.js";
 import { followed } from "./progress.js";
 import { findFiles, readFile, readSource, type Source, STANDARD_INPUT, unreadable } from "./sources.js";
 import { summary } from "./summary.js";
@@ -24,6 +24,9 @@ const SCENARIO_FILES = {
   matches: (name: string) => EXTENSIONS.test(name) && !name.startsWith("._"),
   remedy: tr("file_name_pattern", { pattern: `${EXTENSIONS}` }),
 };
+
+/** A puzzle is searched in every order, so the options that change one run do not apply to it. */
+const PUZZLE_OPTIONS = ["json", "markdown", "trace", "any-files"];
 
 /** `kubeloupe run` */
 export const run: Command = {
@@ -85,6 +88,10 @@ export const run: Command = {
 
     /** Prints a scenario's result. Returns whether every check passed. */
     async function report(scenario: Source): Promise<boolean> {
+      const puzzle = checkPuzzle(scenario, settings.trace);
+      if (puzzle !== undefined) {
+        return reportPuzzle(scenario.name, puzzle);
+      }
       if (asEvents) {
         terminal.print(listEvents(scenario));
         return true;
@@ -104,6 +111,22 @@ export const run: Command = {
         terminal.json(lesson === undefined ? json : JSON.stringify({ ...result, lesson }));
       }
       return [...result.expectations, ...(lesson?.checks ?? [])].every(({ ok }) => ok);
+    }
+
+    function reportPuzzle(name: string, puzzle: LessonReport): boolean {
+      const option = Object.keys(run.options).find((option) => given.has(option) && !PUZZLE_OPTIONS.includes(option));
+      if (option !== undefined) {
+        throw new Failure(tr("cli_puzzle_option", { name, option }));
+      }
+      for (const line of describeWarnings(name, puzzle.warnings)) {
+        terminal.remark([line]);
+      }
+      if (asText) {
+        terminal.print(asMarkdown ? checksMarkdown("#", puzzle) : summary(name, undefined, puzzle));
+      } else {
+        terminal.json(JSON.stringify({ kubeloupe: "v1", title: puzzle.title, puzzle }));
+      }
+      return puzzle.checks.every(({ ok }) => ok);
     }
 
     /** One scenario that cannot be run does not keep the others from running. */

@@ -3,21 +3,20 @@ import { tr } from "./language.js";
 import type { LessonReport } from "./lesson.js";
 import { milestones } from "./milestones.js";
 
-/** A scenario's result, for a terminal. */
-export function summary(name: string, result: ScenarioResult, lesson?: LessonReport): string[] {
-  const failed = result.expectations.filter(({ ok }) => !ok);
+/** A scenario's result, for a terminal. A puzzle has only the checks in `lesson`. */
+export function summary(name: string, result: ScenarioResult | undefined, lesson?: LessonReport): string[] {
+  const expectations = result?.expectations ?? [];
+  const failed = expectations.filter(({ ok }) => !ok);
   const checks = lesson?.checks ?? [];
-  const total = result.expectations.length + checks.length;
+  const total = expectations.length + checks.length;
   const passed = total - failed.length - checks.filter(({ ok }) => !ok).length;
   const details = [
-    overview(result),
-    ...milestones(result),
-    ...result.notes,
+    ...(result ? [overview(result), ...milestones(result), ...result.notes] : []),
     tr("run_checks", { passed, total }),
     ...failed.map(({ ref, expected, actual }) => tr("run_mismatch", { ref, expected, actual })),
     ...checks.map(({ ok, line, field, message }) => `${ok ? "✓" : "✗"} ${name}:${line}: ${field}: ${message}`),
   ];
-  const title = result.title || lesson?.title || name;
+  const title = result?.title || lesson?.title || name;
   return [tr(passed === total ? "run_passed" : "run_failed", { title }), ...details.map((line) => `        ${line}`)];
 }
 
