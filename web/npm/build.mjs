@@ -60,7 +60,7 @@ const options = {
       // Style sheets are imported as text, which the bundler leaves as it is.
       name: "minify-styles",
       setup: (bundler) =>
-        bundler.onLoad({ filter: /(element|lesson|style)[/\\]\w+\.css$/ }, ({ path }) => ({
+        bundler.onLoad({ filter: /(element|lesson|puzzle|style)[/\\]\w+\.css$/ }, ({ path }) => ({
           contents: minifyCss(readFileSync(path, "utf8")),
           loader: "text",
         })),
@@ -74,7 +74,9 @@ const options = {
 // element loads when it comes into view.
 const lazy = { ...options, external: ["node:*", "./figure.js", "./player.js", "./yaml.js"] };
 
-copyFileSync(join(folder, "src/lesson.schema.json"), join(folder, "dist/lesson.schema.json"));
+for (const schema of ["lesson.schema.json", "puzzle.schema.json"]) {
+  copyFileSync(join(folder, "src", schema), join(folder, "dist", schema));
+}
 writeMessages();
 await checkAppScript();
 const texts = writeTexts();
@@ -135,6 +137,7 @@ function shipReachableTypes() {
   rmSync(join(out, "cli"), { recursive: true });
   rmSync(join(out, "element"), { recursive: true });
   rmSync(join(out, "lesson"), { recursive: true });
+  rmSync(join(out, "puzzle"), { recursive: true });
   rmSync(join(out, "site"), { recursive: true });
   rmSync(join(out, "stage"), { recursive: true });
 }

@@ -2,6 +2,7 @@ element_hint_wheel = Hold Ctrl and scroll to zoom
 element_hint_touch = Use two fingers to move or zoom
 element_hint_scroll = Click or tap to scroll this panel
 element_unknown_lesson = unknown lesson "{ $name }"; use the URL of a lesson file, or one of: { $names }
+element_unknown_puzzle = unknown puzzle "{ $name }"; use the URL of a puzzle file, or one of: { $names }
 element_fetch_failed = cannot fetch { $url }; check the URL, its CORS headers and the page's Content Security Policy
 element_http_failed = { $url } returned HTTP { $status }; check the path, which is relative to the page
 element_web_page = { $url } is a web page, not a scenario; check the path, which is relative to the page

@@ -2,6 +2,7 @@ element_hint_wheel = 按住 Ctrl 并滚动可缩放
 element_hint_touch = 用双指移动或缩放
 element_hint_scroll = 点击后可滚动此面板
 element_unknown_lesson = 未知课程 "{ $name }"；请使用课程文件的 URL，或以下名称之一：{ $names }
+element_unknown_puzzle = 未知谜题 "{ $name }"；请使用谜题文件的 URL，或以下名称之一：{ $names }
 element_fetch_failed = 无法获取 { $url }；请检查 URL、其 CORS 响应头和页面的内容安全策略
 element_http_failed = { $url } 返回了 HTTP { $status }；请检查路径，该路径相对于当前页面
 element_web_page = { $url } 是网页而不是场景；请检查路径，该路径相对于当前页面

@@ -6,14 +6,17 @@ import { Course } from "./element/course.js";
 import { button } from "./element/dom.js";
 import { Downloads } from "./element/downloads.js";
 import { type Engine, PlayerView } from "./element/player-view.js";
+import type { Puzzle } from "./element/puzzles.js";
 import { Shell } from "./element/shell.js";
 import { INLINE_NAME, isLessonText, readSource, readStrings, type Source, textSource } from "./element/source.js";
 import type { KubeLoupeEventMap } from "./element-events.js";
 import { scenarioOf, type TryRequest } from "./lesson/engine.js";
 import type { FrameFile } from "./lesson/frame-file.js";
 import { LessonPlayer, type LessonPlayerOptions } from "./lesson/player.js";
+import { plain } from "./lesson/script.js";
 import { type Strings, Wording } from "./lesson/strings.js";
 import type { ModuleSource } from "./loader.js";
+import type { PuzzlePlayer } from "./puzzle/player.js";
 
 export type * from "./element-events.js";
 export type { ModuleSource };
@@ -28,6 +31,7 @@ const ATTRIBUTES = [
   "theme",
   "frames",
   "lesson",
+  "puzzle",
   "course",
   "strings",
 ] as const;
@@ -58,15 +62,17 @@ async function loadEngine(text: string, lang: string, onProgress: (fraction: num
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? (class {} as unknown as typeof HTMLElement);
 
 /**
- * The `<kube-loupe>` element, which embeds a figure, a lesson or the player. It opens the first of these that is present:
+ * The `<kube-loupe>` element, which embeds a figure, a lesson, a puzzle or the player. It opens the first of these that
+ * is present:
  *
  * 1. A shared link in `step`.
- * 2. The lessons, or the list of them, named by `course`.
+ * 2. The lessons and puzzles, or the list of them, named by `course`.
  * 3. The built-in lesson or lesson file named by `lesson`.
- * 4. The text of a frame file in `frames`.
- * 5. The file at `src`.
- * 6. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
- * 7. A child `<script>` of type `application/yaml` or `application/json`.
+ * 4. The built-in puzzle or puzzle file named by `puzzle`.
+ * 5. The text of a frame file in `frames`.
+ * 6. The file at `src`.
+ * 7. The built-in cluster or scenario named by `scenario`, such as `shop`, `stuck` or `foreground`.
+ * 8. A child `<script>` of type `application/yaml` or `application/json`.
  *
  * Other children are fallback content, shown without JavaScript, while loading and after an error.
  */
@@ -76,6 +82,8 @@ export class KubeLoupe extends Base {
   readonly #attributes = new Attributes(this);
   readonly #shell = new Shell(this);
   #view: LessonPlayer | PlayerView | undefined;
+  /** Takes the place of `#view`. A puzzle has no timeline for the playback methods. */
+  #puzzle: PuzzlePlayer | undefined;
   #visibility: IntersectionObserver | undefined;
   #loading: Promise<void> | undefined;
   /** Cancels the downloads and observers of the current content. */
@@ -139,7 +147,7 @@ export class KubeLoupe extends Base {
     this.#view?.step(Math.trunc(steps));
   }
 
-  /** Opens the output of `kubectl get`, or plays a scenario file. A figure also accepts a frame file. */
+  /** Opens the output of `kubectl get`, or plays a scenario, lesson or puzzle file. A figure also accepts a frame file. */
   async open(text: string, name: string = INLINE_NAME): Promise<void> {
     if (this.#view instanceof PlayerView) {
       this.#view.open({ type: "text", name, text });
@@ -173,12 +181,16 @@ export class KubeLoupe extends Base {
 
   #updateAppearance(): void {
     const [before, view, { lang, theme: named }] = [this.#applied, this.#view, this.#attributes];
+    const puzzle = this.#puzzle;
     const theme = named === "site" ? this.#shell.site.theme : named;
     this.#applied = { lang, theme };
     this.#shell.setTheme(theme);
     if (view instanceof PlayerView) {
       if (lang !== before.lang) view.call((player) => player.setLanguage(lang));
       if (theme !== before.theme) view.call((player) => player.setTheme(theme));
+    } else if (puzzle !== undefined && !this.hasAttribute("course") && lang !== before.lang) {
+      const translate = () => puzzle === this.#puzzle && lang === this.#applied.lang && puzzle.setLanguage(lang);
+      loadEngine("{}", lang, () => {}).then(translate, (error) => this.#emit("error", { message: messageOf(error) }));
     } else if (this.#attributes.followsSite && this.#loading !== undefined && lang !== before.lang) {
       void this.#load(view?.position.page);
     }
@@ -214,13 +226,43 @@ export class KubeLoupe extends Base {
       if (source?.type === "course") return this.#showCourse(source);
       const isLesson =
         source?.type === "lesson" ||
+        source?.type === "puzzle" ||
         (source?.type === "frames" && source.file.lesson) ||
         (source?.type === "text" && this.#attributes.namesLesson && isLessonText(source.text));
       if (source && !isLesson && !this.#attributes.isFigure) return this.#showPlayer(source, downloads);
       this.#markAsLesson();
+      const puzzle = await downloads.puzzle(source);
+      if (puzzle) return this.#showPuzzle(puzzle);
       const file = await downloads.frames(source, this.#attributes.get("lens"));
       this.#showFrames(file, { start: { page: page ?? this.#attributes.step ?? 0 } });
     });
+  }
+
+  /** Shows a lesson or puzzle of a course, or one that the reader opened. */
+  async #showEntry(downloads: Downloads, name: string, text: string | undefined, course?: Course): Promise<void> {
+    const source = await downloads.lesson(name, text);
+    const puzzle = await downloads.puzzle(source);
+    if (puzzle) return this.#showPuzzle(puzzle, course);
+    const file = await downloads.frames(source);
+    const start = { page: course && !course.progress.completed ? course.progress.page : 0 };
+    this.#showFrames(file, { start, ...course?.label("lesson", plain(file.lesson?.title) || file.title) }, course);
+  }
+
+  #showPuzzle({ sheet, title, createPlayer }: Puzzle, course?: Course): void {
+    const lesson =
+      course?.lesson ?? (["lesson", "puzzle", "src"].map((name) => this.getAttribute(name)).find(Boolean) || "");
+    this.#shell.adopt(sheet);
+    this.#puzzle = createPlayer({
+      ...course?.label("puzzle", title),
+      start: course?.progress.puzzle,
+      emit: (type, puzzle) => {
+        course?.save({ page: 0, completed: type === "complete", puzzle });
+        if (type !== "complete") return;
+        this.#emit(type, { lesson, title, program: [...puzzle.program], ...(course && { course: course.count }) });
+      },
+    });
+    this.#puzzle.mount(this.#shell.content);
+    this.#shell.reveal();
   }
 
   #showFrames(file: FrameFile, options: Partial<LessonPlayerOptions> = {}, course?: Course): void {
@@ -266,8 +308,7 @@ export class KubeLoupe extends Base {
         this.#shell.content.append(course.element);
         this.#shell.reveal();
         if (takesFocus) this.scrollIntoView({ block: "nearest" });
-        const file = await downloads.lesson(course.lesson, source.texts?.[index]);
-        this.#showFrames(file, course.optionsFor(file), course);
+        await this.#showEntry(downloads, course.lesson, source.texts?.[index], course);
         if (takesFocus) this.#shell.focus(".loupe-player");
       });
     const course = new Course(source, this.#attributes.lang, this.#strings, open);
@@ -317,7 +358,7 @@ export class KubeLoupe extends Base {
     );
   }
 
-  /** Plays the lesson files that were opened in the player. */
+  /** Plays the lesson and puzzle files that were opened in the player. */
   #showLessonFiles([first, ...others]: { name: string; text: string }[]): void {
     if (!first) return;
     this.#markAsLesson();
@@ -329,7 +370,7 @@ export class KubeLoupe extends Base {
         texts: files.map(({ text }) => text),
       });
     } else {
-      void this.#replace(async (downloads) => this.#showFrames(await downloads.lesson(first.name, first.text)));
+      void this.#replace((downloads) => this.#showEntry(downloads, first.name, first.text));
     }
   }
 
@@ -358,7 +399,9 @@ export class KubeLoupe extends Base {
 
   #closeView(): void {
     this.#view?.close();
+    this.#puzzle?.close();
     this.#view = undefined;
+    this.#puzzle = undefined;
     this.#loading = undefined;
   }
 

@@ -27,9 +27,11 @@ export interface AnswerDetail {
 
 /** The `detail` of the `complete` event. */
 export interface CompleteDetail {
-  /** The name or URL of the lesson. It is empty for inline content. */
+  /** The name or URL of the lesson or puzzle. It is empty for inline content. */
   lesson: string;
   title: string;
+  /** In a puzzle: the lines of the learner's fix. */
+  program?: string[];
   /** In a course: the number of its lessons, and how many of them are completed. */
   course?: { completed: number; total: number };
 }

@@ -10,6 +10,7 @@ import { Once, type Parser } from "./host.js";
 import { type ModuleSource, readable } from "./loader.js";
 import { Stage } from "./stage/stage.js";
 
+export { findPuzzle } from "./element/puzzles.js";
 export { crashBox, FigureHandle, Player, sampleNames };
 
 let loading: Promise<void> | undefined;

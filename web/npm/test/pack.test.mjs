@@ -29,6 +29,7 @@ test("what is published is what is needed", () => {
       "dist/inline.js",
       "dist/kubectl-loupe.js",
       "dist/lesson.schema.json",
+      "dist/puzzle.schema.json",
       "dist/markdown-it.js",
       "dist/player.js",
       "dist/remark.js",

@@ -11,14 +11,14 @@ export class Attributes {
   }
 
   get namesLesson(): boolean {
-    return this.#host.matches("[lesson], [course]");
+    return this.#host.matches("[lesson], [puzzle], [course]");
   }
 
   get isFigure(): boolean {
     return this.get("controls") === "figure" && !this.namesLesson;
   }
 
-  /** Figures and lessons take their defaults from the page. The player takes them from the browser. */
+  /** Figures, lessons and puzzles take their defaults from the page. The player takes them from the browser. */
   get followsSite(): boolean {
     return this.isFigure || this.namesLesson || this.#host.hasAttribute("data-lesson");
   }

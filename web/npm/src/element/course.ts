@@ -1,15 +1,23 @@
-import type { FrameFile } from "../lesson/frame-file.js";
-import type { LessonPlayerOptions } from "../lesson/player.js";
+import { isPuzzleName } from "../lesson/course-file.js";
 import { fileId, type LessonProgress, loadProgress, progressButtons, saveProgress } from "../lesson/progress.js";
-import { plain } from "../lesson/script.js";
 import { type Strings, Wording } from "../lesson/strings.js";
 import { button, create, setAttributes } from "./dom.js";
 import { isUrl, type Source } from "./source.js";
 
-/** The bar above the lessons of a course, and the reader's progress in them. */
+interface Entry {
+  id: string;
+  name: string;
+  file: string | undefined;
+  /** A file counts as a lesson until it has arrived. */
+  kind: "lesson" | "puzzle";
+  title: string;
+  button: HTMLElement;
+}
+
+/** The bar above the lessons and puzzles of a course, and the reader's progress in them. */
 export class Course {
   readonly element: HTMLElement;
-  readonly #lessons: { id: string; name: string; file: string | undefined; title: string; button: HTMLElement }[];
+  readonly #lessons: Entry[];
   readonly #summary = create("span", {});
   readonly #wording: Wording;
   readonly #open: (index: number) => void;
@@ -28,9 +36,10 @@ export class Course {
       // The path identifies a lesson across edits and hosts.
       const url = isUrl(name) ? new URL(name, document.baseURI) : undefined;
       const id = text === undefined ? (url ? url.pathname + url.search : name) : fileId(text);
-      const title = this.#wording.text("lesson", { number: index + 1 });
+      const kind = isPuzzleName(name) ? "puzzle" : "lesson";
+      const title = this.#wording.text(kind, { number: index + 1 });
       const file = text === undefined ? undefined : name;
-      return { id, name, file, title, button: button("", String(index + 1), () => open(index)) };
+      return { id, name, file, kind, title, button: button("", String(index + 1), () => open(index)) };
     });
     this.element = create(
       "div",
@@ -64,17 +73,18 @@ export class Course {
     this.#render();
   }
 
-  /** The player's options for the current lesson, once its file has arrived. */
-  optionsFor(file: FrameFile): Partial<LessonPlayerOptions> {
-    const [index, lesson] = [this.#index, this.#lessons[this.#index]];
-    if (lesson) lesson.title = plain(file.lesson?.title) || file.title || lesson.title;
-    const { page, completed } = loadProgress(lesson?.id ?? "");
-    const onward = { label: this.#wording.span("nextLesson"), onSelect: () => this.#open(index + 1) };
-    return {
-      kicker: this.#wording.text("lesson", { number: index + 1 }),
-      start: { page: completed ? 0 : page },
-      onward: index + 1 < this.#lessons.length ? onward : undefined,
-    };
+  get progress(): LessonProgress {
+    return loadProgress(this.#lessons[this.#index]?.id ?? "");
+  }
+
+  /** Names the current entry, once its file has arrived, and returns the labels for its player. */
+  label(kind: Entry["kind"], title: string) {
+    const [index, entry, next] = [this.#index, this.#lessons[this.#index], this.#lessons[this.#index + 1]];
+    const kicker = this.#wording.text(kind, { number: index + 1 });
+    if (entry) Object.assign(entry, { kind, title: title || kicker });
+    this.#render();
+    const label = this.#wording.span(next?.kind === "puzzle" ? "nextPuzzle" : "nextLesson");
+    return { kicker, onward: next && { label, onSelect: () => this.#open(index + 1) } };
   }
 
   save(progress: LessonProgress): void {
@@ -85,14 +95,14 @@ export class Course {
   #render(): void {
     const { completed: done, total } = this.count;
     this.#summary.replaceChildren(this.#wording.span("progress", { done, total }));
-    this.#lessons.forEach(({ id, title, button }, index) => {
+    this.#lessons.forEach(({ id, kind, title, button }, index) => {
       const { completed } = loadProgress(id);
       const number = index + 1;
-      const untitled = this.#wording.text("lesson", { number });
+      const untitled = this.#wording.text(kind, { number });
       const hasTitle = title !== untitled;
       if (hasTitle && !button.firstElementChild) button.append(" ", create("span", {}, title));
       setAttributes(button, {
-        ...this.#wording.label("lesson", { number }),
+        ...this.#wording.label(kind, { number }),
         ...(hasTitle && { "aria-label": `${untitled} ${title}` }),
         title: completed ? `${title} · ${this.#wording.text("completed")}` : title,
         "aria-current": index === this.#index && "step",

@@ -3,6 +3,7 @@ import { FIGURES, LESSONS } from "../../dist/generated/element.js";
 import * as messages from "../../dist/locales/messages.js";
 import { type FrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { Engine } from "./player-view.js";
+import type { Puzzle } from "./puzzles.js";
 import { readLesson, type Source, textSource } from "./source.js";
 
 export class Downloads {
@@ -45,12 +46,19 @@ export class Downloads {
     return parseFrameFile(source.name, engine.computeFrames(source.name, source.text, lens, lang), lang);
   }
 
-  /** A built-in lesson, the one at a URL, or the one in `text`. */
-  async lesson(name: string, text?: string): Promise<FrameFile> {
+  /** `undefined` if the source is not a puzzle. */
+  async puzzle(source: Source | undefined): Promise<Puzzle | undefined> {
+    if (source?.type !== "puzzle" && source?.type !== "text") return undefined;
+    const engine = await this.engine(source.type === "text" ? source.text : undefined);
+    return engine.findPuzzle(source, this.lang);
+  }
+
+  /** A built-in lesson or puzzle, the one at a URL, or the one in `text`. */
+  async lesson(name: string, text?: string): Promise<Source> {
     const { lang, signal } = this;
     const source = text === undefined ? await readLesson(name, lang, signal) : textSource(name, text, lang);
     if (source.type === "course") throw new Error(messages.element_not_a_lesson(lang, { name }));
-    return this.frames(source);
+    return source;
   }
 
   async #builtIn(type: "lesson" | "scenario", name: string): Promise<FrameFile> {

@@ -1,7 +1,7 @@
 // Finds and loads the content that an element's attributes and children name.
 import * as messages from "../../dist/locales/messages.js";
 import { stringMap } from "../lesson/check.js";
-import { type CourseFile, isCourseFile, parseCourseFile } from "../lesson/course-file.js";
+import { type CourseFile, isCourseFile, isPuzzleName, parseCourseFile } from "../lesson/course-file.js";
 import { type FrameFile, isFrameFile, parseFrameFile } from "../lesson/frame-file.js";
 import type { Strings } from "../lesson/strings.js";
 
@@ -9,20 +9,21 @@ export const INLINE_NAME = "kube-loupe.yaml";
 
 export type Source =
   | { type: "link" | "rescued"; text: string }
-  | { type: "scenario" | "lesson"; name: string }
+  | { type: "scenario" | "lesson" | "puzzle"; name: string }
   | { type: "text"; name: string; text: string }
   | { type: "frames"; file: FrameFile; moment?: { position: number; seconds: number } | undefined }
   // `texts` has the content of lessons that the reader opened from files.
   | ({ type: "course"; texts?: string[] } & CourseFile);
 
-/** The name of a built-in lesson has neither a dot nor a slash. */
-export const isUrl = (lesson: string): boolean => /[./]/.test(lesson);
+/** The name of a built-in lesson has neither a dot nor a slash. A course names a built-in puzzle `puzzles/ID`. */
+export const isUrl = (lesson: string): boolean => /[./]/.test(lesson) && !isPuzzleName(lesson);
 
-/** Whether a scenario seems to have a `lesson` section. */
-export const isLessonText = (text: string): boolean => /lesson["']?\s*:/.test(text);
+/** Whether a scenario seems to have a `lesson` or `puzzle` section. */
+export const isLessonText = (text: string): boolean => /(lesson|puzzle)["']?\s*:/.test(text);
 
 export async function readSource(host: HTMLElement, lang: string, signal: AbortSignal): Promise<Source | undefined> {
-  const [step, course, lesson, frames, src, scenario] = ["step", "course", "lesson", "frames", "src", "scenario"].map(
+  const names = ["step", "course", "lesson", "puzzle", "frames", "src", "scenario"];
+  const [step, course, lesson, puzzle, frames, src, scenario] = names.map(
     (name) => host.getAttribute(name) ?? undefined,
   );
   const link = step?.match(/#v\d+\/.*/s)?.[0];
@@ -33,6 +34,7 @@ export async function readSource(host: HTMLElement, lang: string, signal: AbortS
     return only?.type === "course" ? only : { type: "course", lessons };
   }
   if (lesson !== undefined) return readLesson(lesson, lang, signal);
+  if (puzzle !== undefined) return readLesson(puzzle, lang, signal, "puzzle");
   if (frames !== undefined) return { type: "frames", file: parseFrameFile("frames", frames, lang) };
   if (src !== undefined) return download(src, lang, signal);
   if (scenario !== undefined) return { type: "scenario", name: scenario };
@@ -45,9 +47,15 @@ export async function readSource(host: HTMLElement, lang: string, signal: AbortS
   return script ? textSource(script.title || INLINE_NAME, dedent(script.text), lang) : undefined;
 }
 
-/** Reads a built-in lesson's name or a URL. */
-export async function readLesson(lesson: string, lang: string, signal: AbortSignal): Promise<Source> {
-  return isUrl(lesson) ? download(lesson, lang, signal) : { type: "lesson", name: lesson };
+/** Reads a URL or a built-in name. `type` is what a bare name stands for. */
+export async function readLesson(
+  name: string,
+  lang: string,
+  signal: AbortSignal,
+  type: "lesson" | "puzzle" = "lesson",
+): Promise<Source> {
+  if (isPuzzleName(name)) return { type: "puzzle", name: name.slice("puzzles/".length) };
+  return isUrl(name) ? download(name, lang, signal) : { type, name };
 }
 
 /** `base` is the URL to which the lessons of a course list are relative. */
