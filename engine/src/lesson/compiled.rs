@@ -99,9 +99,9 @@ pub(super) struct Script {
 /// Text with its language tag.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(super) struct RichText {
-    pub lang: String,
-    pub spans: Vec<Span>,
+pub struct RichText {
+    pub(super) lang: String,
+    pub(super) spans: Vec<Span>,
 }
 
 /// Characters with one style. Render `text` as text, never as markup.

@@ -25,7 +25,7 @@ pub struct LessonError {
 }
 
 impl LessonError {
-    pub(super) fn new(field: impl Into<String>, message: impl Fn(Lang) -> String) -> Self {
+    pub fn new(field: impl Into<String>, message: impl Fn(Lang) -> String) -> Self {
         LessonError {
             file: String::new(),
             line: 0,
@@ -36,7 +36,7 @@ impl LessonError {
     }
 
     /// Adds the file and the field's line.
-    pub(super) fn locate(mut self, source: Source<'_>) -> Self {
+    pub fn locate(mut self, source: Source<'_>) -> Self {
         self.file = source.name.to_owned();
         if self.line == 0 && !self.field.is_empty() {
             self.line = locate(source, &self.field).line;

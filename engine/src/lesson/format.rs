@@ -312,7 +312,8 @@ pub(super) fn parse<T: DeserializeOwned>(section: &Value) -> Result<T, LessonErr
     parse_at("lesson", section)
 }
 
-pub(super) fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Result<T, LessonError> {
+/// Deserializes the value of `field`, with errors for authors.
+pub fn parse_at<T: DeserializeOwned>(field: &str, value: &Value) -> Result<T, LessonError> {
     serde_path_to_error::deserialize(value).map_err(|error| {
         let field = format!("{field}.{}", error.path()).replace(".[", "[");
         let detail = error

@@ -34,15 +34,16 @@ mod warnings;
 pub use attempt::Attempt;
 pub use challenge::{Challenge, Setting, SettingOption};
 pub use check::{Check, CheckedRun, Report, Review, check, list_events, review};
-pub use compiled::{Layout, Layouts};
+pub use compiled::{Layout, Layouts, RichText};
 #[cfg(test)]
 pub(crate) use compiled::{LessonFile, Turn};
 pub use error::LessonError;
 pub use exercise::Exercise;
+pub use format::parse_at;
 pub use goal::GoalStatus;
 pub use linear::{Lesson, Step, Variant};
 pub use player::{Feedback, Player};
 pub use prediction::{Choice, Prediction};
 pub use script::{Script, is_lesson};
-pub use text::{Span, Text};
+pub use text::{Language, Span, Text};
 pub use warnings::{Warning, scenario_warnings};

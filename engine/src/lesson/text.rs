@@ -17,7 +17,7 @@ pub struct Text(
 );
 
 /// Chooses among the versions of a text for one reader.
-pub(super) struct Language {
+pub struct Language {
     wanted: String,
     /// The tag of the lesson's plain strings.
     own: String,
@@ -96,7 +96,7 @@ impl Text {
 }
 
 impl Language {
-    pub(super) fn new(wanted: &str, own: &str) -> Self {
+    pub fn new(wanted: &str, own: &str) -> Self {
         let wanted = if is_language_tag(wanted) { wanted } else { "en" };
         Language {
             wanted: wanted.to_owned(),
@@ -105,7 +105,7 @@ impl Language {
         }
     }
 
-    pub(super) fn rich(&self, text: &Text) -> RichText {
+    pub fn rich(&self, text: &Text) -> RichText {
         let (tag, spans) = text.choose(&self.wanted, &self.own);
         let tag = if tag.is_empty() { &self.own } else { tag };
         let spans = spans.iter().map(|span| compiled::Span {

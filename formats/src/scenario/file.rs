@@ -222,8 +222,8 @@ impl File {
             Field::Until(until) => self.until = Some(until),
             Field::MaxSteps(steps) => self.max_steps = steps,
             Field::Expect(expect) => self.expectations.extend(expect.objects),
-            // `kubeloupe_engine::lesson` reads it.
-            Field::Lesson(_) => {}
+            // `kubeloupe_engine::lesson` and `kubeloupe_puzzle` read these.
+            Field::Lesson(_) | Field::Puzzle(_) => {}
         }
         Ok(())
     }

@@ -55,6 +55,7 @@ pub(super) enum Field {
     MaxSteps(#[serde(with = "Steps")] Option<u64>),
     Expect(#[serde(deserialize_with = "record")] Expect),
     Lesson(serde::de::IgnoredAny),
+    Puzzle(serde::de::IgnoredAny),
 }
 
 #[derive(Deserialize)]
