@@ -1,12 +1,14 @@
+//! Derives the warnings and assumptions that accompany the forecast of a deletion on a snapshot (a dump of a cluster).
+
 use super::endangered_data::add_endangered_claims;
 use super::outages::outages;
 use super::{Cascade, Fate, Impact, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
-use crate::controllers::references::{Need, is_missing_config_map, required};
-use crate::controllers::startup::{self, Obstacle};
-use crate::controllers::{Exemption, Sync, operators, pods, stateful_set, volumes};
+use crate::controllers::references::{Purpose, is_missing_config_map, required};
+use crate::controllers::startup::{self, StartupBlocker};
+use crate::controllers::{Exemption, ReconcileContext, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey, PodPhase};
 use crate::sim::World;
@@ -26,7 +28,8 @@ pub enum Caveat {
         /// The finalizer.
         finalizer: Name,
     },
-    /// Argo CD or Flux does not delete these objects when it finalizes the first one.
+    /// Argo CD or Flux leaves objects in place. Holds the reason, the object being finalized, and the objects that
+    /// remain.
     #[doc(hidden)]
     Exempt(Exemption, ObjectKey, Vec<ObjectKey>),
     /// A fact about one object.
@@ -61,7 +64,7 @@ pub enum Concern {
     VolumeNotReclaimed,
     /// The new pod cannot be scheduled.
     Unschedulable,
-    /// The claim's data may be destroyed if Argo CD or Flux deletes what a warning names.
+    /// The claim's data may be destroyed if Argo CD or Flux deletes objects that it is expected to leave in place.
     DataLossPossible,
     /// The Application is assumed to remain, because its ApplicationSet's policy forbids deleting it.
     ApplicationReleased,
@@ -79,7 +82,7 @@ pub enum Concern {
     VolumeUnreachable,
     /// The new pod needs a ConfigMap or Secret that is deleted or does not exist.
     ConfigurationMissing,
-    /// The new pod is assumed not to become ready, like the other pods of its template.
+    /// The new pod is assumed not to become ready, because no existing pod with the same template is ready.
     TemplateStalled,
     /// The claim's data is stored on a Node that is deleted.
     VolumeStranded,
@@ -89,7 +92,8 @@ pub enum Concern {
     OperatorMayDeleteClaim,
     /// The claim's namespace is stuck before it has deleted the claim. The data is destroyed when it continues.
     NamespaceStuck,
-    /// A new pod needs this ConfigMap or Secret. It is assumed to exist, although the snapshot has only others.
+    /// A new pod needs this ConfigMap or Secret. It is assumed to exist, although the snapshot lists others of its kind
+    /// and not this one.
     ConfigurationAssumed,
     /// Argo CD or Flux deletes the Namespace, and the snapshot lacks it and its claims.
     NamespaceUnknown,
@@ -121,7 +125,7 @@ impl Caveat {
         ) || self.unready_pod().is_some()
     }
 
-    /// The new pod that does not become ready.
+    /// If this caveat is about a new pod that does not become ready, that pod.
     #[doc(hidden)]
     pub fn unready_pod(&self) -> Option<ObjectKey> {
         match *self {
@@ -170,8 +174,10 @@ pub(super) fn assess(world: &mut World, impact: &mut Impact) {
             let key = verdict.object.key();
             if schedules && verdict.fate == Fate::Created {
                 concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
-                for (needed, _) in required(cx, &verdict.object, Some(Need::Startup)) {
-                    if cx.is_absent(needed) && cx.gone(needed).is_none() && !is_missing_config_map(cx, needed)
+                for (needed, _) in required(cx, &verdict.object, Some(Purpose::Startup)) {
+                    if cx.is_absent(needed)
+                        && cx.gone_since(needed).is_none()
+                        && !is_missing_config_map(cx, needed)
                     {
                         concerns.insert((Concern::ConfigurationAssumed, needed));
                     }
@@ -206,23 +212,23 @@ pub(super) fn assess(world: &mut World, impact: &mut Impact) {
 }
 
 /// Why a new pod is still pending at the end of the run.
-fn startup_concern(cx: &mut Sync<'_>, key: ObjectKey) -> Option<Concern> {
+fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Concern> {
     let pod = cx
         .active(key)
         .filter(|pod| pods::phase(pod) == PodPhase::Pending)?;
-    Some(match startup::obstacle(cx, pod) {
+    Some(match startup::startup_blocker(cx, pod) {
         None if pods::node(pod) != Name::EMPTY => Concern::NodeUnresponsive,
-        None | Some(Obstacle::Unschedulable) => Concern::Unschedulable,
-        Some(Obstacle::VolumeUnreachable) => Concern::VolumeUnreachable,
-        Some(Obstacle::ConfigurationMissing) => Concern::ConfigurationMissing,
-        Some(Obstacle::Stalled { .. }) => Concern::TemplateStalled,
+        None | Some(StartupBlocker::Unschedulable) => Concern::Unschedulable,
+        Some(StartupBlocker::VolumeUnreachable) => Concern::VolumeUnreachable,
+        Some(StartupBlocker::ConfigurationMissing) => Concern::ConfigurationMissing,
+        Some(StartupBlocker::TemplateUnready { .. }) => Concern::TemplateStalled,
     })
 }
 
-/// Adds the concerns that one verdict raises. `orphans` means that its object is deleted with the Orphan policy. The
-/// result only allows early returns with `?`.
+/// Adds the concerns that follow from the outcome for one object. `orphans` means that its object is deleted with the
+/// Orphan policy. The result only allows early returns with `?`.
 fn collect_concerns(
-    cx: &mut Sync<'_>,
+    cx: &mut ReconcileContext<'_>,
     verdict: &Verdict,
     orphans: bool,
     concerns: &mut Set<(Concern, ObjectKey)>,
@@ -274,7 +280,7 @@ fn collect_concerns(
             let destroyed = fields["spec"]["persistentVolumeReclaimPolicy"] != "Retain"
                 && fields["status"]["phase"] == "Bound";
             let claim = cx
-                .referenced(CLAIM, &fields["spec"]["claimRef"])
+                .referenced_key(CLAIM, &fields["spec"]["claimRef"])
                 .filter(|claim| destroyed && claim.namespace == key.name && cx.last_known(*claim).is_none());
             concerns.extend(claim.map(|claim| (Concern::VolumeUnknown, claim)));
         }
@@ -310,14 +316,14 @@ fn collect_concerns(
 }
 
 /// Returns the concern about the data of a claim that is deleted or terminating, if there is one.
-pub(super) fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern> {
+pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Option<Concern> {
     let namespace = claim.meta.namespace;
     let remaining = cx.get(claim.key()).filter(|now| now.meta.uid == claim.meta.uid);
     if remaining.is_some_and(|now| cx.has_finalizer(now, volumes::CLAIM_FINALIZER))
         && (cx.gaps?.missing_pods.contains(&namespace)
             || cx
                 .list(POD, Some(namespace))
-                .any(|pod| volumes::is_opaque(cx, pod)))
+                .any(|pod| volumes::has_unknown_volumes(cx, pod)))
     {
         return Some(Concern::ClaimUsersUnknown);
     }
@@ -325,7 +331,7 @@ pub(super) fn claim_concern(cx: &mut Sync<'_>, claim: &Object) -> Option<Concern
     let Some(name) = fields["spec"]["volumeName"].as_str() else {
         return (fields["status"]["phase"] != "Pending").then_some(Concern::VolumeUnknown);
     };
-    let volume = cx.named(VOLUME, Name::EMPTY, name)?;
+    let volume = cx.key_named(VOLUME, Name::EMPTY, name)?;
     let volume = cx
         .last_known(volume)
         .map(|volume| cx.fields(volume))

@@ -5,12 +5,12 @@ use crate::Set;
 use crate::controllers::kinds::{CLAIM, NODE, VOLUME};
 use crate::controllers::limits::Changes;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::controllers::{Sync, placement, pods, select, startup, text, volumes};
+use crate::controllers::{ReconcileContext, placement, pods, select, startup, text, volumes};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 
 pub(super) fn add_endangered_claims(
-    cx: &mut Sync<'_>,
+    cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) {
@@ -32,9 +32,9 @@ pub(super) fn add_endangered_claims(
         cx.cluster.kinds.get(object.kind).custom
             && finalizers.any(|finalizer| finalizer.contains("pvc") && is_operator_finalizer(finalizer))
     };
-    let operated = changes.removed.iter().filter(deletes_claims);
-    let operated: Set<Name> = operated.map(|object| object.meta.namespace).collect();
-    if nodes.is_empty() && operated.is_empty() {
+    let operator_namespaces = changes.removed.iter().filter(deletes_claims);
+    let operator_namespaces: Set<Name> = operator_namespaces.map(|object| object.meta.namespace).collect();
+    if nodes.is_empty() && operator_namespaces.is_empty() {
         return;
     }
     for pod in &changes.deleted {
@@ -57,7 +57,9 @@ pub(super) fn add_endangered_claims(
                     concerns.insert((Concern::VolumeMayBeLocal, mount.claim));
                 }
             }
-            if operated.contains(&pod.meta.namespace) && spec["persistentVolumeReclaimPolicy"] != "Retain" {
+            if operator_namespaces.contains(&pod.meta.namespace)
+                && spec["persistentVolumeReclaimPolicy"] != "Retain"
+            {
                 concerns.insert((Concern::OperatorMayDeleteClaim, mount.claim));
             }
         }
@@ -66,7 +68,7 @@ pub(super) fn add_endangered_claims(
 
 /// The volume's claim, if its data is on one of the removed `nodes` and no other node can reach it. A volume that is
 /// tied only to a zone or region is network storage, which outlives its nodes.
-fn stranded_claim(cx: &mut Sync<'_>, volume: &Object, nodes: &[&Object]) -> Option<ObjectKey> {
+fn stranded_claim(cx: &mut ReconcileContext<'_>, volume: &Object, nodes: &[&Object]) -> Option<ObjectKey> {
     let fields = cx.fields(volume);
     let selector = startup::node_affinity(&fields);
     let terms = selector.get("nodeSelectorTerms")?;
@@ -80,6 +82,6 @@ fn stranded_claim(cx: &mut Sync<'_>, volume: &Object, nodes: &[&Object]) -> Opti
         && !cx
             .list(NODE, None)
             .any(|node| !node.meta.is_deleting() && matches(node));
-    cx.referenced(CLAIM, &fields["spec"]["claimRef"])
+    cx.referenced_key(CLAIM, &fields["spec"]["claimRef"])
         .filter(|_| is_stranded)
 }

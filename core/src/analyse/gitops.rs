@@ -1,11 +1,11 @@
-//! Reports what Argo CD and Flux leave in place, and which data is lost if they delete it after all.
+//! Reports what Argo CD and Flux leave in place, and which data would be lost if they did delete it.
 
 use super::caveats::{Caveat, Concern, claim_concern};
 use super::ownership::owner_of;
 use super::{Fate, ForecastRun, Impact};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE};
-use crate::controllers::{Exemption, Sync, operators};
+use crate::controllers::{Exemption, ReconcileContext, operators};
 use crate::model::Rule;
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use crate::sim::World;
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 
 /// The caveats of the Argo CD and Flux objects that a finished run has deleted.
 pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
-    let (mut caveats, mut seen, mut doubtful) = (Vec::new(), Set::default(), Vec::new());
+    let (mut caveats, mut seen, mut possibly_deleted) = (Vec::new(), Set::default(), Vec::new());
     world.inspect(|cx| {
         for verdict in impact.caused() {
             let (object, key) = (&verdict.object, verdict.object.key());
@@ -30,14 +30,14 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
                 if let Caveat::Exempt(exemption, _, objects) = &caveat
                     && exemption.is_doubtful()
                 {
-                    doubtful.extend_from_slice(objects);
+                    possibly_deleted.extend_from_slice(objects);
                 }
                 caveats.push(caveat);
             }
         }
     });
-    if !doubtful.is_empty() {
-        let claims = claims_deleted_with(world, doubtful).into_iter();
+    if !possibly_deleted.is_empty() {
+        let claims = claims_deleted_with(world, possibly_deleted).into_iter();
         caveats.extend(claims.map(|claim| Caveat::About(Concern::DataLossPossible, claim)));
     }
     caveats
@@ -56,8 +56,9 @@ impl ForecastRun {
     }
 }
 
-/// The exemptions of `owner` that still have an effect at the end of the run.
-fn exemptions(cx: &mut Sync<'_>, owner: &Object) -> Vec<Caveat> {
+/// A caveat for each [`Exemption`] that, at the end of the run, still keeps objects of `owner` in place or blocks its
+/// finalization.
+fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     let inventory = operators::inventory(cx, owner);
     for (exemption, objects) in inventory.into_iter().flat_map(|inventory| inventory.exemptions) {

@@ -33,7 +33,7 @@ pub struct Impact {
 }
 
 impl Impact {
-    /// Wraps a forecast, leaving `if_finalized` and `caveats` empty.
+    /// Wraps a forecast, leaving the other results empty.
     pub fn new(cluster: Cluster, forecast: Forecast) -> Self {
         Impact {
             cluster,
@@ -116,7 +116,7 @@ impl Verdict {
         !owners.is_empty() && owners.len() < self.object.meta.owner_references.len()
     }
 
-    /// Whether `rule` explains a step of the object itself, as opposed to a step of one of its owners.
+    /// Whether the explanation cites `rule` for the object itself, as opposed to one of its owners.
     pub(super) fn follows(&self, rule: Rule) -> bool {
         self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
     }

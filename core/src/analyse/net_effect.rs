@@ -31,8 +31,8 @@ pub(super) fn reduce(
         .map(|baseline| baseline.created.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
-        // Omit an object that the garbage collector also keeps in the baseline. The collector checks some owners when
-        // it starts, which is unrelated to the deletion.
+        // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion. The
+        // collector checks some owners when it starts, which is unrelated to the deletion.
         if verdict.fate == Fate::Kept && verdict.anyway {
             return false;
         }

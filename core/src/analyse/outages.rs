@@ -3,8 +3,8 @@
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET};
 use crate::controllers::limits::{Changes, workload_of};
-use crate::controllers::references::{self, Need, WORKLOADS};
-use crate::controllers::{ControllerSet, Sync, items, job, pods, text};
+use crate::controllers::references::{self, Purpose, WORKLOADS};
+use crate::controllers::{ControllerSet, ReconcileContext, items, job, pods, text};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
@@ -18,7 +18,7 @@ pub struct Outage {
     pub object: ObjectKey,
     /// Identifies the kind of failure in reports and messages.
     pub reason: &'static str,
-    /// The object that it refers to, if that is the cause.
+    /// The referenced object whose absence causes the outage, if that is the cause.
     pub missing: Option<ObjectKey>,
     /// Whether `missing` is deleted, as opposed to absent from the snapshot.
     pub is_deleted: bool,
@@ -34,14 +34,14 @@ impl Outage {
         }
     }
 
-    fn of_reference(object: ObjectKey, need: Need, missing: ObjectKey, is_deleted: bool) -> Self {
-        let reason = match need {
-            Need::Admission => "pods-refused",
-            Need::Scheduling => "pods-unschedulable",
-            Need::Startup => "pods-cannot-start",
-            Need::ImagePull => "image-pull",
-            Need::Provisioning => "no-provisioning",
-            Need::Dns => "no-dns",
+    fn of_reference(object: ObjectKey, purpose: Purpose, missing: ObjectKey, is_deleted: bool) -> Self {
+        let reason = match purpose {
+            Purpose::Admission => "pods-refused",
+            Purpose::Scheduling => "pods-unschedulable",
+            Purpose::Startup => "pods-cannot-start",
+            Purpose::ImagePull => "image-pull",
+            Purpose::Provisioning => "no-provisioning",
+            Purpose::Dns => "no-dns",
         };
         Outage {
             object,
@@ -53,7 +53,11 @@ impl Outage {
 }
 
 /// The outages at the end of a run with these `controllers`.
-pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: ControllerSet) -> Vec<Outage> {
+pub(super) fn outages(
+    cx: &mut ReconcileContext<'_>,
+    changes: &Changes<'_>,
+    controllers: ControllerSet,
+) -> Vec<Outage> {
     let mut outages = Vec::new();
     // The namespaces whose pods were listed, and their workloads that have a ready pod.
     let (mut listed, mut serving) = (Set::default(), Set::default());
@@ -79,11 +83,11 @@ pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: Con
             let missing = references::missing_for_admission(cx, workload.object).into_iter();
             let never_dumped = missing.filter(|missing| cx.last_known(*missing).is_none());
             outages.extend(
-                never_dumped.map(|missing| Outage::of_reference(key, Need::Admission, missing, false)),
+                never_dumped.map(|missing| Outage::of_reference(key, Purpose::Admission, missing, false)),
             );
-            for (missing, need) in references::required(cx, workload.object, Some(Need::Startup)) {
+            for (missing, purpose) in references::required(cx, workload.object, Some(Purpose::Startup)) {
                 if references::is_missing_config_map(cx, missing) {
-                    outages.push(Outage::of_reference(key, need, missing, false));
+                    outages.push(Outage::of_reference(key, purpose, missing, false));
                 }
             }
         }
@@ -92,7 +96,7 @@ pub(super) fn outages(cx: &mut Sync<'_>, changes: &Changes<'_>, controllers: Con
     outages
 }
 
-fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut Vec<Outage>) {
+fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, outages: &mut Vec<Outage>) {
     let referable = changes
         .removed
         .iter()
@@ -114,9 +118,9 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
                     .self_or_controller(object, DEPLOYMENT)
                     .filter(|key| cx.active(*key).is_some());
                 let referrer = referrer.unwrap_or(object.key());
-                for (missing, need) in references::required(cx, object, None) {
+                for (missing, purpose) in references::required(cx, object, None) {
                     if removed.contains(&missing) && reported.insert((referrer, missing)) {
-                        outages.push(Outage::of_reference(referrer, need, missing, true));
+                        outages.push(Outage::of_reference(referrer, purpose, missing, true));
                     }
                 }
             }
@@ -124,15 +128,16 @@ fn add_broken_references(cx: &mut Sync<'_>, changes: &Changes<'_>, outages: &mut
     }
 }
 
-/// Whether the object remains and uses its references, unlike a finished Job or a ReplicaSet without replicas.
-fn uses_references(cx: &mut Sync<'_>, object: &Object) -> bool {
+/// Whether the object remains and still needs the objects that it refers to. A finished Job and a ReplicaSet without
+/// replicas do not.
+fn uses_references(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     let is_idle = cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
         || cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object));
     !is_idle && cx.active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
 }
 
 /// Whether the controllers that replace the workload's pods run. A controller is named after its kind.
-fn is_simulated(cx: &Sync<'_>, workload: ObjectKey, controllers: ControllerSet) -> bool {
+fn is_simulated(cx: &ReconcileContext<'_>, workload: ObjectKey, controllers: ControllerSet) -> bool {
     let kind = cx.text(cx.cluster.kinds.get(workload.kind).kind);
     controllers.names().any(|name| name.eq_ignore_ascii_case(kind))
         && (!cx.is(workload.kind, DEPLOYMENT) || controllers.contains("replicaset"))

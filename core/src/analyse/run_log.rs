@@ -65,8 +65,7 @@ impl RunLog {
                     if rule.is_reconciler_rule() {
                         self.clear_kept(ObjectId::of(after));
                         self.add_reason(ObjectId::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
-                        // The rule already explains the write, so use an actor for which `record_write` adds no reason
-                        // for the delete request.
+                        // The reason was added above. Pass an actor for which `record_write` does not add a second one.
                         by = Actor::FinalizerController;
                     }
                     self.record_write(*change, before.as_ref(), after, by, at);

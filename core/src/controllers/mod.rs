@@ -19,5 +19,5 @@ pub(crate) use builtin::{job, placement, pods, references, startup};
 pub use limits::{LIMITS, Limit, rule_matches};
 pub(crate) use manager::Manager;
 pub use reconcile::{Gaps, GroupKind, kinds};
-pub(crate) use reconcile::{Reconcilers, Sync, items, select, text};
+pub(crate) use reconcile::{ReconcileContext, Reconcilers, items, select, text};
 pub use set::ControllerSet;

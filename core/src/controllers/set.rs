@@ -1,3 +1,5 @@
+//! Selects the controllers that run, by name.
+
 use super::builtin::RECONCILERS;
 use crate::model::Config;
 
@@ -63,8 +65,8 @@ impl ControllerSet {
             .map(|index| NAMES[index])
     }
 
-    /// Whether this is what `*` selects: all controllers, or the 23 that share links from earlier releases
-    /// list.
+    /// Whether this is what `*` selects: all controllers, or the first 23, which is all that earlier releases had and
+    /// that their permalinks list.
     pub(crate) fn is_wildcard(self) -> bool {
         const FIRST_RELEASED: u64 = (1 << 24) - 2;
         self == Self::all() || self.0 == FIRST_RELEASED

@@ -211,13 +211,13 @@ impl World {
             return Ok(());
         }
         let (controllers, mut cx) = self.split(fx);
-        let obstacle = match agent {
-            Agent::PodStart(pod) => controllers.reconcilers.obstacle(pod, &mut cx),
+        let blocker = match agent {
+            Agent::PodStart(pod) => controllers.reconcilers.startup_blocker(pod, &mut cx),
             _ => None,
         };
-        if obstacle.is_some_and(|obstacle| !obstacle.allows_binding()) {
-            // The pod has no node to wait for. It is resumed under the empty name when a PersistentVolumeClaim is
-            // written.
+        if blocker.is_some_and(|blocker| !blocker.allows_binding()) {
+            // The pod has no node to wait for. Suspend its agent under the empty node name, which is resumed when a
+            // PersistentVolumeClaim is written.
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
@@ -232,8 +232,8 @@ impl World {
         let cluster = self.cluster.clone();
         let mut written = Vec::new();
         let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
-        // A pod that cannot start is only bound, like one whose kubelet does not respond.
-        let is_silent = |node: Name| obstacle.is_some() || super::nodes::is_silent(nodes, config, node);
+        // If the pod cannot start, treat its kubelet as unresponsive, so that the pod is bound but not marked ready.
+        let is_silent = |node: Name| blocker.is_some() || super::nodes::is_silent(nodes, config, node);
         agents.wake(&cluster, agent, self.now, &is_silent, &mut |request| {
             let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
             written.extend(self.api.take_log());

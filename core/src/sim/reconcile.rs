@@ -4,7 +4,7 @@
 use super::{Actor, Effect, EffectDetail, Effects, World};
 use crate::Set;
 use crate::compat::detach_fields;
-use crate::controllers::{Gaps, Sync, kinds};
+use crate::controllers::{Gaps, ReconcileContext, kinds};
 use crate::model::{Body, Change, Request, Response, Verb, WatchEvent};
 use crate::object::{
     DiscoveryFailure, Facts, GroupError, GroupFailure, Name, Object, ObjectKey, Reason, merge_fields,
@@ -44,7 +44,7 @@ impl World {
     }
 
     /// Reads the reconcilers' cache.
-    pub(crate) fn inspect<T>(&mut self, read: impl FnOnce(&mut Sync<'_>) -> T) -> T {
+    pub(crate) fn inspect<T>(&mut self, read: impl FnOnce(&mut ReconcileContext<'_>) -> T) -> T {
         let fx = &mut Effects::off();
         let (controllers, mut cx) = self.split(fx);
         read(&mut controllers.reconcilers.view(0, &mut cx))
@@ -63,6 +63,7 @@ impl World {
         controllers.reconcilers.schedule(&mut cx);
     }
 
+    /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
     pub(super) fn client_request(&mut self, mut request: Request, fx: &mut Effects) {
         let mut fields = detach_fields(&self.cluster.names, &mut request);
         if let (Verb::Patch(_) | Verb::Update(_), Some(name)) = (&request.verb, fields) {
@@ -221,7 +222,7 @@ impl World {
     }
 }
 
-/// The fields after a PUT. It never changes the status, and an abbreviated body without a spec keeps the stored one.
+/// The fields after a PUT. It never changes the status, and a body without a spec keeps the stored spec.
 fn updated_fields(stored: &Value, sent: &Value) -> Value {
     let mut fields = sent.as_object().cloned().unwrap_or_default();
     fields.remove("status");

@@ -1,4 +1,5 @@
-//! Builds the wait chain of a terminating object.
+//! Builds the *wait chain* of a terminating object: what it waits for, what that waits for, and so on. Each wait is a
+//! *link*.
 
 use super::index::ObjectIndex;
 use super::{Blocker, Link};

@@ -41,7 +41,7 @@ use lint::{Lint, cycle_lint, lints};
 use remedy::removal_fixes;
 
 /// A deletion that completes within this time is not reported as slow.
-const SOON: Time = Time::from_secs(5);
+const SLOW_AFTER: Time = Time::from_secs(5);
 
 /// Returns the currently stored version of `object`, or `None` if it was removed or replaced.
 pub(super) fn live<'w>(world: &'w World, object: &Object) -> Option<&'w Arc<Object>> {
@@ -197,7 +197,7 @@ impl Diagnoser<'_> {
     fn terminating_finding(&self, object: &Arc<Object>, verdict: Option<&Verdict>) -> Finding {
         let (mut outcome, at) = match verdict.map(|verdict| (verdict.fate, verdict.at)) {
             Some((Fate::Deleted, at)) => {
-                let soon = at.is_none_or(|at| at <= SOON);
+                let soon = at.is_none_or(|at| at <= SLOW_AFTER);
                 (
                     if soon {
                         Outcome::WillBeDeleted

@@ -1,4 +1,4 @@
-//! Derives fixes for a stuck object from its wait chain.
+//! Derives fixes for a stuck object from its wait chain: what it waits for, directly and transitively.
 
 use super::chain::Chain;
 use super::index::ObjectIndex;

@@ -40,7 +40,7 @@ pub(super) fn users(world: &World) -> Users {
             let fields = cx.fields(volume);
             let bound = matches!(fields["status"]["phase"].as_str(), None | Some("Bound"));
             let claim = cx
-                .referenced(CLAIM, &fields["spec"]["claimRef"])
+                .referenced_key(CLAIM, &fields["spec"]["claimRef"])
                 .filter(|_| bound);
             users.insert((volume.key(), cx.name(VOLUME_FINALIZER)), Vec::from_iter(claim));
         }

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 pub struct TrialResult {
     /// The objects whose edits the API server refused.
     pub refused: Set<ObjectKey>,
-    /// Objects that the fix alone removes.
+    /// Objects that the fix removes by itself, in the first stage of [`trial`].
     pub removed: Map<ObjectKey, Arc<Object>>,
     /// Objects that the fix alone leaves terminating.
     pub terminating: Map<ObjectKey, Arc<Object>>,

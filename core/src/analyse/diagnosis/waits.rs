@@ -20,7 +20,7 @@ pub struct Wait {
     /// The terminating object, at the end of the run.
     pub object: Arc<Object>,
     pub blocker: Blocker,
-    /// The object that the blocker names.
+    /// The object that it waits for, if the blocker is an object.
     pub target: Option<Arc<Object>>,
     /// The edit that ends the wait, whether or not it is safe.
     pub edit: Option<Edit>,

@@ -3,7 +3,7 @@
 //! available, like kube-aggregator's controller of the `Available` condition.
 
 use super::{placement, pods};
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::{CrdFacts, Facts, Name, Object, ObjectKey};
 use alloc::format;
@@ -20,7 +20,7 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         let versions = cx.cluster.kinds.get(kind).versions.clone();
         let keys = versions.iter().filter_map(|version| {
             let (group, version) = cx.text(version.api_version).split_once('/')?;
-            cx.named(API_SERVICE, Name::EMPTY, &format!("{version}.{group}"))
+            cx.key_named(API_SERVICE, Name::EMPTY, &format!("{version}.{group}"))
         });
         keys.collect()
     },
@@ -29,7 +29,7 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
             .last_known(key)
             .filter(|one| cx.label(one, "kube-aggregator.kubernetes.io/automanaged") == Some("true"))?;
         cx.related_including_deleted(key).next()?;
-        match (cx.related(key).next(), cx.gone(key)) {
+        match (cx.related(key).next(), cx.gone_since(key)) {
             (None, None) => cx.delete(Rule("CTL-22"), service),
             (Some(_), Some(_)) => cx.restore(Rule("CTL-22"), service),
             _ => {}
@@ -73,12 +73,12 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
 };
 
 /// The key of the Service that serves an APIService.
-fn backend(cx: &mut Sync<'_>, api_service: &Object) -> Option<ObjectKey> {
+fn backend(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Option<ObjectKey> {
     let fields = cx.fields(api_service);
-    cx.referenced(SERVICE, &fields["spec"]["service"])
+    cx.referenced_key(SERVICE, &fields["spec"]["service"])
 }
 
-fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (version, group) = cx.text(key.name).split_once('.')?;
     let group_version = cx.name(&format!("{group}/{version}"));
     let failing = cx
@@ -91,14 +91,14 @@ fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         return None;
     };
     let service = backend(cx, api_service)?;
-    let down = cx.gone(service).is_some()
+    let down = cx.gone_since(service).is_some()
         || cx
             .get(service)
             .map_or(cx.is_terminating(service.namespace), |service| {
                 lost_pods(cx, service)
             });
-    // Recover only if this controller marked the APIService as down (`lostBackend`). If it was unavailable from the
-    // start, the cause is unknown.
+    // Recover only if this controller marked the APIService as down, which it records in the simulation-only field
+    // `status.lostBackend`. If it was unavailable from the start, the cause is unknown.
     if down != failing && (down || cx.fields(api_service)["status"]["lostBackend"] == true) {
         cx.plan.discovery = Some((group_version, down));
         let rule = if down { Rule("CTL-23") } else { Rule("CTL-24") };
@@ -112,7 +112,7 @@ fn sync_availability(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 }
 
 /// Whether a pod of the Service was deleted and no healthy one is left.
-fn lost_pods(cx: &mut Sync<'_>, service: &Object) -> bool {
+fn lost_pods(cx: &mut ReconcileContext<'_>, service: &Object) -> bool {
     let Some(selector) = placement::selector(cx, service) else {
         return false;
     };

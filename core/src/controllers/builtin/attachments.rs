@@ -3,7 +3,7 @@
 //! has or had a VolumeAttachment for it.
 
 use super::{placement, pod_gc, pods, volumes};
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
 use crate::model::Rule;
 use crate::object::{Duration, Name, Object, ObjectKey};
 use alloc::format;
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 use serde_json::{Value, json};
 
 /// The prefix of the finalizer that an external-attacher adds to attachments and their volumes.
-pub(super) const ATTACHER: &str = "external-attacher/";
+pub(super) const ATTACHER_FINALIZER: &str = "external-attacher/";
 /// How long the controller waits for a lost node to unmount a volume (`ReconcilerMaxWaitForUnmountDuration`).
 const UNMOUNT_TIMEOUT: Duration = Duration::from_secs(360);
 
@@ -28,14 +28,14 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
         ),
         (VOLUME, &["spec.csi.driver"]),
     ],
-    finalizers: &[ATTACHER],
+    finalizers: &[ATTACHER_FINALIZER],
     keys: |cx, object| {
         if !cx.is(object.kind, ATTACHMENT) {
             return Vec::new();
         }
         let fields = cx.fields(object);
         let volume = fields["spec"]["source"]["persistentVolumeName"].as_str();
-        let volume = volume.and_then(|name| cx.named(VOLUME, Name::EMPTY, name));
+        let volume = volume.and_then(|name| cx.key_named(VOLUME, Name::EMPTY, name));
         volume
             .into_iter()
             .chain(driver_key(cx, &fields["spec"]["attacher"]))
@@ -47,12 +47,12 @@ pub(super) const ATTACH_DETACH: Reconciler = Reconciler {
 };
 
 /// The key under which the attachments of a driver are indexed.
-fn driver_key(cx: &mut Sync<'_>, driver: &Value) -> Option<ObjectKey> {
-    cx.named(ATTACHMENT, Name::EMPTY, driver.as_str()?)
+fn driver_key(cx: &mut ReconcileContext<'_>, driver: &Value) -> Option<ObjectKey> {
+    cx.key_named(ATTACHMENT, Name::EMPTY, driver.as_str()?)
 }
 
 /// Maps a scheduled pod or a new claim to its volumes. Pods are not indexed, so that loading them costs nothing.
-fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let is_relevant =
         pods::node(object) != Name::EMPTY || cx.is(object.kind, CLAIM) && !cx.is_from_snapshot(object);
     if !is_relevant || cx.list_including_deleted(ATTACHMENT, None).next().is_none() {
@@ -61,19 +61,20 @@ fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     let claims = volumes::claim_keys(cx, object);
     let volume = |claim| {
         let fields = cx.fields(cx.last_known(claim)?);
-        cx.named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)
+        cx.key_named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)
     };
     claims.into_iter().filter_map(volume).collect()
 }
 
 /// The pods that need the volume with this `spec` on their node, or `None` if the snapshot does not show them all.
-fn users<'a>(cx: &mut Sync<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a Object>> {
-    let claim = cx.referenced(CLAIM, &spec["claimRef"])?;
-    let pods_of = |cx: &Sync<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
+fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a Object>> {
+    let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
+    let pods_of = |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
     let fields = cx.fields(cx.last_known(claim)?);
     if cx
         .gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&claim.namespace))
+        // Pods with unknown volumes are indexed under the empty claim name.
         || pods_of(
             cx,
             ObjectKey {
@@ -81,7 +82,7 @@ fn users<'a>(cx: &mut Sync<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a 
                 ..claim
             },
         )
-        .any(|pod| volumes::is_opaque(cx, pod))
+        .any(|pod| volumes::has_unknown_volumes(cx, pod))
     {
         return None;
     }
@@ -96,32 +97,35 @@ fn users<'a>(cx: &mut Sync<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a 
     Some(candidates.filter(uses).collect())
 }
 
-/// Whether the pod is on this node. In a forecast, a new pod counts as being on every node that it fits.
-fn is_on(cx: &mut Sync<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
+/// Whether the pod is on this node. The scheduler's choice for a pod that is added to a snapshot is unknown, so such a
+/// pod counts as being on every node that it fits.
+fn is_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),
         None => pods::node(pod) == node.name,
     })
 }
 
-fn node_of(cx: &mut Sync<'_>, attachment: &Object) -> Option<ObjectKey> {
+fn node_of(cx: &mut ReconcileContext<'_>, attachment: &Object) -> Option<ObjectKey> {
     let fields = cx.fields(attachment);
-    cx.named(NODE, Name::EMPTY, text(&fields["spec"]["nodeName"]))
+    cx.key_named(NODE, Name::EMPTY, text(&fields["spec"]["nodeName"]))
 }
 
 /// Syncs the attachments of one volume.
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if !cx.is(key.kind, VOLUME) {
         return None;
     }
     for attachment in cx.related(key).filter(|one| one.meta.is_deleting()) {
-        cx.remove_finalizers(Rule("CTL-32"), attachment, |one| one.starts_with(ATTACHER));
+        cx.remove_finalizers(Rule("CTL-32"), attachment, |one| {
+            one.starts_with(ATTACHER_FINALIZER)
+        });
     }
     let fields = cx.fields(cx.last_known(key)?);
     let spec = &fields["spec"];
     // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
     // VolumeAttachments.
-    let sample = cx.related_including_deleted(key).next().or_else(|| {
+    let same_driver = cx.related_including_deleted(key).next().or_else(|| {
         let driver = driver_key(cx, &spec["csi"]["driver"])?;
         cx.related_including_deleted(driver).next()
     })?;
@@ -135,7 +139,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         }
         let lost = node
             .filter(|node| cx.last_known(*node).is_some())
-            .and_then(|node| cx.gone(node));
+            .and_then(|node| cx.gone_since(node));
         if lost.is_none_or(|lost| cx.wait_until(lost + pod_gc::DELAY + UNMOUNT_TIMEOUT).is_some()) {
             cx.delete(Rule("CTL-32"), attachment);
         }
@@ -154,11 +158,11 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let pod = waiting
         .into_iter()
         .find(|pod| was_detached || !cx.is_from_snapshot(pod))?;
-    let driver = cx.fields(sample);
+    let driver = cx.fields(same_driver);
     attach(cx, cx.get(key)?, pod, text(&driver["spec"]["attacher"]))
 }
 
-fn attach(cx: &mut Sync<'_>, volume: &Object, pod: &Object, driver: &str) -> Option<()> {
+fn attach(cx: &mut ReconcileContext<'_>, volume: &Object, pod: &Object, driver: &str) -> Option<()> {
     let assigned = cx.key(NODE, Name::EMPTY, pods::node(pod));
     let mut nodes = assigned.into_iter().chain(cx.list(NODE, None).map(Object::key));
     let node = nodes.find(|node| is_on(cx, pod, Some(*node)))?;
@@ -168,8 +172,8 @@ fn attach(cx: &mut Sync<'_>, volume: &Object, pod: &Object, driver: &str) -> Opt
         .find(|one| node_of(cx, one) == Some(node));
     let key = earlier
         .map(Object::key)
-        .or_else(|| cx.named(ATTACHMENT, Name::EMPTY, "csi-"))?;
-    let finalizer = format!("{ATTACHER}{}", driver.replace('.', "-"));
+        .or_else(|| cx.key_named(ATTACHMENT, Name::EMPTY, "csi-"))?;
+    let finalizer = format!("{ATTACHER_FINALIZER}{}", driver.replace('.', "-"));
     let fields = json!({
         "metadata": { "finalizers": [finalizer] },
         "spec": {
@@ -178,7 +182,7 @@ fn attach(cx: &mut Sync<'_>, volume: &Object, pod: &Object, driver: &str) -> Opt
             "source": { "persistentVolumeName": cx.text(volume.meta.name) },
         },
     });
-    let attachment = cx.object(key, &fields);
+    let attachment = cx.new_object(key, &fields);
     cx.create(Rule("CTL-31"), attachment, &fields);
     if !volume.meta.is_deleting() {
         cx.add_finalizer(Rule("CTL-31"), volume, &finalizer);

@@ -2,10 +2,10 @@
 //! `reclaimVolume` in `volume/persistentvolume`). It also does the work of a CSI driver's sidecars (upstream:
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
-use super::attachments::ATTACHER;
+use super::attachments::ATTACHER_FINALIZER;
 use super::matching::{self, DEFAULT_CLASS, NO_PROVISIONER, STORAGE_CLASS};
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, text};
 use crate::model::Rule;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
@@ -14,74 +14,76 @@ use serde_json::{Value, json};
 
 const PROVISIONED_BY: &str = "pv.kubernetes.io/provisioned-by";
 /// The finalizer of a volume whose storage a CSI provisioner must delete.
-const PROVISIONER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+const PROVISIONER_FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 /// The finalizer of a volume whose storage an in-tree plugin must delete.
-const IN_TREE: &str = "kubernetes.io/pv-controller";
-const FINALIZERS: &[&str] = &[PROVISIONER, IN_TREE, ATTACHER];
+const IN_TREE_FINALIZER: &str = "kubernetes.io/pv-controller";
+const FINALIZERS: &[&str] = &[PROVISIONER_FINALIZER, IN_TREE_FINALIZER, ATTACHER_FINALIZER];
 
-pub(super) const BINDER: Reconciler = Reconciler {
-    name: "persistentvolume-binder",
-    reads: &[
-        (
-            VOLUME,
-            &[
-                "spec.capacity.storage",
-                "spec.claimRef.name",
-                "spec.claimRef.namespace",
-                "spec.claimRef.uid",
-                "spec.persistentVolumeReclaimPolicy",
-                "spec.fc!",
-                "spec.iscsi!",
-                "spec.local!",
-                "spec.nfs!",
-            ],
-        ),
-        (
-            CLAIM,
-            &["spec.storageClassName", "spec.volumeName", "status.phase"],
-        ),
-        (
-            STORAGE_CLASS,
-            &["provisioner", "reclaimPolicy", "volumeBindingMode"],
-        ),
-        matching::READS[0],
-        matching::READS[1],
-    ],
-    annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
-    finalizers: FINALIZERS,
-    keys: |cx, object| {
-        // Ignore the pods of a snapshot. A pod only triggers provisioning, which has already happened for them.
-        if cx.is(object.kind, POD) && cx.is_from_snapshot(object) {
-            return Vec::new();
-        }
-        if !cx.is(object.kind, VOLUME) {
-            return claim_keys(cx, object);
-        }
-        let fields = cx.fields(object);
-        let claim = cx.referenced(CLAIM, &fields["spec"]["claimRef"]);
-        Vec::from_iter(
-            claim.or_else(|| matching::unreserved(cx).filter(|_| fields["status"]["phase"] == "Available")),
-        )
-    },
-    fan_out: |cx, object| {
-        let is_available = cx.is(object.kind, VOLUME)
-            && cx.active(object.key()).is_some()
-            && cx.fields(object)["status"]["phase"] == "Available";
-        if !is_available {
-            return Vec::new();
-        }
-        let claims = cx.list(CLAIM, None);
-        claims
-            .filter(|claim| cx.fields(claim)["status"]["phase"] != "Bound")
-            .map(Object::key)
-            .collect()
-    },
-    sync,
-    ..Reconciler::DEFAULT
-};
+pub(super) const BINDER: Reconciler =
+    Reconciler {
+        name: "persistentvolume-binder",
+        reads: &[
+            (
+                VOLUME,
+                &[
+                    "spec.capacity.storage",
+                    "spec.claimRef.name",
+                    "spec.claimRef.namespace",
+                    "spec.claimRef.uid",
+                    "spec.persistentVolumeReclaimPolicy",
+                    "spec.fc!",
+                    "spec.iscsi!",
+                    "spec.local!",
+                    "spec.nfs!",
+                ],
+            ),
+            (
+                CLAIM,
+                &["spec.storageClassName", "spec.volumeName", "status.phase"],
+            ),
+            (
+                STORAGE_CLASS,
+                &["provisioner", "reclaimPolicy", "volumeBindingMode"],
+            ),
+            matching::READS[0],
+            matching::READS[1],
+        ],
+        annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
+        finalizers: FINALIZERS,
+        keys: |cx, object| {
+            // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
+            // snapshot.
+            if cx.is(object.kind, POD) && cx.is_from_snapshot(object) {
+                return Vec::new();
+            }
+            if !cx.is(object.kind, VOLUME) {
+                return claim_keys(cx, object);
+            }
+            let fields = cx.fields(object);
+            let claim = cx.referenced_key(CLAIM, &fields["spec"]["claimRef"]);
+            Vec::from_iter(claim.or_else(|| {
+                matching::unreserved_key(cx).filter(|_| fields["status"]["phase"] == "Available")
+            }))
+        },
+        fan_out: |cx, object| {
+            let is_available = cx.is(object.kind, VOLUME)
+                && cx.active(object.key()).is_some()
+                && cx.fields(object)["status"]["phase"] == "Available";
+            if !is_available {
+                return Vec::new();
+            }
+            let claims = cx.list(CLAIM, None);
+            claims
+                .filter(|claim| cx.fields(claim)["status"]["phase"] != "Bound")
+                .map(Object::key)
+                .collect()
+        },
+        sync,
+        ..Reconciler::DEFAULT
+    };
 
 /// Syncs a claim and the volumes that refer to it.
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if key.name == Name::EMPTY {
         return None;
     }
@@ -99,7 +101,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             .zip(uid)
             .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
         // Without a uid, the volume is only reserved for a claim that may not exist yet.
-        let gone = cx.gone(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
+        let gone = cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
         } else if gone || replaced {
@@ -117,7 +119,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     let fields = cx.fields(claim);
     let is_new = !cx.is_from_snapshot(claim);
     if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
-        let unreserved = cx.related(matching::unreserved(cx)?).filter(|_| !bound);
+        let unreserved = cx.related(matching::unreserved_key(cx)?).filter(|_| !bound);
         if let Some(volume) =
             matching::best_volume(cx, claim, consumer, &mut volumes.into_iter().chain(unreserved))
         {
@@ -133,13 +135,13 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 }
 
 /// The `claimRef` of a volume that is bound to the claim.
-fn claim_reference(cx: &Sync<'_>, claim: &Object) -> Value {
+fn claim_reference(cx: &ReconcileContext<'_>, claim: &Object) -> Value {
     let [namespace, name, uid] =
         [claim.meta.namespace, claim.meta.name, claim.meta.uid].map(|name| cx.text(name));
     json!({ "namespace": namespace, "name": name, "uid": uid })
 }
 
-fn bind(cx: &mut Sync<'_>, claim: &Object, volume: &Object) {
+fn bind(cx: &mut ReconcileContext<'_>, claim: &Object, volume: &Object) {
     let specs = [
         (volume, json!({ "claimRef": claim_reference(cx, claim) })),
         (claim, json!({ "volumeName": cx.text(volume.meta.name) })),
@@ -153,7 +155,7 @@ fn bind(cx: &mut Sync<'_>, claim: &Object, volume: &Object) {
     }
 }
 
-fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
+fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     let spec = &fields["spec"];
     let policy = text(&spec["persistentVolumeReclaimPolicy"]);
     // These in-tree volume plugins cannot delete a volume.
@@ -163,7 +165,7 @@ fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
             .any(|source| spec[source].is_object());
     if volume.meta.is_deleting() {
         let destroys = policy == "Delete"
-            && [PROVISIONER, IN_TREE]
+            && [PROVISIONER_FINALIZER, IN_TREE_FINALIZER]
                 .iter()
                 .any(|one| cx.has_finalizer(volume, one));
         let rule = if destroys { Rule("CTL-15") } else { Rule("CTL-11") };
@@ -183,7 +185,7 @@ fn reclaim(cx: &mut Sync<'_>, volume: &Object, fields: &Value) {
 
 /// Creates a volume for the claim, if its StorageClass allows that. `has_consumer` means that a scheduled pod uses the
 /// claim.
-fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
+fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
     let fields = cx.fields(claim);
     if fields["spec"]["volumeName"].is_string() {
         return None;
@@ -197,7 +199,7 @@ fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()
     }
     let policy = class["reclaimPolicy"].as_str().unwrap_or("Delete");
     let finalizers: Vec<&str> = (policy == "Delete")
-        .then_some(PROVISIONER)
+        .then_some(PROVISIONER_FINALIZER)
         .into_iter()
         .chain([VOLUME_FINALIZER])
         .collect();
@@ -212,8 +214,8 @@ fn provision(cx: &mut Sync<'_>, claim: &Object, has_consumer: bool) -> Option<()
         "status": { "phase": "Bound" },
     });
     let name = format!("pvc-{}", cx.text(claim.meta.uid));
-    let key = cx.named(VOLUME, Name::EMPTY, &name)?;
-    let volume = cx.object(key, &fields);
+    let key = cx.key_named(VOLUME, Name::EMPTY, &name)?;
+    let volume = cx.new_object(key, &fields);
     cx.create(Rule("CTL-17"), volume, &fields);
     cx.update(None, claim, &json!({ "spec": { "volumeName": name } }));
     Some(())

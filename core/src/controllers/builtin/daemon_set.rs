@@ -3,7 +3,7 @@
 
 use super::{placement, pods};
 use crate::Map;
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, merge_fields};
 use alloc::format;
@@ -15,7 +15,7 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
     name: "daemonset",
     actor: Actor::DaemonSetController,
     reads: &[
-        (DAEMON_SET, pods::WORKLOAD),
+        (DAEMON_SET, pods::WORKLOAD_FIELDS),
         (
             DAEMON_SET,
             &[
@@ -39,8 +39,8 @@ pub(super) const DAEMON_SETS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    let (set, fields) = pods::managed(cx, key)?;
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    let (set, fields) = pods::workload_to_sync(cx, key)?;
     let revision = match &set.facts {
         Facts::RevisedSet(facts) => Some(cx.related(key).find(
             |one| matches!(&one.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
@@ -51,7 +51,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         .and_then(|one| cx.label(one, pods::REVISION_LABEL))
         .map(String::from);
     let template = template(&fields["spec"]["template"], hash.as_deref());
-    let create = |cx: &mut Sync<'_>, node: Name| {
+    let create = |cx: &mut ReconcileContext<'_>, node: Name| {
         let mut template = template.clone();
         merge_fields(&mut template, &json!({ "spec": { "nodeName": cx.text(node) } }));
         pods::create(cx, set, &template, "");
@@ -98,8 +98,13 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-/// The nodes that should run a pod, with the pods they have. Deletes the pods that should not be there.
-fn placements<'a>(cx: &mut Sync<'a>, set: &Object, spec: &Value) -> Option<Map<Name, Vec<&'a Object>>> {
+/// The nodes that should run a pod, with the pods they have. Also deletes finished pods, and pods on nodes that they no
+/// longer fit.
+fn placements<'a>(
+    cx: &mut ReconcileContext<'a>,
+    set: &Object,
+    spec: &Value,
+) -> Option<Map<Name, Vec<&'a Object>>> {
     // For the DaemonSets and nodes of a snapshot, consider only the nodes that had a pod. That is more reliable than
     // evaluating the scheduling constraints, which are only partly simulated.
     let had_pod = cx
@@ -113,17 +118,17 @@ fn placements<'a>(cx: &mut Sync<'a>, set: &Object, spec: &Value) -> Option<Map<N
         .filter(|node| *node != Name::EMPTY)
         .chain(unsynced.map(|node| node.meta.name));
     let mut nodes: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
-    for pod in pods::claim(cx, set, |_, _| true)? {
+    for pod in pods::claim_pods(cx, set, |_, _| true)? {
         if pods::phase(pod).is_finished() {
             cx.delete(Rule("CTL-5"), pod);
         }
         nodes.entry(pods::node(pod)).or_default().push(pod);
     }
-    let any = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
+    let node_key = cx.key(NODE, Name::EMPTY, Name::EMPTY)?;
     nodes.retain(|&name, running| {
-        let key = ObjectKey { name, ..any };
+        let key = ObjectKey { name, ..node_key };
         let Some(node) = cx.get(key) else {
-            return cx.gone(key).is_none();
+            return cx.gone_since(key).is_none();
         };
         if placement::fits(cx, spec, node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE]) {
             return true;
@@ -170,13 +175,13 @@ fn scaled(value: &Value, total: usize, default: usize) -> usize {
     let percent = value
         .as_str()
         .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
-    percent.map_or(pods::count(value, default), |percent| {
+    percent.map_or(pods::count_or(value, default), |percent| {
         (total * usize::from(percent)).div_ceil(100)
     })
 }
 
 /// The newest ControllerRevision of a DaemonSet in a snapshot. It is created again if it was deleted.
-fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
+fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
         .related_including_deleted(set.key())
         .filter(|one| cx.is(one.kind, REVISION) && pods::is_controlled(one, set))
@@ -185,7 +190,7 @@ fn newest_revision<'a>(cx: &mut Sync<'a>, set: &Object) -> Option<&'a Object> {
         .into_iter()
         .filter_map(|one| Some((cx.fields(one)["revision"].as_i64()?, one)));
     let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
-    if cx.gone(newest.key()).is_some() {
+    if cx.gone_since(newest.key()).is_some() {
         cx.restore(Rule("CTL-1"), newest);
     }
     Some(newest)

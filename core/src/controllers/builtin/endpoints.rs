@@ -1,7 +1,7 @@
 //! The Endpoints and EndpointSlice controllers (upstream: `syncService` in `endpoint` and `endpointslice`). Only the
 //! objects are simulated, not the addresses in them.
 
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::Rule;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -22,11 +22,11 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
     },
     sync: |cx, key| {
         let endpoints = cx.key(KIND, key.namespace, key.name)?;
-        if cx.gone(key).is_some() {
+        if cx.gone_since(key).is_some() {
             cx.delete(Rule("CTL-18"), cx.get(endpoints)?);
-        } else if cx.gone(endpoints).is_some() {
-            let mut object = cx.object(endpoints, &Value::Null);
-            object.meta.labels = selecting(cx, key)?.meta.labels.clone();
+        } else if cx.gone_since(endpoints).is_some() {
+            let mut object = cx.new_object(endpoints, &Value::Null);
+            object.meta.labels = service_with_selector(cx, key)?.meta.labels.clone();
             cx.create(Rule("CTL-19"), object, &Value::Null);
         }
         Some(())
@@ -41,12 +41,12 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
         Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| watched))
     },
     sync: |cx, key| {
-        let service = selecting(cx, key).filter(|service| !service.meta.is_deleting())?;
+        let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;
         for slice in cx
             .related_including_deleted(key)
             .filter(|slice| super::pods::is_controlled(slice, service))
         {
-            if cx.gone(slice.key()).is_some() {
+            if cx.gone_since(slice.key()).is_some() {
                 cx.restore(Rule("CTL-19"), slice);
             }
         }
@@ -56,7 +56,7 @@ pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
 };
 
 /// The Service, if its endpoints come from a selector.
-fn selecting<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
+fn service_with_selector<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
     let service = cx.get(key)?;
     let spec = &cx.fields(service)["spec"];
     (spec["selector"].is_object() && spec["type"] != "ExternalName").then_some(service)

@@ -1,8 +1,8 @@
 //! The Job controller (upstream: `syncJob`, `isPodFailed`, `canRemoveFinalizer` and `handleSingleOrphanPod` in `job`).
 
-use super::job_policy::{self, INDEX, INDEX_FAILURES};
+use super::job_policy::{self, INDEX_FAILURES, INDEX_LABEL};
 use super::pods;
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
 use crate::model::Rule;
 use crate::object::{Duration, Object, ObjectKey, Time, merge_fields};
 use crate::workloads::controller_of;
@@ -11,12 +11,12 @@ use alloc::string::ToString;
 use alloc::vec::Vec;
 use serde_json::{Value, json};
 
-pub(super) const TRACKING: &str = "batch.kubernetes.io/job-tracking";
+pub(super) const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 pub(super) const JOBS: Reconciler = Reconciler {
     name: "job",
     reads: &[
-        (JOB, pods::WORKLOAD),
+        (JOB, pods::WORKLOAD_FIELDS),
         (
             JOB,
             &[
@@ -40,10 +40,10 @@ pub(super) const JOBS: Reconciler = Reconciler {
         ),
     ],
     annotations: &[INDEX_FAILURES],
-    finalizers: &[TRACKING],
+    finalizers: &[TRACKING_FINALIZER],
     creates_pods: true,
     keys: |cx, object| {
-        let tracked = cx.has_finalizer(object, TRACKING).then(|| object.key());
+        let tracked = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
         tracked
             .into_iter()
             .chain(cx.self_or_controller(object, JOB))
@@ -80,14 +80,15 @@ pub(crate) fn is_finished(job: &Value) -> bool {
     })
 }
 
-/// Whether the Job's pods lose their tracking finalizer. With `backoffLimitPerIndex`, they do as soon as the
-/// Job meets a failure condition, even in a terminating namespace, where [`sync_job`] does nothing.
+/// Whether the Job's pods lose their tracking finalizer. With `backoffLimitPerIndex`, that happens as soon as the Job
+/// meets a failure condition, even in a terminating namespace, where [`sync_job`] does nothing.
 fn releases_pods(job: &Value) -> bool {
-    is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure(job).is_some()
+    is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure_rule(job).is_some()
 }
 
-/// Whether the pod has been counted, and keeps its finalizer until a pod with its index replaces it.
-fn awaits_index_replacement(cx: &mut Sync<'_>, pod: &Object) -> bool {
+/// Whether the Job has counted the pod's failure, and keeps its finalizer until a pod with the same index replaces it.
+/// The simulation-only field `status.held` records this.
+fn awaits_index_replacement(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     cx.fields(pod)["status"]["held"] == true
 }
 
@@ -106,9 +107,11 @@ fn has_ended(pod: &Object, job: &Value) -> bool {
     pods::has_stopped(pod) || pod.meta.is_deleting() && !waits_for_kubelet
 }
 
-/// Counts a pod that has ended, and removes its finalizer.
-fn sync_pod(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    let pod = cx.get(key).filter(|pod| cx.has_finalizer(pod, TRACKING))?;
+/// Counts a pod that has ended in the status of its Job, and removes its finalizer.
+fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    let pod = cx
+        .get(key)
+        .filter(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER))?;
     if controller_of(pod).is_some() {
         cx.self_or_controller(pod, JOB)?;
     }
@@ -120,40 +123,40 @@ fn sync_pod(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             return None;
         }
         if running {
-            let status = job_policy::count(cx, pod, &fields);
+            let status = job_policy::status_after(cx, pod, &fields);
             cx.update(None, job, &json!({ "status": status }));
-            if status["retries"].is_object() && pods::is_complete(cx, job, &fields) {
+            if status["retries"].is_object() && pods::is_fully_known(cx, job, &fields) {
                 cx.update(None, pod, &json!({ "status": { "held": true } }));
                 return None;
             }
         }
     }
-    cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
+    cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
     Some(())
 }
 
-fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (job, fields) =
-        pods::managed(cx, key).filter(|(_, fields)| !is_finished(fields) && !is_external(fields))?;
+        pods::workload_to_sync(cx, key).filter(|(_, fields)| !is_finished(fields) && !is_external(fields))?;
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let owned = cx
         .related(key)
         .filter(|pod| cx.is(pod.kind, POD) && pods::is_controlled(pod, job));
     let (ended, active): (Vec<&Object>, Vec<&Object>) = owned.partition(|pod| has_ended(pod, &fields));
     let mut tracked = ended;
-    tracked.retain(|pod| cx.has_finalizer(pod, TRACKING));
+    tracked.retain(|pod| cx.has_finalizer(pod, TRACKING_FINALIZER));
     if !tracked.iter().all(|pod| awaits_index_replacement(cx, pod)) {
         return None;
     }
     for pod in tracked {
         if active
             .iter()
-            .any(|other| cx.label(other, INDEX) == cx.label(pod, INDEX))
+            .any(|other| cx.label(other, INDEX_LABEL) == cx.label(pod, INDEX_LABEL))
         {
-            cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
+            cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
         }
     }
-    if let Some(rule) = job_policy::failure(&fields) {
+    if let Some(rule) = job_policy::failure_rule(&fields) {
         active.iter().for_each(|pod| cx.delete(rule, pod));
         cx.update(
             None,
@@ -163,31 +166,35 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
     let (parallelism, succeeded) = (
-        pods::count(&spec["parallelism"], 1),
-        pods::count(&status["succeeded"], 0),
+        pods::count_or(&spec["parallelism"], 1),
+        pods::count_or(&status["succeeded"], 0),
     );
     let desired = match &spec["completions"] {
         _ if spec["suspend"] == true => 0,
         Value::Null if succeeded > 0 => active.len(),
         Value::Null => parallelism,
-        completions => pods::count(completions, 1)
+        completions => pods::count_or(completions, 1)
             .saturating_sub(succeeded)
             .min(parallelism),
     };
     for pod in active.iter().skip(desired) {
-        cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING);
+        cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
         cx.delete(Rule("CTL-4"), pod);
     }
     if active.len() >= desired {
         return None;
     }
     let mut template = spec["template"].clone();
-    let finalizers = [items(&template["metadata"]["finalizers"]), &[TRACKING.into()]].concat();
+    let finalizers = [
+        items(&template["metadata"]["finalizers"]),
+        &[TRACKING_FINALIZER.into()],
+    ]
+    .concat();
     merge_fields(
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
-    let missing = (desired - active.len()).min(pods::BURST);
+    let missing = (desired - active.len()).min(pods::BURST_REPLICAS);
     if !job_policy::has_index_limit(spec) {
         cx.wait_until(retry_time(status))?;
         return (0..missing).try_for_each(|_| pods::create(cx, job, &template, ""));
@@ -202,17 +209,18 @@ fn sync_job(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
             continue;
         }
         let metadata =
-            json!({ "labels": { INDEX: index }, "annotations": { INDEX_FAILURES: retry["failures"] } });
+            json!({ "labels": { INDEX_LABEL: index }, "annotations": { INDEX_FAILURES: retry["failures"] } });
         merge_fields(&mut template, &json!({ "metadata": metadata }));
         pods::create(cx, job, &template, &format!("{index}-"));
     }
     cx.wait_until(next_retry?)
 }
 
-/// When the back-off after the failures in `record` ends; see [`job_policy::count`].
+/// When the Job may create the next pod after a failure. `record` is the Job's status, or one entry of its `retries`;
+/// see [`job_policy::status_after`].
 fn retry_time(record: &Value) -> Time {
     match (
-        pods::count(&record["backoff"], 0).checked_sub(1),
+        pods::count_or(&record["backoff"], 0).checked_sub(1),
         record["failedAt"].as_i64(),
     ) {
         (Some(doublings), Some(failed)) => {

@@ -2,7 +2,7 @@
 //! in `cronjob`). They react only to Jobs that finish during the simulation. CronJob schedules do not fire.
 
 use super::{job, job_policy, pods};
-use crate::controllers::reconcile::{Reconciler, Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
 use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Duration, Object, ObjectKey, Time};
 use alloc::vec::Vec;
@@ -34,12 +34,13 @@ pub(super) const CRON_JOBS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-fn job_key(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     Vec::from_iter(cx.self_or_controller(object, JOB))
 }
 
-/// Whether a finished Job has failed, or `None` if it has not finished. A Job finishes once all its pods have stopped.
-fn has_failed(cx: &mut Sync<'_>, object: &Object) -> Option<bool> {
+/// Whether the Job failed rather than succeeded, or `None` if it has not finished. A Job finishes once all its pods
+/// have stopped.
+fn finished_as_failed(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<bool> {
     let fields = cx.fields(object);
     let (spec, status) = (&fields["spec"], &fields["status"]);
     let has = |kind: &str| {
@@ -48,29 +49,31 @@ fn has_failed(cx: &mut Sync<'_>, object: &Object) -> Option<bool> {
             .any(|one| one["type"] == kind && one["status"] == "True")
     };
     // The simulated Job controller never writes `Complete`, and writes no `Failed` in a terminating namespace.
-    let failed = has("Failed") || !has("Complete") && job_policy::failure(&fields).is_some();
-    let succeeded = pods::count(&status["succeeded"], 0) >= pods::count(&spec["completions"], 1);
+    let failed = has("Failed") || !has("Complete") && job_policy::failure_rule(&fields).is_some();
+    let succeeded = pods::count_or(&status["succeeded"], 0) >= pods::count_or(&spec["completions"], 1);
     if !(failed || succeeded || has("Complete")) {
         return None;
     }
     let mut owned = cx.pods_related_by(job::JOBS.name, object.key());
-    let is_pending = |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING);
+    let is_pending = |pod: &Object| !pods::has_stopped(pod) || cx.has_finalizer(pod, job::TRACKING_FINALIZER);
     (!owned.any(|pod| pods::is_controlled(pod, object) && is_pending(pod))).then_some(failed)
 }
 
 /// The Job, if it was created during the run or one of its pods has ended during the run.
-fn changed_job<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<&'a Object> {
+fn changed_job<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a Object> {
+    // The Job controller sets the simulation-only field `status.backoff` when it counts a pod.
     cx.active(key)
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
 }
 
-fn expire(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn expire(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let job = changed_job(cx, key)?;
     let fields = cx.fields(job);
     let ttl = fields["spec"]["ttlSecondsAfterFinished"]
         .as_i64()
         .filter(|ttl| (0..=MAX_TTL_S).contains(ttl))?;
-    has_failed(cx, job)?;
+    finished_as_failed(cx, job)?;
+    // `status.finishedAt` exists only in the simulation. It records when the TTL starts.
     let Some(finished) = fields["status"]["finishedAt"].as_i64() else {
         cx.update(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
         return None;
@@ -80,20 +83,20 @@ fn expire(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-fn trim_history(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let job = changed_job(cx, key)?;
     let cron_job = cx.controller(job).filter(|owner| cx.is(owner.kind, CRON_JOB))?;
     let fields = cx.fields(cron_job);
     fields["spec"].as_object()?;
-    let failed = has_failed(cx, job)?;
+    let failed = finished_as_failed(cx, job)?;
     let limit = if failed {
-        pods::count(&fields["spec"]["failedJobsHistoryLimit"], 1)
+        pods::count_or(&fields["spec"]["failedJobsHistoryLimit"], 1)
     } else {
-        pods::count(&fields["spec"]["successfulJobsHistoryLimit"], 3)
+        pods::count_or(&fields["spec"]["successfulJobsHistoryLimit"], 3)
     };
     let mut history = Vec::new();
     for other in cx.list(JOB, Some(key.namespace)) {
-        if pods::is_controlled(other, cron_job) && has_failed(cx, other) == Some(failed) {
+        if pods::is_controlled(other, cron_job) && finished_as_failed(cx, other) == Some(failed) {
             history.push((cx.fields(other), other));
         }
     }
@@ -116,7 +119,7 @@ fn trim_history(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-fn delete(cx: &mut Sync<'_>, rule: Rule, job: &Object, policy: Policy) {
+fn delete(cx: &mut ReconcileContext<'_>, rule: Rule, job: &Object, policy: Policy) {
     if !job.meta.is_deleting() {
         cx.delete_with(
             rule,

@@ -2,7 +2,7 @@
 //! `matchPodFailurePolicy`, `isIndexFailed` and `getPodCreationInfoForIndependentIndexes` in `job`).
 
 use super::pods;
-use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
 use crate::model::Rule;
 use crate::object::{Facts, Name, Object, PodPhase};
 use alloc::format;
@@ -11,14 +11,14 @@ use alloc::vec::Vec;
 use serde_json::{Value, json};
 
 /// The label with the index of a pod.
-pub(super) const INDEX: &str = "batch.kubernetes.io/job-completion-index";
+pub(super) const INDEX_LABEL: &str = "batch.kubernetes.io/job-completion-index";
 /// The annotation with the number of earlier failures of a pod's index.
 pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The exit code after SIGKILL. Every simulated container runs until its grace period ends.
 const SIGKILL_EXIT_CODE: i64 = 137;
 
 /// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.
-fn action<'v>(cx: &mut Sync<'_>, pod: &Object, spec: &'v Value) -> &'v str {
+fn action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &'v Value) -> &'v str {
     let rules = items(&spec["podFailurePolicy"]["rules"]);
     let (Facts::Pod(facts), false) = (&pod.facts, rules.is_empty()) else {
         return "";
@@ -59,8 +59,8 @@ pub(super) fn has_index_limit(spec: &Value) -> bool {
     spec["backoffLimitPerIndex"].is_number()
 }
 
-fn index(cx: &Sync<'_>, pod: &Object) -> Option<usize> {
-    cx.label(pod, INDEX)?.parse().ok()
+fn index(cx: &ReconcileContext<'_>, pod: &Object) -> Option<usize> {
+    cx.label(pod, INDEX_LABEL)?.parse().ok()
 }
 
 /// Parses a list of indexes such as `1,3-5` into inclusive ranges.
@@ -74,13 +74,14 @@ fn ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
     })
 }
 
-/// The changes to a Job's status that count a pod that has ended.
+/// Returns the changes to a Job's status after `pod` has succeeded or failed.
 ///
-/// `backoff` and `failedAt` model the controller's in-memory record of failures since the last success. `retries` has
-/// that record for each index, which upstream keeps in the annotations of the failed pod.
-pub(super) fn count(cx: &mut Sync<'_>, pod: &Object, job: &Value) -> Value {
+/// Some fields exist only in the simulation. `backoff` and `failedAt` are the number of failures since the last success
+/// and the time of the latest one, which upstream keeps in memory. `retries` has both for each index, which upstream
+/// derives from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
+pub(super) fn status_after(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old) = (&job["spec"], &job["status"]);
-    let next = |counter: &Value| pods::count(counter, 0) + 1;
+    let next = |counter: &Value| pods::count_or(counter, 0) + 1;
     let index = index(cx, pod).filter(|_| has_index_limit(spec));
     let append = |status: &mut Value, list: &str, index: usize| {
         status[list] = format!("{},{index}", text(&old[list]))
@@ -106,10 +107,10 @@ pub(super) fn count(cx: &mut Sync<'_>, pod: &Object, job: &Value) -> Value {
     if let Some(index) = index {
         let earlier = text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES]).parse::<u32>();
         let (earlier, key) = (earlier.unwrap_or(0) as usize, index.to_string());
-        if action == "FailIndex" || counts && earlier >= pods::count(&spec["backoffLimitPerIndex"], 0) {
+        if action == "FailIndex" || counts && earlier >= pods::count_or(&spec["backoffLimitPerIndex"], 0) {
             append(&mut status, "failedIndexes", index);
         } else {
-            let backoff = pods::count(&old["retries"][&key]["backoff"], earlier).saturating_add(1);
+            let backoff = pods::count_or(&old["retries"][&key]["backoff"], earlier).saturating_add(1);
             let failures = earlier.saturating_add(counts.into()).to_string();
             status["retries"][&key] =
                 json!({ "failures": failures, "backoff": backoff, "failedAt": cx.now.0 });
@@ -118,20 +119,20 @@ pub(super) fn count(cx: &mut Sync<'_>, pod: &Object, job: &Value) -> Value {
     status
 }
 
-/// The rule by which the Job fails, if it does.
-pub(super) fn failure(job: &Value) -> Option<Rule> {
+/// If the Job meets a failure condition, the id of the rule that describes that condition.
+pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     let (spec, status) = (&job["spec"], &job["status"]);
     let default_limit = if has_index_limit(spec) { usize::MAX } else { 6 };
     let failed_indexes = ranges(&status["failedIndexes"]).fold(0, |sum: usize, (first, last)| {
         sum.saturating_add(last.saturating_sub(first)).saturating_add(1)
     });
-    let ended = failed_indexes.saturating_add(pods::count(&status["succeeded"], 0));
+    let ended = failed_indexes.saturating_add(pods::count_or(&status["succeeded"], 0));
     if status["failedByPolicy"] == true {
         Some(Rule("CTL-27"))
-    } else if pods::count(&status["failed"], 0) > pods::count(&spec["backoffLimit"], default_limit) {
+    } else if pods::count_or(&status["failed"], 0) > pods::count_or(&spec["backoffLimit"], default_limit) {
         Some(Rule("CTL-8"))
-    } else if failed_indexes > pods::count(&spec["maxFailedIndexes"], usize::MAX)
-        || failed_indexes > 0 && ended >= pods::count(&spec["completions"], 1)
+    } else if failed_indexes > pods::count_or(&spec["maxFailedIndexes"], usize::MAX)
+        || failed_indexes > 0 && ended >= pods::count_or(&spec["completions"], 1)
     {
         Some(Rule("CTL-28"))
     } else {
@@ -140,7 +141,12 @@ pub(super) fn failure(job: &Value) -> Option<Rule> {
 }
 
 /// The first `wanted` indexes that have not ended and have no active pod.
-pub(super) fn pending_indexes(cx: &Sync<'_>, job: &Value, active: &[&Object], wanted: usize) -> Vec<usize> {
+pub(super) fn pending_indexes(
+    cx: &ReconcileContext<'_>,
+    job: &Value,
+    active: &[&Object],
+    wanted: usize,
+) -> Vec<usize> {
     let status = &job["status"];
     let running = active.iter().filter_map(|pod| index(cx, pod));
     let mut taken: Vec<(usize, usize)> = running.map(|index| (index, index)).collect();
@@ -148,7 +154,7 @@ pub(super) fn pending_indexes(cx: &Sync<'_>, job: &Value, active: &[&Object], wa
         taken.extend(ranges(&status[list]));
     }
     let (mut pending, mut index) = (Vec::new(), 0);
-    while index < pods::count(&job["spec"]["completions"], 1) && pending.len() < wanted {
+    while index < pods::count_or(&job["spec"]["completions"], 1) && pending.len() < wanted {
         match taken
             .iter()
             .find(|(first, last)| (*first..=*last).contains(&index))

@@ -2,7 +2,7 @@
 //! `FindMatchingVolume` in k8s.io/component-helpers).
 
 use super::{placement, pods, volumes};
-use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
 use crate::hash::Quantity;
 use crate::object::{Name, Object, ObjectKey};
 use alloc::string::ToString;
@@ -36,12 +36,12 @@ pub(super) const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-cl
 pub(super) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// The key under which the binder indexes Available volumes that are not reserved for a claim.
-pub(super) fn unreserved(cx: &Sync<'_>) -> Option<ObjectKey> {
+pub(super) fn unreserved_key(cx: &ReconcileContext<'_>) -> Option<ObjectKey> {
     cx.key(CLAIM, Name::EMPTY, Name::EMPTY)
 }
 
 /// The StorageClass that the claim's `spec` names, or else the default one.
-pub(super) fn class_of<'a>(cx: &mut Sync<'a>, spec: &Value) -> Option<&'a Object> {
+pub(super) fn class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) -> Option<&'a Object> {
     cx.list(STORAGE_CLASS, None)
         .find(|class| match spec["storageClassName"].as_str() {
             Some(name) => cx.text(class.meta.name) == name,
@@ -58,7 +58,7 @@ fn bytes(quantity: &Value) -> Option<i64> {
 /// The best of the `candidates` for the claim: one that is reserved for it, or else the smallest of those with the
 /// fewest access modes. `consumer` is a pod that uses the claim, which a `WaitForFirstConsumer` class requires.
 pub(super) fn best_volume<'a>(
-    cx: &mut Sync<'a>,
+    cx: &mut ReconcileContext<'a>,
     claim: &Object,
     consumer: Option<&Object>,
     candidates: &mut dyn Iterator<Item = &'a Object>,
@@ -82,7 +82,7 @@ pub(super) fn best_volume<'a>(
             items(&offered["accessModes"]),
             bytes(&offered["capacity"]["storage"]),
         );
-        let is_reserved = cx.referenced(CLAIM, &offered["claimRef"]) == Some(claim.key())
+        let is_reserved = cx.referenced_key(CLAIM, &offered["claimRef"]) == Some(claim.key())
             || wanted["volumeName"] == cx.text(volume.meta.name);
         let rank = (!is_reserved, if delayed { 0 } else { modes.len() }, capacity);
         let is_compatible = fields["status"]["phase"] == "Available"
@@ -111,7 +111,7 @@ pub(super) fn best_volume<'a>(
 }
 
 /// Whether some node fits both the pod and the node affinity of the volume with this `spec`.
-fn can_reach(cx: &mut Sync<'_>, pod: &Object, volume: &Value) -> bool {
+fn can_reach(cx: &mut ReconcileContext<'_>, pod: &Object, volume: &Value) -> bool {
     let required = &volume["nodeAffinity"]["required"];
     required.is_null()
         || cx.list_including_deleted(NODE, None).next().is_none()
@@ -120,17 +120,17 @@ fn can_reach(cx: &mut Sync<'_>, pod: &Object, volume: &Value) -> bool {
             .any(|node| placement::matches_terms(cx, required, node) && placement::may_run_on(cx, pod, node))
 }
 
-/// Whether a new pod of a forecast stays pending because of a claim: an ephemeral one that the pod does not own, or a
-/// new one that nothing provisions and no volume matches.
-pub(super) fn lacks_volume(cx: &mut Sync<'_>, pod: &Object) -> bool {
+/// Whether a pod that is added to a snapshot stays pending because of a claim: an ephemeral one that the pod does not
+/// own, or a new one that nothing provisions and no volume matches.
+pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
         let Some(claim) = cx.get(mount.claim).filter(|_| cx.gaps.is_some()) else {
             return false;
         };
         let fields = cx.fields(claim);
         let spec = &fields["spec"];
-        // Claims in share links from earlier releases have no `spec.resources`. Skip them, so that those
-        // links replay the same steps.
+        // Claims in permalinks from earlier releases have no `spec.resources`. Skip them, so that those links replay
+        // the same steps.
         if spec["resources"].is_null() {
             return false;
         }

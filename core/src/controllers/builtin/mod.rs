@@ -1,5 +1,5 @@
-//! The reconcilers. Each models only what is needed to predict the outcome of a deletion. Upstream paths are
-//! relative to `pkg/controller` in kubernetes/kubernetes.
+//! The built-in controllers that are written as a [`Reconciler`]. Each models only what is needed to predict the
+//! outcome of a deletion. Upstream paths are relative to `pkg/controller` in kubernetes/kubernetes.
 
 mod api_services;
 mod attachments;
@@ -84,7 +84,8 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
 }
 
 /// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough. CRDs are an
-/// exception: their schemas are too large to request for the one limit that reads a field of theirs.
+/// exception: their schemas make them too large to request in full, and only one check in `LIMITS` reads a field of
+/// theirs.
 pub fn needs_body(group: &str, kind: &str) -> bool {
     (group, kind) != super::kinds::CRD && fields_read().any(|(read, _)| read == (group, kind))
 }

@@ -2,7 +2,7 @@
 //! delete the tokens of removed ServiceAccounts (upstream: `syncNamespace` and `syncSecret` in `serviceaccount`, and
 //! `syncNamespace` in `certificates/rootcacertpublisher`).
 
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::Rule;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -36,14 +36,14 @@ pub(super) const TOKENS: Reconciler = Reconciler {
         }
         let fields = cx.fields(object);
         let name = fields["metadata"]["annotations"][ACCOUNT_NAME].as_str();
-        Vec::from_iter(name.and_then(|name| cx.named(SERVICE_ACCOUNT, object.meta.namespace, name)))
+        Vec::from_iter(name.and_then(|name| cx.key_named(SERVICE_ACCOUNT, object.meta.namespace, name)))
     },
     sync: |cx, key| {
         let account = cx.get(key).filter(|account| !cx.is_from_snapshot(account));
         for secret in cx.related(key) {
             let fields = cx.fields(secret);
             let uid = fields["metadata"]["annotations"][ACCOUNT_UID].as_str();
-            if cx.gone(key).is_some()
+            if cx.gone_since(key).is_some()
                 || account
                     .zip(uid)
                     .is_some_and(|(account, uid)| cx.text(account.meta.uid) != uid)
@@ -57,18 +57,23 @@ pub(super) const TOKENS: Reconciler = Reconciler {
 };
 
 /// Maps a Namespace, and the default object itself, to the key of the default object.
-fn default_key(cx: &mut Sync<'_>, object: &Object, kind: GroupKind, name: &str) -> Vec<ObjectKey> {
+fn default_key(
+    cx: &mut ReconcileContext<'_>,
+    object: &Object,
+    kind: GroupKind,
+    name: &str,
+) -> Vec<ObjectKey> {
     Vec::from_iter(if cx.is(object.kind, NAMESPACE) {
-        cx.named(kind, object.meta.name, name)
+        cx.key_named(kind, object.meta.name, name)
     } else {
         (cx.is(object.kind, kind) && cx.text(object.meta.name) == name).then(|| object.key())
     })
 }
 
 /// Creates the object if it is known not to exist.
-fn ensure(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    cx.gone(key)?;
-    let object = cx.object(key, &Value::Null);
+fn ensure(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    cx.gone_since(key)?;
+    let object = cx.new_object(key, &Value::Null);
     cx.create(Rule("CTL-20"), object, &Value::Null);
     Some(())
 }

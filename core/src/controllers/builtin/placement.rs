@@ -1,7 +1,7 @@
 //! Selectors, and the scheduling constraints that decide whether a pod can run on a node.
 
 use super::{matching, pods, volumes};
-use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
 use crate::nodes::{names_for_comparison, tolerates};
 use crate::object::{
     Expression, Facts, LabelSelector, List, Name, Object, Operator, Taint, Toleration, TolerationOperator,
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// `spec.selector` of a workload or Service, unless it is empty or invalid.
-pub(crate) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelector> {
+pub(crate) fn selector(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<LabelSelector> {
     let fields = cx.fields(object);
     let value = &fields["spec"]["selector"];
     // Kinds of the core group have a plain map of labels.
@@ -23,7 +23,11 @@ pub(crate) fn selector(cx: &mut Sync<'_>, object: &Object) -> Option<LabelSelect
 }
 
 /// The selector with the `matchExpressions` of `value` and these `labels`, unless it is empty or invalid.
-pub(crate) fn label_selector(cx: &mut Sync<'_>, value: &Value, labels: &Value) -> Option<LabelSelector> {
+pub(crate) fn label_selector(
+    cx: &mut ReconcileContext<'_>,
+    value: &Value,
+    labels: &Value,
+) -> Option<LabelSelector> {
     let labels = labels.as_object().into_iter().flatten();
     let labels = labels
         .map(|(key, value)| (cx.name(key), cx.name(text(value))))
@@ -46,7 +50,7 @@ pub(crate) fn label_selector(cx: &mut Sync<'_>, value: &Value, labels: &Value) -
     .filter(|selector| !selector.is_empty() && selector.invalid().is_none())
 }
 
-pub(super) fn tolerations(cx: &mut Sync<'_>, spec: &Value) -> List<Toleration> {
+pub(super) fn tolerations(cx: &mut ReconcileContext<'_>, spec: &Value) -> List<Toleration> {
     let toleration = |one: &Value| Toleration {
         key: cx.name(text(&one["key"])),
         operator: TolerationOperator::parse(text(&one["operator"])),
@@ -65,7 +69,7 @@ pub(super) fn taints(node: &Object) -> &[Taint] {
 }
 
 /// Whether a pod with this spec matches the node and tolerates its taints of the given effects.
-pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
+pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
     let taints: Vec<Taint> = taints(node)
         .iter()
         .copied()
@@ -93,7 +97,7 @@ pub(super) fn fits(cx: &mut Sync<'_>, spec: &Value, node: &Object, effects: &[Na
 }
 
 /// Whether the node matches a `NodeSelector`. An absent one matches every node.
-pub(crate) fn matches_terms(cx: &Sync<'_>, selector: &Value, node: &Object) -> bool {
+pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
     let terms = items(&selector["nodeSelectorTerms"]);
     let term_matches = |term: &Value| {
         items(&term["matchExpressions"])
@@ -107,7 +111,7 @@ pub(crate) fn matches_terms(cx: &Sync<'_>, selector: &Value, node: &Object) -> b
 }
 
 /// Whether the pod is on the node, or could be. A forecast cannot tell which node the scheduler chooses for a new pod.
-pub(super) fn may_run_on(cx: &mut Sync<'_>, pod: &Object, node: &Object) -> bool {
+pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Object) -> bool {
     if cx.gaps.is_none() || cx.is_from_snapshot(pod) {
         return pods::node(pod) == node.meta.name;
     }
@@ -134,7 +138,7 @@ fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
 }
 
 /// Whether the scheduler can bind the pod: none of its claims is gone or terminating, and some node fits.
-pub(in crate::controllers) fn is_schedulable(cx: &mut Sync<'_>, pod: &Object) -> bool {
+pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     // A pod that is pending in the snapshot stays pending, because the reason is not simulated.
     if cx.is_from_snapshot(pod) {
         return false;

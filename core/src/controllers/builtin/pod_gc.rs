@@ -3,7 +3,7 @@
 
 use super::{placement, pods};
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Reconciler, Sync};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler};
 use crate::model::{DeleteOptions, Rule};
 use crate::object::{Duration, Name, ObjectKey};
 use alloc::vec::Vec;
@@ -24,7 +24,7 @@ pub(super) const POD_GC: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let node = cx.get(key);
     if let Some(node) = node {
         let taints = placement::taints(node);
@@ -37,11 +37,11 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     } else {
         // If a scenario has no Nodes at all, its pods are not treated as orphaned.
         cx.list_including_deleted(NODE, None).next()?;
-        cx.wait_until(cx.gone(key)? + DELAY)?;
+        cx.wait_until(cx.gone_since(key)? + DELAY)?;
     }
     // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
     // recreated forever.
-    let gone = cx.gone(key);
+    let gone = cx.gone_since(key);
     for pod in cx.related(key) {
         let replacement = pod
             .meta

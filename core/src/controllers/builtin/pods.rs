@@ -2,7 +2,7 @@
 
 use super::placement;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Sync, text};
+use crate::controllers::reconcile::{ReconcileContext, text};
 use crate::model::{Cluster, OwnerDirective, OwnerPatch, Patch, PatchForm, Rule};
 use crate::object::{ConditionStatus, Facts, List, Name, Object, ObjectKey, PodDetail, PodFacts, PodPhase};
 use crate::workloads::{Claim, Claimer, controller_of, controller_reference, release_patch};
@@ -12,13 +12,13 @@ use alloc::vec::Vec;
 use serde_json::Value;
 
 /// The most pods that one sync creates (`BurstReplicas`).
-pub(super) const BURST: usize = 500;
+pub(super) const BURST_REPLICAS: usize = 500;
 
 /// The label that names the revision of a StatefulSet's or DaemonSet's pod.
 pub(super) const REVISION_LABEL: &str = crate::hash::CONTROLLER_REVISION_HASH_LABEL;
 
 /// The fields read from every kind that has a pod template.
-pub(super) const WORKLOAD: &[&str] = &[
+pub(super) const WORKLOAD_FIELDS: &[&str] = &[
     "spec.replicas",
     "spec.selector",
     "spec.template.metadata.labels",
@@ -45,9 +45,9 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
             "status.nodeInfo.kubeletVersion",
         ],
     ),
-    (REPLICA_SET, WORKLOAD),
+    (REPLICA_SET, WORKLOAD_FIELDS),
     (REPLICA_SET, &["status.readyReplicas", "status.availableReplicas"]),
-    (DEPLOYMENT, WORKLOAD),
+    (DEPLOYMENT, WORKLOAD_FIELDS),
     (
         DEPLOYMENT,
         &[
@@ -113,7 +113,7 @@ pub fn have_same_template(cluster: &Cluster, left: &Object, right: &Object) -> b
 
 /// Maps a workload to itself, a dependent to its controller, and an orphaned pod to a key with its namespace and an
 /// empty name.
-pub(super) fn keys(cx: &Sync<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+pub(super) fn keys(cx: &ReconcileContext<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
     Vec::from_iter(if is_orphan(object) {
         cx.key(kind, object.meta.namespace, Name::EMPTY)
     } else {
@@ -126,7 +126,7 @@ fn is_orphan(object: &Object) -> bool {
 }
 
 /// The workloads that select an orphaned pod.
-pub(super) fn adopters(cx: &mut Sync<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
+pub(super) fn adopters(cx: &mut ReconcileContext<'_>, object: &Object, kind: GroupKind) -> Vec<ObjectKey> {
     if !is_orphan(object) {
         return Vec::new();
     }
@@ -140,14 +140,17 @@ pub(super) fn adopters(cx: &mut Sync<'_>, object: &Object, kind: GroupKind) -> V
 }
 
 /// The workload and its fields, if its controller should manage pods for it.
-pub(super) fn managed<'a>(cx: &mut Sync<'a>, key: ObjectKey) -> Option<(&'a Object, Arc<Value>)> {
+pub(super) fn workload_to_sync<'a>(
+    cx: &mut ReconcileContext<'a>,
+    key: ObjectKey,
+) -> Option<(&'a Object, Arc<Value>)> {
     let owner = cx.active(key).filter(|_| !cx.is_terminating(key.namespace))?;
     let fields = cx.fields(owner);
-    is_complete(cx, owner, &fields).then_some((owner, fields))
+    is_fully_known(cx, owner, &fields).then_some((owner, fields))
 }
 
 /// Whether the workload's template and all its pods are known.
-pub(super) fn is_complete(cx: &Sync<'_>, owner: &Object, fields: &Value) -> bool {
+pub(super) fn is_fully_known(cx: &ReconcileContext<'_>, owner: &Object, fields: &Value) -> bool {
     fields["spec"]["template"].is_object()
         && !cx
             .gaps
@@ -159,16 +162,20 @@ pub(super) fn is_controlled(object: &Object, owner: &Object) -> bool {
 }
 
 /// Adopts and releases pods (`ClaimPods`), and returns those that `owner` controls.
-pub(super) fn claim<'a>(
-    cx: &mut Sync<'a>,
+pub(super) fn claim_pods<'a>(
+    cx: &mut ReconcileContext<'a>,
     owner: &Object,
-    eligible: impl Fn(&Sync<'_>, &Object) -> bool,
+    eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
     let selector = placement::selector(cx, owner)?;
     // Do nothing if the selector does not match the template, because its pods would be created and released forever. A
     // real API server rejects such a workload.
     let fields = cx.fields(owner);
-    if !selector.matches(&cx.object(owner.key(), &fields["spec"]["template"]).meta.labels) {
+    if !selector.matches(
+        &cx.new_object(owner.key(), &fields["spec"]["template"])
+            .meta
+            .labels,
+    ) {
         return None;
     }
     let reference = controller_reference(cx.cluster, owner);
@@ -217,10 +224,15 @@ pub(super) fn claim<'a>(
 
 /// Creates a pod of `owner` from `template`. Its name is the owner's name, a dash and `suffix`. If `suffix` is empty,
 /// the API server generates one.
-pub(super) fn create(cx: &mut Sync<'_>, owner: &Object, template: &Value, suffix: &str) -> Option<()> {
+pub(super) fn create(
+    cx: &mut ReconcileContext<'_>,
+    owner: &Object,
+    template: &Value,
+    suffix: &str,
+) -> Option<()> {
     let name = format!("{}-{suffix}", cx.text(owner.meta.name));
-    let key = cx.named(POD, owner.meta.namespace, &name)?;
-    let (mut pod, spec) = (cx.object(key, template), &template["spec"]);
+    let key = cx.key_named(POD, owner.meta.namespace, &name)?;
+    let (mut pod, spec) = (cx.new_object(key, template), &template["spec"]);
     pod.meta.owner_references = List::from_iter([controller_reference(cx.cluster, owner)]);
     pod.facts = Facts::Pod(PodFacts {
         node: cx.name(text(&spec["nodeName"])),
@@ -235,8 +247,8 @@ pub(super) fn create(cx: &mut Sync<'_>, owner: &Object, template: &Value, suffix
     Some(())
 }
 
-/// Reads a non-negative count from a spec or status field.
-pub(super) fn count(value: &Value, default: usize) -> usize {
+/// Reads a non-negative count from a spec or status field, or returns `default` if the field is not an integer.
+pub(super) fn count_or(value: &Value, default: usize) -> usize {
     value
         .as_i64()
         .map_or(default, |count| count.clamp(0, i32::MAX.into()) as usize)

@@ -1,6 +1,6 @@
 //! The objects that a workload refers to by name, and what fails without them.
 
-use crate::controllers::reconcile::{Sync, kinds::*, select};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*, select};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::format;
 use alloc::vec::Vec;
@@ -24,28 +24,33 @@ pub(crate) const WORKLOADS: [GroupKind; 7] = [
 
 /// What a workload needs a referenced object for.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Need {
-    /// Upstream: `Admit` in the ServiceAccount, Priority and RuntimeClass admission plugins.
+pub(crate) enum Purpose {
+    /// Admitting its pods. Upstream: `Admit` in the ServiceAccount, Priority and RuntimeClass admission plugins.
     Admission,
-    /// Upstream: `PreFilter` in the scheduler's VolumeBinding and DynamicResources plugins.
+    /// Scheduling its pods. Upstream: `PreFilter` in the scheduler's VolumeBinding and DynamicResources plugins.
     Scheduling,
-    /// Upstream: `makeEnvironmentVariables` in the kubelet, and `SetUpAt` in its volume plugins.
+    /// Starting its containers. Upstream: `makeEnvironmentVariables` in the kubelet, and `SetUpAt` in its volume
+    /// plugins.
     Startup,
-    /// Upstream: `getPullSecretsForPod` in the kubelet, which tries the pull without a missing Secret.
+    /// Pulling its images. Upstream: `getPullSecretsForPod` in the kubelet, which tries the pull without a missing
+    /// Secret.
     ImagePull,
-    /// Upstream: `provisionClaim` in `volume/persistentvolume`, and the PersistentVolumeClaimResize admission plugin.
+    /// Provisioning or resizing its volumes. Upstream: `provisionClaim` in `volume/persistentvolume`, and the
+    /// PersistentVolumeClaimResize admission plugin.
     Provisioning,
     /// The DNS names of a StatefulSet's pods.
     Dns,
 }
 
-/// The referenced kind, what it is needed for, the path of the mapping that has the reference, and the key of the name.
-type Reference = (GroupKind, Need, &'static str, &'static str);
+/// A field that names another object: that object's kind, its purpose, the path of the field's parent, and the field's
+/// name.
+type Reference = (GroupKind, Purpose, &'static str, &'static str);
 
-/// Declares the references of a pod spec, and the fields that are read for them.
+/// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE`) and from a
+/// CronJob (`JOB_TEMPLATE`). Each row is a [`Reference`], and may end with the field that makes it optional.
 macro_rules! pod_references {
-    ($($kind:expr, $need:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
-        const POD_REFERENCES: &[Reference] = &[$(($kind, Need::$need, $path, $name)),*];
+    ($($kind:expr, $purpose:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
+        const POD_REFERENCES: &[Reference] = &[$(($kind, Purpose::$purpose, $path, $name)),*];
         const TEMPLATE: &[&str] = &[$(
             concat!("spec.template.spec.", $path, $name),
             $(concat!("spec.template.spec.", $path, $optional),)?
@@ -82,11 +87,11 @@ pod_references! {
 
 /// The references in the spec of a StatefulSet or a claim.
 const SPEC_REFERENCES: &[Reference] = &[
-    (SERVICE, Need::Dns, "", "serviceName"),
-    (CLASS, Need::Provisioning, "", "storageClassName"),
+    (SERVICE, Purpose::Dns, "", "serviceName"),
+    (CLASS, Purpose::Provisioning, "", "storageClassName"),
     (
         CLASS,
-        Need::Provisioning,
+        Purpose::Provisioning,
         "volumeClaimTemplates.spec.",
         "storageClassName",
     ),
@@ -104,13 +109,17 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 ];
 
 /// Whether a workload can refer to an object of this kind.
-pub(crate) fn can_be_referenced(cx: &Sync<'_>, object: &Object) -> bool {
+pub(crate) fn can_be_referenced(cx: &ReconcileContext<'_>, object: &Object) -> bool {
     let mut references = POD_REFERENCES.iter().chain(SPEC_REFERENCES);
     references.any(|(kind, ..)| cx.is(object.kind, *kind))
 }
 
-/// The objects that a workload, a new pod or a claim requires: all of them, or those for one need.
-pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -> Vec<(ObjectKey, Need)> {
+/// The objects that a workload, a new pod or a claim requires: all of them, or those for one purpose.
+pub(crate) fn required(
+    cx: &mut ReconcileContext<'_>,
+    object: &Object,
+    only: Option<Purpose>,
+) -> Vec<(ObjectKey, Purpose)> {
     let fields = cx.fields(object);
     let spec = &fields["spec"];
     let template = spec
@@ -120,8 +129,8 @@ pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -
     let pod_spec = template.map_or(spec, |template| &template["spec"]);
     let mut found = Vec::new();
     for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
-        for &(kind, need, path, key) in references {
-            if only.is_some_and(|only| only != need) {
+        for &(kind, purpose, path, key) in references {
+            if only.is_some_and(|only| only != purpose) {
                 continue;
             }
             let holders = select(spec, path).into_iter();
@@ -130,14 +139,14 @@ pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -
                     .as_array()
                     .map_or(core::slice::from_ref(holder), Vec::as_slice)
             }) {
-                // The `default` ServiceAccount is re-created at once.
+                // Skip the `default` ServiceAccount, because its controller recreates it at once.
                 let name = reference.get(key).and_then(Value::as_str).filter(|name| {
                     !name.is_empty()
                         && reference["optional"] != true
                         && (kind, *name) != (SERVICE_ACCOUNT, "default")
                 });
-                let key = name.and_then(|name| cx.named(kind, object.meta.namespace, name));
-                found.extend(key.map(|key| (key, need)));
+                let key = name.and_then(|name| cx.key_named(kind, object.meta.namespace, name));
+                found.extend(key.map(|key| (key, purpose)));
             }
         }
     }
@@ -145,8 +154,8 @@ pub(crate) fn required(cx: &mut Sync<'_>, object: &Object, only: Option<Need>) -
 }
 
 /// The missing objects that make admission reject the workload's new pods.
-pub(crate) fn missing_for_admission(cx: &mut Sync<'_>, workload: &Object) -> Vec<ObjectKey> {
-    let required = required(cx, workload, Some(Need::Admission)).into_iter();
+pub(crate) fn missing_for_admission(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<ObjectKey> {
+    let required = required(cx, workload, Some(Purpose::Admission)).into_iter();
     let keys = required.map(|(key, _)| key);
     // Every cluster has the system PriorityClasses, and no other class may have their prefix.
     let is_built_in =
@@ -156,16 +165,17 @@ pub(crate) fn missing_for_admission(cx: &mut Sync<'_>, workload: &Object) -> Vec
 }
 
 /// Whether the snapshot shows that this ConfigMap does not exist. Every namespace has `kube-root-ca.crt`, which has no
-/// labels, so a snapshot that includes it is taken to list all ConfigMaps of that namespace.
-pub(crate) fn is_missing_config_map(cx: &mut Sync<'_>, key: ObjectKey) -> bool {
-    let root_ca = cx.named(CONFIG_MAP, key.namespace, "kube-root-ca.crt");
+/// labels. A snapshot that includes it was probably not filtered, and is assumed to list all ConfigMaps of that
+/// namespace.
+pub(crate) fn is_missing_config_map(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> bool {
+    let root_ca = cx.key_named(CONFIG_MAP, key.namespace, "kube-root-ca.crt");
     let root_ca = root_ca.and_then(|root_ca| cx.last_known(root_ca));
     root_ca.is_some_and(|root_ca| root_ca.kind == key.kind && cx.is_from_snapshot(root_ca))
         && cx.last_known(key).is_none()
 }
 
 /// The API server's message for a pod that refers to this missing object.
-pub(crate) fn admission_message(cx: &mut Sync<'_>, missing: ObjectKey) -> Name {
+pub(crate) fn admission_message(cx: &mut ReconcileContext<'_>, missing: ObjectKey) -> Name {
     let (namespace, name) = (cx.text(missing.namespace), cx.text(missing.name));
     let cause = if cx.is(missing.kind, SERVICE_ACCOUNT) {
         format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found")

@@ -1,7 +1,7 @@
 //! The ReplicationController controller (upstream: `replication`, which reuses `syncReplicaSet`).
 
 use super::pods;
-use crate::controllers::reconcile::{Reconciler, Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::{Actor, Rule};
 use crate::object::ObjectKey;
 use crate::sorted::sort_by_key;
@@ -11,7 +11,7 @@ use core::cmp::Reverse;
 pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
     name: "replicationcontroller",
     actor: Actor::ReplicaSetController,
-    reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD)],
+    reads: &[(REPLICATION_CONTROLLER, pods::WORKLOAD_FIELDS)],
     creates_pods: true,
     keys: |cx, object| pods::keys(cx, object, REPLICATION_CONTROLLER),
     fan_out: |cx, object| pods::adopters(cx, object, REPLICATION_CONTROLLER),
@@ -19,14 +19,14 @@ pub(super) const REPLICATION_CONTROLLERS: Reconciler = Reconciler {
     ..Reconciler::DEFAULT
 };
 
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
-    let (owner, fields) = pods::managed(cx, key)?;
-    let mut active = pods::claim(cx, owner, |_, pod| {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    let (owner, fields) = pods::workload_to_sync(cx, key)?;
+    let mut active = pods::claim_pods(cx, owner, |_, pod| {
         is_active(pod) || pods::is_controlled(pod, owner)
     })?;
     active.retain(|pod| is_active(pod));
-    let replicas = pods::count(&fields["spec"]["replicas"], 1);
-    for _ in (active.len()..replicas).take(pods::BURST) {
+    let replicas = pods::count_or(&fields["spec"]["replicas"], 1);
+    for _ in (active.len()..replicas).take(pods::BURST_REPLICAS) {
         pods::create(cx, owner, &fields["spec"]["template"], "");
     }
     sort_by_key(&mut active, |pod| {

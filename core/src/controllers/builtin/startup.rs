@@ -1,8 +1,8 @@
 //! Decides whether a new pod becomes ready.
 
-use super::references::{Need, is_missing_config_map, required};
+use super::references::{Purpose, is_missing_config_map, required};
 use super::{placement, pods, volumes};
-use crate::controllers::reconcile::{Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*};
 use crate::object::{Name, Object};
 use crate::workloads::controller_of;
 use alloc::sync::Arc;
@@ -16,7 +16,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 
 /// Why a new pod does not become ready.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Obstacle {
+pub(crate) enum StartupBlocker {
     /// No node fits, or a claim or its storage is gone.
     Unschedulable,
     /// No node that fits the pod matches the node affinity of its volumes.
@@ -24,38 +24,38 @@ pub(crate) enum Obstacle {
     /// A ConfigMap or Secret is gone.
     ConfigurationMissing,
     /// In the snapshot, no pod of the same template is ready.
-    Stalled {
+    TemplateUnready {
         /// Whether those pods have a node.
         scheduled: bool,
     },
 }
 
-impl Obstacle {
+impl StartupBlocker {
     /// Whether the scheduler still binds the pod to a node.
     pub(crate) fn allows_binding(self) -> bool {
         matches!(
             self,
-            Obstacle::ConfigurationMissing | Obstacle::Stalled { scheduled: true }
+            StartupBlocker::ConfigurationMissing | StartupBlocker::TemplateUnready { scheduled: true }
         )
     }
 }
 
-/// What keeps a pending pod from becoming ready. Outside a snapshot, only claims and nodes are considered, because a
-/// scenario need not define everything that its pods refer to.
-pub(crate) fn obstacle(cx: &mut Sync<'_>, pod: &Object) -> Option<Obstacle> {
+/// What keeps a pending pod from becoming ready. Unless the world started from a snapshot, this checks only claims and
+/// nodes, because a scenario file need not define everything that its pods refer to.
+pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Option<StartupBlocker> {
     if !placement::is_schedulable(cx, pod) {
-        return Some(Obstacle::Unschedulable);
+        return Some(StartupBlocker::Unschedulable);
     }
     let stalled = &cx.gaps?.stalled;
     let mounts = volumes::mounts(cx, pod);
     let mounted = mounts.iter().filter_map(|mount| cx.get(mount.claim));
     let claims: Vec<&Object> = mounted.collect();
-    if let Some(obstacle) = storage_obstacle(cx, pod, &claims) {
-        return Some(obstacle);
+    if let Some(blocker) = storage_blocker(cx, pod, &claims) {
+        return Some(blocker);
     }
-    for (key, _) in required(cx, pod, Some(Need::Startup)) {
-        if cx.gone(key).is_some() || is_missing_config_map(cx, key) {
-            return Some(Obstacle::ConfigurationMissing);
+    for (key, _) in required(cx, pod, Some(Purpose::Startup)) {
+        if cx.gone_since(key).is_some() || is_missing_config_map(cx, key) {
+            return Some(StartupBlocker::ConfigurationMissing);
         }
     }
     let mut siblings = stalled.get(&controller_of(pod)?.name)?.iter();
@@ -64,13 +64,13 @@ pub(crate) fn obstacle(cx: &mut Sync<'_>, pod: &Object) -> Option<Obstacle> {
     // An unscheduled pod may have been blocked by its volume, so a replacement with a new claim is assumed to
     // start.
     let has_new_claim = |claim: &&Object| !cx.is_from_snapshot(claim) && !pods::is_controlled(claim, pod);
-    (scheduled || !claims.iter().any(has_new_claim)).then_some(Obstacle::Stalled { scheduled })
+    (scheduled || !claims.iter().any(has_new_claim)).then_some(StartupBlocker::TemplateUnready { scheduled })
 }
 
 /// The volume that a claim is bound to, even if it was deleted.
-pub(crate) fn volume_of<'a>(cx: &mut Sync<'a>, claim: &Object) -> Option<&'a Object> {
+pub(crate) fn volume_of<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Option<&'a Object> {
     let fields = cx.fields(claim);
-    let key = cx.named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)?;
+    let key = cx.key_named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)?;
     cx.last_known(key)
 }
 
@@ -79,28 +79,33 @@ pub(crate) fn node_affinity(volume: &Value) -> &Value {
     &volume["spec"]["nodeAffinity"]["required"]
 }
 
-/// Upstream: `checkBoundClaims` in the scheduler's VolumeBinding plugin.
-fn storage_obstacle(cx: &mut Sync<'_>, pod: &Object, claims: &[&Object]) -> Option<Obstacle> {
-    let mut pinned: Vec<Arc<Value>> = Vec::new();
+/// Checks that a node fits both the pod and the node affinity of its volumes (upstream: `checkBoundClaims` in the
+/// scheduler's VolumeBinding plugin).
+fn storage_blocker(
+    cx: &mut ReconcileContext<'_>,
+    pod: &Object,
+    claims: &[&Object],
+) -> Option<StartupBlocker> {
+    let mut with_affinity: Vec<Arc<Value>> = Vec::new();
     for claim in claims {
         if let Some(volume) = volume_of(cx, claim) {
-            pinned.extend(Some(cx.fields(volume)).filter(|fields| node_affinity(fields).is_object()));
+            with_affinity.extend(Some(cx.fields(volume)).filter(|fields| node_affinity(fields).is_object()));
         }
     }
-    pinned.first()?;
+    with_affinity.first()?;
     cx.list_including_deleted(NODE, None).next()?;
     let fields = cx.fields(pod);
     let is_reachable = cx.list(NODE, None).any(|node| {
-        pinned
+        with_affinity
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
             && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
     // If no known node matches the volumes' node affinity, the snapshot may just omit that node.
     let is_known = cx.list_including_deleted(NODE, None).any(|node| {
-        pinned
+        with_affinity
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
     });
-    (is_known && !is_reachable && pods::node(pod) == Name::EMPTY).then_some(Obstacle::VolumeUnreachable)
+    (is_known && !is_reachable && pods::node(pod) == Name::EMPTY).then_some(StartupBlocker::VolumeUnreachable)
 }

@@ -3,7 +3,7 @@
 
 use super::{pods, volumes};
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Reconciler, Sync, items, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, text};
 use crate::model::{Actor, OwnerPatch, Patch, Rule};
 use crate::object::{Facts, Name, Object, ObjectKey, PodPhase, merge_fields};
 use crate::sorted::SortedMap;
@@ -18,7 +18,7 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
     name: "statefulset",
     actor: Actor::StatefulSetController,
     reads: &[
-        (STATEFUL_SET, pods::WORKLOAD),
+        (STATEFUL_SET, pods::WORKLOAD_FIELDS),
         (
             STATEFUL_SET,
             &[
@@ -50,8 +50,8 @@ pub(super) const STATEFUL_SETS: Reconciler = Reconciler {
 ///
 /// Upstream keeps retrying the creation of a pod whose claim is terminating. Here, the removal of the claim triggers
 /// the retry.
-fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
-    if !cx.is(object.kind, CLAIM) || cx.gone(object.key()).is_none() {
+fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+    if !cx.is(object.kind, CLAIM) || cx.gone_since(object.key()).is_none() {
         return pods::adopters(cx, object, STATEFUL_SET);
     }
     let claim = cx.text(object.meta.name);
@@ -67,7 +67,7 @@ fn fan_out(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     .collect()
 }
 
-fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
+fn ordinal(cx: &ReconcileContext<'_>, set: &Object, pod: &Object) -> Option<usize> {
     let (parent, ordinal) = cx.text(pod.meta.name).rsplit_once('-')?;
     let is_padded = ordinal.len() > 1 && ordinal.starts_with('0');
     if is_padded && FixedSwitch::StatefulsetCanonicalPodNames.is_on_in(cx.cluster.minor) {
@@ -81,7 +81,7 @@ fn ordinal(cx: &Sync<'_>, set: &Object, pod: &Object) -> Option<usize> {
 }
 
 /// The current and the update revision, once they are known.
-fn revisions(cx: &Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
+fn revisions(cx: &ReconcileContext<'_>, set: &Object, status: &Value) -> Option<[String; 2]> {
     if let Facts::RevisedSet(facts) = &set.facts {
         let names = [facts.status.current_revision, facts.status.update_revision]
             .map(|name| cx.text(name).to_string());
@@ -94,40 +94,40 @@ fn revisions(cx: &Sync<'_>, set: &Object, status: &Value) -> Option<[String; 2]>
 /// Recreates the missing update revision of a set in a snapshot. Upstream does this in every sync, even of a
 /// terminating set, but the deletion of a revision does not trigger a sync. A set in foreground deletion is skipped,
 /// because the new revision would only be deleted again.
-fn restore_revision(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn restore_revision(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let set = cx
         .get(key)
         .filter(|set| cx.is_from_snapshot(set) && !set.meta.has_finalizer(Name::FOREGROUND_DELETION))?;
     let fields = cx.fields(set);
-    let key = cx.named(
+    let key = cx.key_named(
         REVISION,
         key.namespace,
         fields["status"]["updateRevision"].as_str()?,
     )?;
     let missing = !set.meta.is_deleting() && cx.has_seen(key.kind) && cx.get(key).is_none();
-    if missing || cx.gone(key).is_some() {
-        let mut revision = cx.object(key, &Value::Null);
+    if missing || cx.gone_since(key).is_some() {
+        let mut revision = cx.new_object(key, &Value::Null);
         revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
         cx.create(Rule("CTL-1"), revision, &Value::Null);
     }
     Some(())
 }
 
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     restore_revision(cx, key);
-    let (set, fields) = pods::managed(cx, key)?;
+    let (set, fields) = pods::workload_to_sync(cx, key)?;
     let spec = &fields["spec"];
     let [current, update] = revisions(cx, set, &fields["status"])?;
-    let owned = pods::claim(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
+    let owned = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
     let owned: SortedMap<usize, &Object> = owned
         .into_iter()
         .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
         .collect();
-    let start = pods::count(&spec["ordinals"]["start"], 0);
-    let desired = start..start + pods::count(&spec["replicas"], 1);
-    let partition = start + pods::count(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
+    let start = pods::count_or(&spec["ordinals"]["start"], 0);
+    let desired = start..start + pods::count_or(&spec["replicas"], 1);
+    let partition = start + pods::count_or(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
     let ordered = spec["podManagementPolicy"] != "Parallel";
-    let delete_surplus = |cx: &mut Sync<'_>| {
+    let delete_surplus = |cx: &mut ReconcileContext<'_>| {
         let surplus = owned
             .iter()
             .rev()
@@ -146,7 +146,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
     if deletes_first {
         delete_surplus(cx)?;
     }
-    for ordinal in desired.clone().take(owned.len() + pods::BURST) {
+    for ordinal in desired.clone().take(owned.len() + pods::BURST_REPLICAS) {
         let pod = owned.get(&ordinal).copied();
         match pod {
             None => {
@@ -190,7 +190,7 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 
 /// The claims of one ordinal, each with its template.
 fn claims<'v>(
-    cx: &mut Sync<'_>,
+    cx: &mut ReconcileContext<'_>,
     set: &Object,
     spec: &'v Value,
     ordinal: usize,
@@ -201,7 +201,7 @@ fn claims<'v>(
             text(&template["metadata"]["name"]),
             cx.text(set.meta.name)
         );
-        Some((cx.named(CLAIM, set.meta.namespace, &name)?, template))
+        Some((cx.key_named(CLAIM, set.meta.namespace, &name)?, template))
     };
     items(&spec["volumeClaimTemplates"])
         .iter()
@@ -211,11 +211,16 @@ fn claims<'v>(
 
 /// Creates the missing claims of one ordinal, and returns the pod's volumes for all of its claims. Returns `None` if a
 /// claim is terminating.
-fn create_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize) -> Option<Vec<Value>> {
+fn create_claims(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    spec: &Value,
+    ordinal: usize,
+) -> Option<Vec<Value>> {
     let owner = Some(set).filter(|_| spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete");
     let mut mounts = Vec::new();
     for (key, template) in claims(cx, set, spec, ordinal) {
-        if cx.gone(key).is_some() {
+        if cx.gone_since(key).is_some() {
             volumes::create_claim(cx, key, template, owner);
         } else if cx.get(key).is_some_and(|claim| claim.meta.is_deleting()) {
             return None;
@@ -225,7 +230,13 @@ fn create_claims(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize) 
     Some(mounts)
 }
 
-fn create_pod(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, revision: &str) -> Option<()> {
+fn create_pod(
+    cx: &mut ReconcileContext<'_>,
+    set: &Object,
+    spec: &Value,
+    ordinal: usize,
+    revision: &str,
+) -> Option<()> {
     let mut mounts = create_claims(cx, set, spec, ordinal)?;
     let mut template = spec["template"].clone();
     mounts.extend_from_slice(items(&template["spec"]["volumes"]));
@@ -241,7 +252,7 @@ fn create_pod(cx: &mut Sync<'_>, set: &Object, spec: &Value, ordinal: usize, rev
 /// Makes the owner references of one ordinal's claims match the retention policy. `condemned` means that a scale-down
 /// deletes the pod.
 fn update_claim_owners(
-    cx: &mut Sync<'_>,
+    cx: &mut ReconcileContext<'_>,
     set: &Object,
     spec: &Value,
     ordinal: usize,
@@ -280,8 +291,8 @@ fn update_claim_owners(
     }
 }
 
-/// The claims that the set's spec implies and the snapshot lacks, if they are deleted with the set.
-pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> {
+/// The claims that would be deleted with the set according to its spec, but that the snapshot lacks.
+pub(crate) fn missing_claims(cx: &mut ReconcileContext<'_>, set: &Object) -> Vec<ObjectKey> {
     let spec = &cx.fields(set)["spec"];
     if spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] != "Delete"
         && !cx.is_terminating(set.meta.namespace)
@@ -291,8 +302,8 @@ pub(crate) fn missing_claims(cx: &mut Sync<'_>, set: &Object) -> Vec<ObjectKey> 
     // If the snapshot has no claims at all, check at least one ordinal: a set that is scaled to zero can still have
     // claims.
     let min_ordinals = usize::from(cx.list_including_deleted(CLAIM, None).next().is_none());
-    let ordinals = (pods::count(&spec["ordinals"]["start"], 0)..)
-        .take(pods::count(&spec["replicas"], 1).clamp(min_ordinals, pods::BURST));
+    let ordinals = (pods::count_or(&spec["ordinals"]["start"], 0)..)
+        .take(pods::count_or(&spec["replicas"], 1).clamp(min_ordinals, pods::BURST_REPLICAS));
     let mut keys: Vec<ObjectKey> = ordinals
         .flat_map(|ordinal| claims(cx, set, spec, ordinal))
         .map(|(key, _)| key)

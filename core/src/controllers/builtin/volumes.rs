@@ -3,7 +3,7 @@
 
 use super::pods;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Reconciler, Sync, items, text};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, text};
 use crate::model::Rule;
 use crate::object::{Facts, List, Name, Object, ObjectKey};
 use crate::workloads::controller_reference;
@@ -27,7 +27,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
     )],
     finalizers: &[CLAIM_FINALIZER],
     keys: |cx, object| {
-        if is_opaque(cx, object) {
+        if has_unknown_volumes(cx, object) {
             Vec::from_iter(cx.key(CLAIM, object.meta.namespace, Name::EMPTY))
         } else {
             claim_keys(cx, object)
@@ -43,7 +43,7 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
     finalizers: &[VOLUME_FINALIZER],
     keys: |cx, object| Vec::from_iter(cx.is(object.kind, VOLUME).then(|| object.key())),
     sync: |cx, key| {
-        let volume = protected(cx, key, VOLUME_FINALIZER)?;
+        let volume = protect_or_get_terminating(cx, key, VOLUME_FINALIZER)?;
         let fields = cx.fields(volume);
         let bound = match fields["status"]["phase"].as_str() {
             Some(phase) => phase == "Bound",
@@ -60,7 +60,8 @@ pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     sync: |cx, key| {
         let pod = cx.active(key)?;
         for Mount { claim, template } in mounts(cx, pod) {
-            let missing = cx.gone(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
+            let missing =
+                cx.gone_since(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
             if let Some(template) = template.filter(|_| missing) {
                 create_claim(cx, claim, &template, Some(pod));
             }
@@ -78,7 +79,7 @@ pub(crate) struct Mount {
 }
 
 /// The claims that a pod uses; none for other kinds.
-pub(crate) fn mounts(cx: &mut Sync<'_>, pod: &Object) -> Vec<Mount> {
+pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> {
     if !matches!(pod.facts, Facts::Pod(_)) {
         return Vec::new();
     }
@@ -90,7 +91,7 @@ pub(crate) fn mounts(cx: &mut Sync<'_>, pod: &Object) -> Vec<Mount> {
             None => volume["persistentVolumeClaim"]["claimName"].as_str()?,
         };
         Some(Mount {
-            claim: cx.named(CLAIM, pod.meta.namespace, name)?,
+            claim: cx.key_named(CLAIM, pod.meta.namespace, name)?,
             template,
         })
     };
@@ -101,7 +102,7 @@ pub(crate) fn mounts(cx: &mut Sync<'_>, pod: &Object) -> Vec<Mount> {
 }
 
 /// Maps a claim to itself and a pod to its claims.
-pub(super) fn claim_keys(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+pub(super) fn claim_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let own = cx.is(object.kind, CLAIM).then(|| object.key());
     mounts(cx, object)
         .iter()
@@ -111,20 +112,29 @@ pub(super) fn claim_keys(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
 }
 
 /// Whether this is a pod whose volumes the snapshot does not show.
-pub(crate) fn is_opaque(cx: &mut Sync<'_>, object: &Object) -> bool {
+pub(crate) fn has_unknown_volumes(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is(object.kind, POD) && cx.fields(object)["spec"].is_null() && cx.is_from_snapshot(object)
 }
 
 /// Creates a claim, with the finalizer that admission adds.
-pub(super) fn create_claim(cx: &mut Sync<'_>, key: ObjectKey, template: &Value, owner: Option<&Object>) {
-    let mut claim = cx.object(key, template);
+pub(super) fn create_claim(
+    cx: &mut ReconcileContext<'_>,
+    key: ObjectKey,
+    template: &Value,
+    owner: Option<&Object>,
+) {
+    let mut claim = cx.new_object(key, template);
     claim.meta.finalizers = List::from_iter([cx.name(CLAIM_FINALIZER)]);
     claim.meta.owner_references = List::from_iter(owner.map(|owner| controller_reference(cx.cluster, owner)));
     cx.create(Rule("CTL-12"), claim, template);
 }
 
 /// Adds a missing protection finalizer. Returns the object if it is terminating.
-fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&'a Object> {
+fn protect_or_get_terminating<'a>(
+    cx: &mut ReconcileContext<'a>,
+    key: ObjectKey,
+    finalizer: &str,
+) -> Option<&'a Object> {
     let object = cx.get(key)?;
     if !object.meta.is_deleting() && !cx.is_from_snapshot(object) {
         cx.add_finalizer(Rule("CTL-13"), object, finalizer);
@@ -135,7 +145,7 @@ fn protected<'a>(cx: &mut Sync<'a>, key: ObjectKey, finalizer: &str) -> Option<&
 /// Removes the protection finalizer from a terminating claim that no pod uses.
 ///
 /// Pods with unknown volumes are indexed under a key with an empty name. They protect every claim in their namespace.
-fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn protect_claim(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let missing = cx
         .gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&key.namespace));
@@ -156,13 +166,13 @@ fn protect_claim(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
         }
         return None;
     }
-    let claim = protected(cx, key, CLAIM_FINALIZER)?;
+    let claim = protect_or_get_terminating(cx, key, CLAIM_FINALIZER)?;
     let used = cx.related(key).any(|pod| uses(cx, pod, claim));
     (!used).then(|| cx.remove_finalizers(Rule("CTL-10"), claim, |one| one == CLAIM_FINALIZER))
 }
 
 /// Whether the pod keeps the claim from being deleted.
-pub(crate) fn uses(cx: &mut Sync<'_>, pod: &Object, claim: &Object) -> bool {
+pub(crate) fn uses(cx: &mut ReconcileContext<'_>, pod: &Object, claim: &Object) -> bool {
     let shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
     let is_in_use = |mount: &Mount| {
         mount.claim == claim.key()

@@ -1,7 +1,7 @@
 //! Checks for admission control that may refuse a deletion or a replacement pod.
 
 use super::{Changes, Disruption};
-use crate::controllers::reconcile::{Sync, items, kinds::*, select, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, select, text};
 use crate::controllers::{placement, pods};
 use crate::hash::Quantity;
 use crate::model::Cluster;
@@ -40,18 +40,22 @@ pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: Kind
         && names.text(kind.group) != GROUP
 }
 
-/// Whether a webhook intercepts a deletion, fails the removal of a finalizer, or may reject a new pod.
-pub(super) fn webhook_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, configuration: &Object) -> bool {
+/// Whether a webhook intercepts a deletion, is down when a finalizer must be removed, or may reject a new pod.
+pub(super) fn webhook_may_refuse(
+    cx: &mut ReconcileContext<'_>,
+    changes: &Changes<'_>,
+    configuration: &Object,
+) -> bool {
     let fields = cx.fields(configuration);
     let validates = cx.is(configuration.kind, VALIDATING);
     items(&fields["webhooks"]).iter().any(|webhook| {
         let rules = &webhook["rules"];
-        let intercepts = |cx: &mut Sync<'_>, operation, object: &Object| {
+        let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
             any_rule_matches(cx, rules, operation, object) && selects(cx, webhook, object)
         };
         // Look at the backend last, because that lists the pods of its namespace.
         let mut failure = None;
-        let mut fails = |cx: &mut Sync<'_>| {
+        let mut fails = |cx: &mut ReconcileContext<'_>| {
             *failure.get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_down(cx, webhook))
         };
         changes.deleted.iter().any(|object| {
@@ -67,13 +71,13 @@ pub(super) fn webhook_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, confi
 }
 
 /// Whether the deletion removes the Service, or the last ready pod, of an admission or conversion webhook.
-pub(super) fn loses_backend(cx: &mut Sync<'_>, changes: &Changes<'_>, object: &Object) -> bool {
+pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, object: &Object) -> bool {
     let fields = cx.fields(object);
     let mut webhooks = items(&fields["webhooks"])
         .iter()
         .chain(fields["spec"]["conversion"].get("webhook"));
     webhooks.any(|webhook| {
-        let key = cx.referenced(SERVICE, &webhook["clientConfig"]["service"]);
+        let key = cx.referenced_key(SERVICE, &webhook["clientConfig"]["service"]);
         let Some(service) = key.and_then(|key| cx.last_known(key)) else {
             return false;
         };
@@ -90,10 +94,15 @@ pub(super) fn loses_backend(cx: &mut Sync<'_>, changes: &Changes<'_>, object: &O
     })
 }
 
-/// Whether a binding denies requests, and its policy matches a deletion or is newer than a replaced pod.
-pub(super) fn policy_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, binding: &Object) -> bool {
+/// Whether a ValidatingAdmissionPolicyBinding with the `Deny` action matches a deletion, or matches a replacement pod
+/// and was created after the pod that it replaces.
+pub(super) fn policy_may_refuse(
+    cx: &mut ReconcileContext<'_>,
+    changes: &Changes<'_>,
+    binding: &Object,
+) -> bool {
     let spec = &cx.fields(binding)["spec"];
-    let policy = cx.named(POLICY, Name::EMPTY, text(&spec["policyName"]));
+    let policy = cx.key_named(POLICY, Name::EMPTY, text(&spec["policyName"]));
     let denies = items(&spec["validationActions"])
         .iter()
         .any(|action| action == "Deny");
@@ -118,8 +127,8 @@ pub(super) fn policy_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, bindin
         })
 }
 
-/// Whether a quota on pods or claims is used up, or newer than a replaced pod.
-pub(super) fn quota_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
+/// Whether a quota on pods or claims is used up, or was created after a pod that is now replaced.
+pub(super) fn quota_may_refuse(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
     changes.replacing_in(quota.meta.namespace).any(|workload| {
         let status = &cx.fields(quota)["status"];
         let quantity = |value: &Value| Quantity::parse(text(value)).ok();
@@ -143,7 +152,7 @@ pub(super) fn quota_may_refuse(cx: &mut Sync<'_>, changes: &Changes<'_>, quota: 
 
 /// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
 /// Pods that existed before the label was set keep running.
-pub(super) fn may_violate_pod_security(cx: &mut Sync<'_>, workload: &Disruption<'_>) -> bool {
+pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Disruption<'_>) -> bool {
     let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
     let has = |path| select(spec, path).into_iter().any(|value| value != false);
     let privileges = [
@@ -162,7 +171,7 @@ pub(super) fn may_violate_pod_security(cx: &mut Sync<'_>, workload: &Disruption<
     }
 }
 
-fn any_rule_matches(cx: &Sync<'_>, rules: &Value, operation: &str, object: &Object) -> bool {
+fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, object: &Object) -> bool {
     items(rules).iter().any(|rule| {
         let names = items(&rule["resourceNames"]);
         rule_matches(cx.cluster, rule, operation, object.kind)
@@ -171,7 +180,7 @@ fn any_rule_matches(cx: &Sync<'_>, rules: &Value, operation: &str, object: &Obje
 }
 
 /// Evaluates the `namespaceSelector` and `objectSelector` of `matcher`. A Namespace that is not in the snapshot matches.
-fn selects(cx: &mut Sync<'_>, matcher: &Value, object: &Object) -> bool {
+fn selects(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
     let subjects = [
         ("namespaceSelector", namespace_of(cx, object)),
         ("objectSelector", Some(object)),
@@ -185,7 +194,7 @@ fn selects(cx: &mut Sync<'_>, matcher: &Value, object: &Object) -> bool {
 }
 
 /// The Namespace of an object, or the object if it is one.
-fn namespace_of<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
+fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let name = if cx.is(object.kind, NAMESPACE) {
         object.meta.name
     } else {
@@ -196,8 +205,8 @@ fn namespace_of<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
 }
 
 /// Whether the snapshot shows that a webhook's Service is gone or has no ready pod.
-fn is_down(cx: &mut Sync<'_>, webhook: &Value) -> bool {
-    let Some(key) = cx.referenced(SERVICE, &webhook["clientConfig"]["service"]) else {
+fn is_down(cx: &mut ReconcileContext<'_>, webhook: &Value) -> bool {
+    let Some(key) = cx.referenced_key(SERVICE, &webhook["clientConfig"]["service"]) else {
         return false;
     };
     let Some(service) = cx.get(key) else {

@@ -1,7 +1,8 @@
-//! Indexes what a deletion did, so that checks look only at the objects that it touched.
+//! Indexes what a deletion did, so that the checks in [`LIMITS`](super::LIMITS) look only at the objects that it
+//! touched.
 
 use crate::controllers::pods;
-use crate::controllers::reconcile::{Sync, kinds::*};
+use crate::controllers::reconcile::{ReconcileContext, kinds::*};
 use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::{Map, Set};
 use alloc::vec::Vec;
@@ -14,17 +15,17 @@ pub(crate) struct Changes<'a> {
     pub(crate) deleted: Vec<&'a Object>,
     /// Those of `deleted` that are not re-created under the same name.
     pub(crate) removed: Vec<&'a Object>,
-    /// The workloads that remain and lose a pod.
+    /// The workloads that remain, although one of their pods is deleted.
     pub(crate) disrupted: Map<ObjectKey, Disruption<'a>>,
 }
 
-/// A workload that remains and loses pods.
+/// A workload that remains, although some of its pods are deleted.
 pub(crate) struct Disruption<'a> {
     pub(crate) object: &'a Object,
-    /// The oldest of the lost pods.
+    /// The oldest of the deleted pods.
     pub(crate) oldest: &'a Object,
-    /// A lost pod whose node is gone.
-    pub(crate) displaced: Option<&'a Object>,
+    /// One of the deleted pods whose Node was removed too.
+    pub(crate) pod_on_removed_node: Option<&'a Object>,
     /// One of the new pods.
     pub(crate) replacement: Option<&'a Object>,
     pub(crate) loses_ready_pod: bool,
@@ -35,7 +36,7 @@ pub(crate) struct Disruption<'a> {
 impl<'a> Changes<'a> {
     /// Indexes the objects that the deletion of `targets` deletes and creates. `cx` has the final state.
     pub(crate) fn new<'s: 'a>(
-        cx: &Sync<'s>,
+        cx: &ReconcileContext<'s>,
         targets: &'a [ObjectKey],
         deleted: &mut dyn Iterator<Item = &'a Object>,
         created: &mut dyn Iterator<Item = &'a Object>,
@@ -50,7 +51,7 @@ impl<'a> Changes<'a> {
             changes
                 .removed
                 .extend(cx.active(object.key()).is_none().then_some(object));
-            changes.add_lost_pod(cx, object);
+            changes.add_deleted_pod(cx, object);
         }
         for pod in created {
             if let Some(workload) = workload_of(cx, pod).and_then(|key| changes.disrupted.get_mut(&key)) {
@@ -68,7 +69,7 @@ impl<'a> Changes<'a> {
         })
     }
 
-    fn add_lost_pod<'s: 'a>(&mut self, cx: &Sync<'s>, pod: &'a Object) -> Option<()> {
+    fn add_deleted_pod<'s: 'a>(&mut self, cx: &ReconcileContext<'s>, pod: &'a Object) -> Option<()> {
         let key = workload_of(cx, pod).filter(|_| !pods::phase(pod).is_finished())?;
         // A Job that fails can be deleted as a result, by its TTL or its CronJob.
         let object = if cx.is(key.kind, JOB) {
@@ -80,7 +81,7 @@ impl<'a> Changes<'a> {
         let workload = self.disrupted.entry(key).or_insert(Disruption {
             object,
             oldest: pod,
-            displaced: None,
+            pod_on_removed_node: None,
             replacement: None,
             loses_ready_pod: false,
             is_incomplete: !object.meta.is_deleting()
@@ -91,14 +92,14 @@ impl<'a> Changes<'a> {
             workload.oldest = pod;
         }
         workload.loses_ready_pod |= pods::is_healthy(pod);
-        cx.gone(cx.key(NODE, Name::EMPTY, pods::node(pod))?)?;
-        workload.displaced = Some(pod);
+        cx.gone_since(cx.key(NODE, Name::EMPTY, pods::node(pod))?)?;
+        workload.pod_on_removed_node = Some(pod);
         Some(())
     }
 }
 
 impl Disruption<'_> {
-    /// Whether a lost pod was created before `policy`, and so was never checked against it.
+    /// Whether a deleted pod was created before `policy`, and so was never checked against it.
     pub(super) fn predates(&self, policy: &Object) -> bool {
         let created = self.oldest.meta.creation_timestamp;
         created.is_some() && created < policy.meta.creation_timestamp
@@ -106,7 +107,7 @@ impl Disruption<'_> {
 }
 
 /// The workload that controls a pod. For the pod of a Deployment's ReplicaSet, that is the Deployment.
-pub(crate) fn workload_of(cx: &Sync<'_>, pod: &Object) -> Option<ObjectKey> {
+pub(crate) fn workload_of(cx: &ReconcileContext<'_>, pod: &Object) -> Option<ObjectKey> {
     if !matches!(pod.facts, Facts::Pod(_)) {
         return None;
     }

@@ -1,8 +1,8 @@
-//! The table of what can change the outcome of a deletion but is not simulated.
+//! The *limits* of the simulation: behaviours that can change the outcome of a deletion but are not simulated.
 //!
-//! Each limit has a check that finds the objects through which it affects one deletion. A check requires evidence in
-//! the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the table, with the messages in
-//! `locales/*/formats/limits.ftl`.
+//! Each limit has a check that finds the objects that make it relevant to a given deletion. A check requires evidence
+//! in the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the table, with the messages
+//! in `locales/*/formats/limits.ftl`.
 
 mod admission;
 mod changes;
@@ -11,7 +11,7 @@ mod recreation;
 pub use admission::rule_matches;
 pub(crate) use changes::{Changes, Disruption, workload_of};
 
-use super::reconcile::{Sync, kinds::*, select, text};
+use super::reconcile::{ReconcileContext, kinds::*, select, text};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
@@ -33,19 +33,20 @@ pub struct Limit {
     check: Check,
 }
 
+/// How a limit finds the objects that make it relevant.
 #[derive(Debug)]
 enum Check {
     /// Tests each object that is deleted and not re-created.
-    Removed(fn(&mut Sync<'_>, &Object) -> bool),
+    Removed(fn(&mut ReconcileContext<'_>, &Object) -> bool),
     /// Tests each workload that gets a new pod.
-    Replaced(fn(&mut Sync<'_>, &Disruption<'_>) -> bool),
+    Replaced(fn(&mut ReconcileContext<'_>, &Disruption<'_>) -> bool),
     /// Tests each object of these kinds that remains.
     Remaining(
         &'static [GroupKind],
-        fn(&mut Sync<'_>, &Changes<'_>, &Object) -> bool,
+        fn(&mut ReconcileContext<'_>, &Changes<'_>, &Object) -> bool,
     ),
     /// Returns the affected objects.
-    Search(fn(&mut Sync<'_>, &Changes<'_>) -> Vec<ObjectKey>),
+    Search(fn(&mut ReconcileContext<'_>, &Changes<'_>) -> Vec<ObjectKey>),
 }
 
 const fn limit(id: &'static str, subjects: &'static str, upstream: &'static str, check: Check) -> Limit {
@@ -114,7 +115,7 @@ pub static LIMITS: &[Limit] = &[
         "A pod's `status.qosClass`",
         "pkg/scheduler/framework/plugins/noderesources",
         Check::Replaced(|cx, workload| {
-            let class = workload.displaced.map(|pod| cx.initial_fields(pod));
+            let class = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
             class.is_some_and(|pod| matches!(text(&pod["status"]["qosClass"]), "Burstable" | "Guaranteed"))
         }),
     ),
@@ -130,7 +131,7 @@ pub static LIMITS: &[Limit] = &[
                 "containers.ports.hostPort",
             ];
             let mut spread = select(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
-            workload.displaced.is_some()
+            workload.pod_on_removed_node.is_some()
                 && (paths.iter().any(|path| !select(spec, path).is_empty())
                     || spread.any(|action| action == "DoNotSchedule"))
         }),
@@ -171,7 +172,8 @@ pub static LIMITS: &[Limit] = &[
                 .values()
                 .map(|workload| workload.object)
                 .filter(|job| {
-                    // The status changes if the Job counts a pod, which it does not while it is being deleted.
+                    // A terminating Job counts no pods, so include one only if its status changed before it was
+                    // deleted.
                     let fields = cx.fields(job);
                     !select(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
                         && (cx.active(job.key()).is_some() || fields != cx.initial_fields(job))
@@ -207,7 +209,7 @@ pub static LIMITS: &[Limit] = &[
         "gitops-sync",
         "Flux's labels; an Argo CD Application's `selfHeal`",
         "fluxcd/kustomize-controller; argoproj/argo-cd",
-        Check::Search(recreation::synced_targets),
+        Check::Search(recreation::reapplied_targets),
     ),
     limit(
         "kubelet-object",
@@ -328,8 +330,11 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     (recreation::APPLICATION, &["spec.syncPolicy.automated.selfHeal"]),
 ];
 
-/// The id of each limit that affects the deletion, with the objects through which it does.
-pub(crate) fn affecting(cx: &mut Sync<'_>, changes: &Changes<'_>) -> Vec<(&'static str, Vec<ObjectKey>)> {
+/// The id of each limit that affects the deletion, with the objects that its check found.
+pub(crate) fn affecting(
+    cx: &mut ReconcileContext<'_>,
+    changes: &Changes<'_>,
+) -> Vec<(&'static str, Vec<ObjectKey>)> {
     let mut found = Vec::new();
     for limit in LIMITS {
         let mut keys = Vec::new();

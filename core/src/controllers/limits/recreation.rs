@@ -2,7 +2,7 @@
 
 use super::Changes;
 use crate::controllers::job;
-use crate::controllers::reconcile::{Sync, items, kinds::*, text};
+use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, text};
 use crate::object::{Facts, Name, Object, ObjectKey};
 use crate::workloads::controller_of;
 use alloc::vec::Vec;
@@ -26,7 +26,7 @@ const API_SERVER_OBJECTS: &[[&str; 3]] = &[
 ];
 
 /// Whether the object is a running Job that keeps its CronJob from starting another.
-pub(super) fn unblocks_schedule(cx: &mut Sync<'_>, object: &Object) -> bool {
+pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is(object.kind, JOB)
         && live_controller(cx, object)
             .is_some_and(|owner| cx.fields(owner)["spec"]["concurrencyPolicy"] == "Forbid")
@@ -34,7 +34,7 @@ pub(super) fn unblocks_schedule(cx: &mut Sync<'_>, object: &Object) -> bool {
 }
 
 /// Whether the object's controller remains, and is not simulated.
-pub(super) fn has_other_controller(cx: &mut Sync<'_>, object: &Object) -> bool {
+pub(super) fn has_other_controller(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     live_controller(cx, object).is_some_and(|owner| {
         cx.cluster.kinds.get(owner.kind).custom
             || cx.is(owner.kind, ("", "Endpoints"))
@@ -43,7 +43,7 @@ pub(super) fn has_other_controller(cx: &mut Sync<'_>, object: &Object) -> bool {
 }
 
 /// Whether the object is the mirror pod or the Lease of a Node that remains.
-pub(super) fn belongs_to_kubelet(cx: &mut Sync<'_>, object: &Object) -> bool {
+pub(super) fn belongs_to_kubelet(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     if object.meta.namespace == Name::NODE_LEASE_NAMESPACE
         && cx.is(object.kind, ("coordination.k8s.io", "Lease"))
     {
@@ -56,7 +56,7 @@ pub(super) fn belongs_to_kubelet(cx: &mut Sync<'_>, object: &Object) -> bool {
         && live_controller(cx, object).is_some_and(|owner| cx.is(owner.kind, NODE))
 }
 
-pub(super) fn belongs_to_api_server(cx: &mut Sync<'_>, object: &Object) -> bool {
+pub(super) fn belongs_to_api_server(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     if let Facts::IpAddress(address) = object.facts {
         let service = cx.key(SERVICE, address.parent_namespace, address.parent_name);
         return service.and_then(|service| cx.active(service)).is_some();
@@ -70,9 +70,9 @@ pub(super) fn belongs_to_api_server(cx: &mut Sync<'_>, object: &Object) -> bool 
             && cx.fields(object)["metadata"]["annotations"][super::AUTO_UPDATE].is_string()
 }
 
-/// The targets that a Flux Kustomization or a self-healing Argo CD Application applies again.
-pub(super) fn synced_targets(cx: &mut Sync<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
-    let mut healed = crate::Set::default();
+/// The targets of the deletion that a Flux Kustomization or a self-healing Argo CD Application applies again.
+pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>) -> Vec<ObjectKey> {
+    let mut self_healing = crate::Set::default();
     for application in cx
         .list(APPLICATION, None)
         .filter(|application| !application.meta.is_deleting())
@@ -80,17 +80,19 @@ pub(super) fn synced_targets(cx: &mut Sync<'_>, changes: &Changes<'_>) -> Vec<Ob
         let fields = cx.fields(application);
         if fields["spec"]["syncPolicy"]["automated"]["selfHeal"] == true {
             for resource in items(&fields["status"]["resources"]) {
-                healed.extend(cx.referenced((text(&resource["group"]), text(&resource["kind"])), resource));
+                self_healing
+                    .extend(cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource));
             }
         }
     }
     let is_synced = |key: &ObjectKey| {
-        cx.active(*key).is_none() && (healed.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
+        cx.active(*key).is_none()
+            && (self_healing.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
     };
     changes.targets.iter().copied().filter(is_synced).collect()
 }
 
-fn is_applied_by_flux(cx: &mut Sync<'_>, key: ObjectKey) -> Option<bool> {
+fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<bool> {
     let object = cx.last_known(key)?;
     let label = |key| cx.cluster.names.find(cx.label(object, key)?);
     let (namespace, name) = (
@@ -108,7 +110,7 @@ fn is_applied_by_flux(cx: &mut Sync<'_>, key: ObjectKey) -> Option<bool> {
 
 /// The object's controller, in its namespace or cluster-scoped. `None` if the controller or the object's
 /// namespace is terminating.
-fn live_controller<'a>(cx: &Sync<'a>, object: &Object) -> Option<&'a Object> {
+fn live_controller<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let owner = controller_of(object)?;
     let kind = cx.cluster.kinds.known(owner.api_version, owner.kind)?;
     let namespace = if cx.cluster.kinds.get(kind).is_namespaced() {

@@ -1,9 +1,12 @@
+//! The cache that the reconcilers share, and the record of what a snapshot lacks.
+
 use crate::object::{KindId, List, Name, Object, ObjectKey, Time};
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The information that is missing from a snapshot. Controllers do not act where they would need it.
+/// The information that is missing from a snapshot (a dump of a running cluster). Controllers skip any action that
+/// depends on it.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Gaps {
@@ -15,7 +18,8 @@ pub struct Gaps {
     pub missing_pods: Set<Name>,
     /// The kinds of which the snapshot is known to hold every object.
     pub listed: Set<KindId>,
-    /// One pod of each template that has no ready pod for an unknown reason, by the name of its controller.
+    /// The pod templates of which no pod is ready, for a reason that is not simulated. Each is represented by one of
+    /// its pods, keyed by the name of that pod's controller.
     #[doc(hidden)]
     pub stalled: Map<Name, Vec<Arc<Object>>>,
 }
@@ -23,7 +27,8 @@ pub struct Gaps {
 /// One unit of work: the index of a running reconciler, and the key that it syncs.
 pub(super) type Task = (usize, ObjectKey);
 
-/// The last known state of every object, shared by all reconcilers. Deleted objects stay as tombstones.
+/// The last known state of every object, shared by all reconcilers. Deleted objects stay in it, with [`Entry::deleted`]
+/// set.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,

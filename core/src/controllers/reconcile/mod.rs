@@ -12,7 +12,7 @@ mod sync;
 pub use cache::Gaps;
 pub use kinds::GroupKind;
 pub(crate) use runtime::Reconcilers;
-pub(crate) use sync::{Sync, items, select, text};
+pub(crate) use sync::{ReconcileContext, items, select, text};
 
 use crate::model::Actor;
 use crate::object::{Object, ObjectKey};
@@ -23,7 +23,7 @@ use alloc::vec::Vec;
 pub(crate) struct Reconciler {
     /// The name that selects it.
     pub(crate) name: &'static str,
-    /// The identity of its requests.
+    /// The actor that its requests are attributed to.
     pub(crate) actor: Actor,
     /// The fields it reads; see [`fields_read`](super::fields_read) for the syntax.
     pub(crate) reads: &'static [(GroupKind, &'static [&'static str])],
@@ -33,13 +33,13 @@ pub(crate) struct Reconciler {
     pub(crate) finalizers: &'static [&'static str],
     /// Whether it creates pods, which then need a scheduler and kubelets.
     pub(crate) creates_pods: bool,
-    /// The keys to sync when the object changes. They also index the object for [`Sync::related`], so they must depend
-    /// on the object alone.
-    pub(crate) keys: fn(&mut Sync<'_>, &Object) -> Vec<ObjectKey>,
-    /// Further keys to sync, found by searching the cache.
-    pub(crate) fan_out: fn(&mut Sync<'_>, &Object) -> Vec<ObjectKey>,
+    /// The keys to sync when the object changes. They also index the object for [`ReconcileContext::related`], so they
+    /// must depend on the object alone.
+    pub(crate) keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
+    /// Further keys to sync when the object changes. Unlike `keys`, this may search the cache.
+    pub(crate) fan_out: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
     /// Plans the requests for one key. The result only lets a sync return early with `?`.
-    pub(crate) sync: fn(&mut Sync<'_>, ObjectKey) -> Option<()>,
+    pub(crate) sync: fn(&mut ReconcileContext<'_>, ObjectKey) -> Option<()>,
 }
 
 impl Reconciler {

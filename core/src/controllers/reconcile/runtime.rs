@@ -1,10 +1,12 @@
+//! Keeps the cache of the reconcilers up to date, and queues a sync for each key that a write affects.
+
 use super::cache::{Cache, Entry, Gaps, Task};
 use super::kinds::{
     ATTACHMENT, CLAIM, DAEMON_SET, GroupKind, JOB, NODE, POD, REPLICA_SET, REPLICATION_CONTROLLER, SERVICE,
     STATEFUL_SET,
 };
 use super::sync::Plan;
-use super::{Reconciler, Sync};
+use super::{ReconcileContext, Reconciler};
 use crate::controllers::builtin::{RECONCILERS, operators, references, startup};
 use crate::interface::{Context, Controller};
 use crate::job::Pace;
@@ -24,9 +26,9 @@ pub(crate) struct Reconcilers {
     running: Vec<(&'static Reconciler, Name)>,
     /// What the snapshot lacks. `None` unless the world started from a snapshot.
     pub(crate) gaps: Option<Arc<Gaps>>,
-    /// The UIDs of the objects that operators do not finalize.
+    /// The UIDs of the objects whose finalizers no operator will remove.
     abandoned: Set<Name>,
-    /// See [`Sync::tracked`].
+    /// See [`ReconcileContext::tracked`].
     tracked: Option<Map<Name, Vec<ObjectKey>>>,
     /// The ids of the kinds that are looked up for every write of a pod.
     frequent_kinds: Vec<(GroupKind, KindId)>,
@@ -105,8 +107,8 @@ impl Reconcilers {
     }
 
     /// Returns a view of the cache for the reconciler with this index in `running`.
-    pub(crate) fn view<'a>(&'a mut self, reconciler: usize, cx: &'a mut Context<'_>) -> Sync<'a> {
-        Sync {
+    pub(crate) fn view<'a>(&'a mut self, reconciler: usize, cx: &'a mut Context<'_>) -> ReconcileContext<'a> {
+        ReconcileContext {
             cluster: cx.cluster,
             now: cx.now,
             gaps: self.gaps.as_deref(),
@@ -140,7 +142,8 @@ impl Reconcilers {
         tasks
     }
 
-    /// Replaces a cache entry and its place in the index. With `notify`, the keys it affects become dirty.
+    /// Replaces a cache entry and its place in [`Cache::related`]. With `notify`, also adds the tasks that it affects
+    /// to `dirty`.
     fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
         let to = usize::from(entry.deleted.is_some());
@@ -185,7 +188,7 @@ impl Reconcilers {
     }
 
     /// Returns the fields that a new ReplicaSet or pod inherits from its controller.
-    fn inherited(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
+    fn inherited_fields(&mut self, object: &Object, cx: &mut Context<'_>) -> Option<Name> {
         let mut view = self.view(0, cx);
         let owner = crate::workloads::controller_of(object)?;
         let kind = view.cluster.kinds.known(owner.api_version, owner.kind)?;
@@ -201,6 +204,7 @@ impl Reconcilers {
             .then(|| view.name(&fields.to_string()))
     }
 
+    /// Runs the sync of a task, and returns its requests without sending them.
     fn plan(&mut self, (position, key): Task, cx: &mut Context<'_>) -> Plan {
         let sync = self.running[position].0.sync;
         let mut view = self.view(position, cx);
@@ -208,7 +212,7 @@ impl Reconcilers {
         view.plan
     }
 
-    /// Queues the dirty keys whose sync has something to do. Called after every step.
+    /// Queues each task in `dirty` whose sync has something to do. Called after every step.
     pub(crate) fn schedule(&mut self, cx: &mut Context<'_>) {
         if self.dirty.is_empty() {
             return;
@@ -263,13 +267,18 @@ impl Reconcilers {
     }
 
     /// What keeps this pod from becoming ready.
-    pub(crate) fn obstacle(&mut self, pod: ObjectKey, cx: &mut Context<'_>) -> Option<startup::Obstacle> {
+    pub(crate) fn startup_blocker(
+        &mut self,
+        pod: ObjectKey,
+        cx: &mut Context<'_>,
+    ) -> Option<startup::StartupBlocker> {
         let mut view = self.view(0, cx);
         let pod = view.get(pod)?;
-        startup::obstacle(&mut view, pod)
+        startup::startup_blocker(&mut view, pod)
     }
 
-    /// The message with which admission refuses a workload's new pod. A terminating namespace refuses it earlier (NS-4).
+    /// The message with which admission refuses a workload's new pod. Returns `None` in a terminating namespace,
+    /// because the NamespaceLifecycle plugin refuses the pod first (NS-4).
     pub(crate) fn refusal(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
         let mut view = self.view(0, cx);
         let owner = view
@@ -323,7 +332,7 @@ impl Controller for Reconcilers {
         let (fields, loaded) = match self.cache.entries.get(&object.key()) {
             Some(known) if event.change != Change::Added => (Some(known.fields), known.loaded),
             _ if loaded => (cx.cluster.names.fields_name(object.meta.uid), true),
-            _ => (self.inherited(&object, cx), false),
+            _ => (self.inherited_fields(&object, cx), false),
         };
         let deleted = (event.change == Change::Deleted).then_some(cx.now);
         self.store(

@@ -1,3 +1,5 @@
+//! What a reconciler can read and request during a sync, and helpers for reading JSON fields.
+
 use super::Reconciler;
 use super::cache::{Cache, Gaps, Task};
 use super::kinds::{GroupKind, NAMESPACE, POD};
@@ -11,15 +13,15 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde_json::Value;
 
-/// A reconciler's view of the cluster, and the plan that it builds.
-pub(crate) struct Sync<'a> {
+/// Gives a reconciler read access to the shared cache, and collects the requests that it wants to send in a [`Plan`].
+pub(crate) struct ReconcileContext<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) now: Time,
-    /// `None` unless the world started from a snapshot.
+    /// What the snapshot (a dump of a running cluster) lacks. `None` unless the world started from one.
     pub(crate) gaps: Option<&'a Gaps>,
-    /// Uids of the objects that operators do not finalize.
+    /// The UIDs of the objects whose finalizers no operator will remove.
     pub(crate) abandoned: &'a Set<Name>,
-    /// The objects that name each Argo CD Application in their tracking id. It is built on first use.
+    /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
     pub(crate) tracked: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
@@ -81,15 +83,17 @@ pub(crate) fn select<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
 }
 
 /// Methods that read the cache.
-impl<'a> Sync<'a> {
+impl<'a> ReconcileContext<'a> {
     pub(crate) fn text(&self, name: Name) -> &str {
         self.cluster.names.text(name)
     }
 
+    /// Interns `text`.
     pub(crate) fn name(&mut self, text: &str) -> Name {
         crate::apiserver::intern(self.cluster, text)
     }
 
+    /// Whether `id` is the kind with this API group and name.
     pub(crate) fn is(&self, id: KindId, kind: GroupKind) -> bool {
         self.cluster.is_kind(id, kind)
     }
@@ -102,6 +106,7 @@ impl<'a> Sync<'a> {
         }
     }
 
+    /// Builds a key, without a namespace if the kind is cluster-scoped. Returns `None` if the kind is unknown.
     pub(crate) fn key(&self, kind: (&str, &str), namespace: Name, name: Name) -> Option<ObjectKey> {
         let kind = self.kind_named(kind)?;
         let namespace = if self.cluster.kinds.get(kind).is_namespaced() {
@@ -116,16 +121,16 @@ impl<'a> Sync<'a> {
         })
     }
 
-    /// Like [`Sync::key`], for a name that may not be interned yet.
-    pub(crate) fn named(&mut self, kind: (&str, &str), namespace: Name, name: &str) -> Option<ObjectKey> {
+    /// Like [`ReconcileContext::key`], for a name that may not be interned yet.
+    pub(crate) fn key_named(&mut self, kind: (&str, &str), namespace: Name, name: &str) -> Option<ObjectKey> {
         let name = self.name(name);
         self.key(kind, namespace, name)
     }
 
-    /// The key of a reference with the fields `namespace` and `name`.
-    pub(crate) fn referenced(&mut self, kind: (&str, &str), reference: &Value) -> Option<ObjectKey> {
+    /// The key of the object that `reference` points to with its fields `namespace` and `name`.
+    pub(crate) fn referenced_key(&mut self, kind: (&str, &str), reference: &Value) -> Option<ObjectKey> {
         let namespace = self.name(text(&reference["namespace"]));
-        self.named(kind, namespace, reference["name"].as_str()?)
+        self.key_named(kind, namespace, reference["name"].as_str()?)
     }
 
     /// The key of `object` if it has this kind, or else the key of its controller if that has this kind.
@@ -168,8 +173,9 @@ impl<'a> Sync<'a> {
         self.cache.entries.get(&key).map(|entry| &*entry.object)
     }
 
-    /// The time since which the object is known not to exist. Being missing from a snapshot does not count.
-    pub(crate) fn gone(&self, key: ObjectKey) -> Option<Time> {
+    /// The time since which the object is known not to exist. An object that is only missing from a snapshot may still
+    /// exist, so the result is `None`.
+    pub(crate) fn gone_since(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
             Some(entry) => entry.deleted,
             None => self.gaps.is_none().then_some(Time::START),
@@ -190,7 +196,7 @@ impl<'a> Sync<'a> {
                 entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
             })
         };
-        self.gone(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
+        self.gone_since(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
     }
 
     /// Whether the object comes from a snapshot, so that the real controllers have already synced it.
@@ -238,7 +244,7 @@ impl<'a> Sync<'a> {
             .filter(|object| cache.entries[&object.key()].deleted.is_none())
     }
 
-    /// Like [`Sync::list`], including deleted objects.
+    /// Like [`ReconcileContext::list`], including deleted objects.
     pub(crate) fn list_including_deleted(
         &self,
         kind: GroupKind,
@@ -254,12 +260,12 @@ impl<'a> Sync<'a> {
         all.chain(one).flatten().map(|key| &*cache.entries[key].object)
     }
 
-    /// The existing objects that this reconciler maps to `key`.
+    /// The existing objects that this reconciler's [`Reconciler::keys`] function maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.indexed((self.reconciler, key), false)
     }
 
-    /// Like [`Sync::related`], including deleted objects.
+    /// Like [`ReconcileContext::related`], including deleted objects.
     pub(crate) fn related_including_deleted(
         &self,
         key: ObjectKey,
@@ -308,7 +314,7 @@ impl<'a> Sync<'a> {
         self.parse(json)
     }
 
-    /// The [`Sync::fields`] that the object had when it was loaded.
+    /// The [`ReconcileContext::fields`] that the object had when it was loaded.
     pub(crate) fn initial_fields(&mut self, object: &Object) -> Arc<Value> {
         self.parse(
             self.cluster
@@ -351,15 +357,15 @@ impl<'a> Sync<'a> {
 }
 
 /// Methods that add to the plan.
-impl Sync<'_> {
-    /// Requeues the key for `time` and returns `None`, unless that time has come.
+impl ReconcileContext<'_> {
+    /// If `time` is in the future, requeues the key for then and returns `None`, so that `?` ends the sync.
     pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {
         self.plan.requeue = Some(time).filter(|time| *time > self.now);
         self.plan.requeue.is_none().then_some(())
     }
 
     /// An object with the labels and finalizers of `template`.
-    pub(crate) fn object(&mut self, key: ObjectKey, template: &Value) -> Object {
+    pub(crate) fn new_object(&mut self, key: ObjectKey, template: &Value) -> Object {
         let metadata = &template["metadata"];
         let labels = metadata["labels"].as_object().into_iter().flatten();
         let meta = ObjectMeta {

@@ -4,7 +4,7 @@
 use super::{Exemption, HELM_POLICY, Inventory};
 use crate::Map;
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Sync, items, text};
+use crate::controllers::reconcile::{ReconcileContext, items, text};
 use crate::model::{OwnerPatch, Patch, Policy, Rule};
 use crate::object::{List, Name, Object, ObjectKey, Time};
 use crate::workloads::controller_of;
@@ -34,7 +34,7 @@ pub(super) const READS: &[&str] = &[
 ];
 
 /// The objects whose removal can let Argo CD finish deleting `object`.
-pub(super) fn awaited(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
+pub(super) fn awaited(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let objects = inventory(cx, object).map(|inventory| {
         let exempt = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
         exempt.chain(inventory.objects).map(Object::key).collect()
@@ -42,14 +42,15 @@ pub(super) fn awaited(cx: &mut Sync<'_>, object: &Object) -> Vec<ObjectKey> {
     objects.unwrap_or_default()
 }
 
-pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+/// What Argo CD deletes when it finalizes `object`, or `None` if the object lacks its finalizer.
+pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     let mut finalizers = object.meta.finalizers.iter();
     let policy = match finalizers.find_map(|one| cx.text(*one).strip_prefix(FINALIZER))? {
         "/background" => Policy::Background,
         _ => Policy::Foreground,
     };
     if cx.is(object.kind, APPLICATION) {
-        return Some(resources(cx, object, policy));
+        return Some(application_inventory(cx, object, policy));
     }
     let mut inventory = Inventory::empty(policy, false);
     inventory.objects.extend(cx.list(APPLICATION, None));
@@ -68,7 +69,7 @@ pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Invent
 }
 
 /// Removes all owner references of an ApplicationSet's Applications.
-pub(super) fn release(cx: &mut Sync<'_>, applications: &[&Object]) {
+pub(super) fn release(cx: &mut ReconcileContext<'_>, applications: &[&Object]) {
     for application in applications {
         let patch = Patch {
             owner_references: Some(OwnerPatch::Replace(List::EMPTY)),
@@ -78,7 +79,11 @@ pub(super) fn release(cx: &mut Sync<'_>, applications: &[&Object]) {
     }
 }
 
-fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inventory<'a> {
+fn application_inventory<'a>(
+    cx: &mut ReconcileContext<'a>,
+    application: &Object,
+    policy: Policy,
+) -> Inventory<'a> {
     let fields = cx.fields(application);
     let spec = &fields["spec"];
     let is_local = match text(&spec["destination"]["server"]) {
@@ -86,7 +91,7 @@ fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inv
         server => server.starts_with("https://kubernetes.default.svc"),
     };
     let mut inventory = if is_local {
-        managed(cx, application, &fields, policy)
+        managed_objects(cx, application, &fields, policy)
     } else {
         Inventory::empty(policy, true)
     };
@@ -139,18 +144,23 @@ fn resources<'a>(cx: &mut Sync<'a>, application: &Object, policy: Policy) -> Inv
 
 /// The objects without owners that Argo CD tracks for the Application (`GetManagedLiveObjs`). Tracking by
 /// label is approximated with `status.resources`.
-fn managed<'a>(cx: &mut Sync<'a>, application: &Object, fields: &Value, policy: Policy) -> Inventory<'a> {
+fn managed_objects<'a>(
+    cx: &mut ReconcileContext<'a>,
+    application: &Object,
+    fields: &Value,
+    policy: Policy,
+) -> Inventory<'a> {
     let resources = items(&fields["status"]["resources"]).iter();
     let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
     let is_unlisted = entries.is_empty();
 
-    // A tracking id has the Application's namespace only if that is not the namespace of Argo CD.
+    // The `tracking-id` annotation includes the Application's namespace only if Argo CD runs in another one.
     let (namespace, name) = (application.meta.namespace, application.meta.name);
     let qualified = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
-    let is_elsewhere = fields["status"]["controllerNamespace"]
+    let is_outside_argo_namespace = fields["status"]["controllerNamespace"]
         .as_str()
         .is_some_and(|own| own != cx.text(namespace));
-    let ids = &[qualified, name][..2 - usize::from(is_elsewhere)];
+    let ids = &[qualified, name][..2 - usize::from(is_outside_argo_namespace)];
     let listed: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
     for id in ids {
         let tracked = tracked_objects(cx).get(id).into_iter().flatten();
@@ -166,7 +176,7 @@ fn managed<'a>(cx: &mut Sync<'a>, application: &Object, fields: &Value, policy: 
 }
 
 /// The Application that the object's tracking id names.
-fn tracked_by(cx: &mut Sync<'_>, object: &Object) -> Option<Name> {
+fn tracked_by(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
     // Most objects have no tracking id, and need not be parsed.
     let json = cx.cluster.names.fields(object.meta.uid)?;
     json.contains(TRACKING_ID).then_some(())?;
@@ -175,7 +185,7 @@ fn tracked_by(cx: &mut Sync<'_>, object: &Object) -> Option<Name> {
     Some(cx.name(application))
 }
 
-fn tracked_objects<'s>(cx: &'s mut Sync<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
+fn tracked_objects<'s>(cx: &'s mut ReconcileContext<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
     if cx.tracked.is_none() {
         let mut tracked: Map<Name, Vec<ObjectKey>> = Map::default();
         for object in cx.objects() {
@@ -188,17 +198,17 @@ fn tracked_objects<'s>(cx: &'s mut Sync<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
     cx.tracked.get_or_insert_default()
 }
 
-fn key_of(cx: &mut Sync<'_>, resource: &Value) -> Option<ObjectKey> {
-    cx.referenced((text(&resource["group"]), text(&resource["kind"])), resource)
+fn key_of(cx: &mut ReconcileContext<'_>, resource: &Value) -> Option<ObjectKey> {
+    cx.referenced_key((text(&resource["group"]), text(&resource["kind"])), resource)
 }
 
 fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t str> {
     options.find_map(|option| option.trim().strip_prefix("Delete="))
 }
 
-/// Whether Argo CD reads `Delete` from an Application's sync options, as it does from 3.4. `None` if its controller has
-/// no version label.
-fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
+/// Whether Argo CD honours `Delete=` in an Application's sync options, as it does from 3.4. `None` if its controller
+/// has no version label.
+fn has_application_options(cx: &ReconcileContext<'_>) -> Option<bool> {
     let workloads = cx
         .list_including_deleted(STATEFUL_SET, None)
         .chain(cx.list_including_deleted(DEPLOYMENT, None));
@@ -210,7 +220,7 @@ fn has_application_options(cx: &Sync<'_>) -> Option<bool> {
 }
 
 /// Whether the AppProject is known not to exist: it was deleted, or the input has only other AppProjects.
-fn is_project_missing(cx: &Sync<'_>, project: &str) -> bool {
+fn is_project_missing(cx: &ReconcileContext<'_>, project: &str) -> bool {
     !project.is_empty()
         && cx.list_including_deleted(PROJECT, None).next().is_some()
         && !cx

@@ -3,7 +3,7 @@
 
 use super::{Exemption, HELM_POLICY, Inventory};
 use crate::controllers::reconcile::kinds::*;
-use crate::controllers::reconcile::{Sync, items, text};
+use crate::controllers::reconcile::{ReconcileContext, items, text};
 use crate::model::Policy;
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -26,7 +26,8 @@ pub(super) const READS: &[&str] = &[
     "status.inventory.entries.id",
 ];
 
-pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+/// What Flux deletes when it finalizes `object`, or `None` if it leaves the managed resources in place.
+pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     if !cx.has_finalizer(object, "finalizers.fluxcd.io") {
         return None;
     }
@@ -61,7 +62,7 @@ pub(super) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Invent
 }
 
 /// The propagation policy with which the inventory is deleted; `None` if it is left in place.
-fn policy(cx: &Sync<'_>, object: &Object, spec: &Value) -> Option<Policy> {
+fn policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) -> Option<Policy> {
     if spec["suspend"] == true {
         return None;
     }
@@ -80,21 +81,22 @@ fn policy(cx: &Sync<'_>, object: &Object, spec: &Value) -> Option<Policy> {
 }
 
 /// Parses the id of an inventory entry: `namespace_name_group_kind`, with `__` for a colon in the name.
-fn key_of(cx: &mut Sync<'_>, id: &str) -> Option<ObjectKey> {
+fn key_of(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> {
     let (namespace, rest) = id.split_once('_')?;
     let (rest, kind) = rest.rsplit_once('_')?;
     let (name, group) = rest.rsplit_once('_')?;
     let namespace = cx.name(namespace);
-    cx.named((group, kind), namespace, &name.replace("__", ":"))
+    cx.key_named((group, kind), namespace, &name.replace("__", ":"))
 }
 
 /// Removes the objects that Helm does not uninstall.
-fn exempt_from_uninstall(cx: &mut Sync<'_>, inventory: &mut Inventory<'_>) {
+fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventory<'_>) {
     // The CRDs of a chart's `crds` directory are not part of the release, so they lack Helm's label.
     inventory
         .objects
         .retain(|one| !cx.is(one.kind, CRD) || cx.label(one, "app.kubernetes.io/managed-by") == Some("Helm"));
-    // The reader keeps only the entries of `managedFields` that own Helm's resource policy.
+    // When a dump is loaded, `managedFields` is reduced to the managers that own the resource policy annotation. If
+    // none of them can be Helm, the chart did not set it.
     inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |one| {
         let fields = cx.fields(one);
         let owners = items(&fields["metadata"]["managedFields"]);
@@ -109,10 +111,11 @@ fn exempt_from_uninstall(cx: &mut Sync<'_>, inventory: &mut Inventory<'_>) {
     });
 }
 
-/// Why the ServiceAccount that Flux impersonates does not exist; `None` if it does or may.
-fn missing_account(cx: &mut Sync<'_>, object: &Object, name: &str) -> Option<Exemption> {
+/// Why the ServiceAccount that Flux impersonates does not exist; `None` if it exists, or if the input cannot show that
+/// it is missing.
+fn missing_account(cx: &mut ReconcileContext<'_>, object: &Object, name: &str) -> Option<Exemption> {
     let namespace = object.meta.namespace;
-    let key = cx.named(SERVICE_ACCOUNT, namespace, name)?;
+    let key = cx.key_named(SERVICE_ACCOUNT, namespace, name)?;
     if name.is_empty() || cx.get(key).is_some() {
         return None;
     }
@@ -127,7 +130,7 @@ fn missing_account(cx: &mut Sync<'_>, object: &Object, name: &str) -> Option<Exe
 }
 
 /// Whether Flux's owner labels on `managed` name `owner`; `None` if it has none.
-fn is_labelled(cx: &Sync<'_>, managed: &Object, owner: &Object) -> Option<bool> {
+fn is_labelled(cx: &ReconcileContext<'_>, managed: &Object, owner: &Object) -> Option<bool> {
     let [name, namespace] = if cx.is(owner.kind, HELM_RELEASE) {
         ["helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"]
     } else {
@@ -142,7 +145,7 @@ fn is_labelled(cx: &Sync<'_>, managed: &Object, owner: &Object) -> Option<bool> 
     )
 }
 
-fn is_excluded(cx: &mut Sync<'_>, managed: &Object) -> bool {
+fn is_excluded(cx: &mut ReconcileContext<'_>, managed: &Object) -> bool {
     let annotations = &cx.fields(managed)["metadata"]["annotations"];
     EXCLUSIONS.iter().any(|(key, value)| {
         [annotations[key].as_str(), cx.label(managed, key)]

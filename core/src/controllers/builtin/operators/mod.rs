@@ -1,5 +1,6 @@
 //! A stand-in for operators. It removes every finalizer that no built-in controller owns, after deleting what Argo CD
-//! or Flux would delete. The resources that one of their objects manages are its *inventory*.
+//! or Flux would delete. The *inventory* of an Application, Kustomization or HelmRelease is the set of resources that
+//! it manages.
 //!
 //! It runs only in the second stage of an analysis, after the built-in controllers have finished; see
 //! [`ImpactRun`](crate::analyse::ImpactRun).
@@ -7,7 +8,7 @@
 mod argo_cd;
 mod flux;
 
-use crate::controllers::reconcile::{Reconciler, Sync};
+use crate::controllers::reconcile::{ReconcileContext, Reconciler};
 use crate::model::{DeleteOptions, Policy, Rule};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
@@ -45,7 +46,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         keys.push(object.key());
         keys
     },
-    fan_out: |cx, object| match cx.gone(object.key()) {
+    fan_out: |cx, object| match cx.gone_since(object.key()) {
         Some(_) => cx.related(object.key()).map(Object::key).collect(),
         None => Vec::new(),
     },
@@ -102,7 +103,7 @@ pub(crate) struct Inventory<'a> {
     pub(crate) policy: Policy,
     /// Whether some of the managed resources are in another cluster or missing from the snapshot.
     pub(crate) incomplete: bool,
-    /// The listed objects that the snapshot lacks.
+    /// The objects that the inventory lists but the snapshot lacks.
     pub(crate) missing: Vec<ObjectKey>,
     /// The exemptions that a report mentions, each with the objects that it concerns.
     pub(crate) exemptions: Vec<(Exemption, Vec<&'a Object>)>,
@@ -120,14 +121,14 @@ impl<'a> Inventory<'a> {
     }
 
     /// Looks up the entries that `owner` lists. `None` is an entry of an unknown kind.
-    fn of(cx: &Sync<'a>, owner: &Object, policy: Policy, entries: &[Option<ObjectKey>]) -> Self {
+    fn of(cx: &ReconcileContext<'a>, owner: &Object, policy: Policy, entries: &[Option<ObjectKey>]) -> Self {
         let mut inventory = Inventory::empty(policy, entries.is_empty() || entries.contains(&None));
         for &key in entries.iter().flatten() {
             if cx.last_known(key).is_none() {
                 inventory.missing.push(key);
                 inventory.incomplete = true;
             }
-            // Argo CD or Flux did not apply an object that a controller has re-created.
+            // Skip an object that a controller has recreated during the run, because Argo CD or Flux did not apply it.
             let applied = |one: &&Object| key != owner.key() && cx.is_from_snapshot(one);
             inventory.objects.extend(cx.get(key).filter(applied));
         }
@@ -156,7 +157,7 @@ pub fn is_operator_finalizer(finalizer: &str) -> bool {
     ) && super::owner_of(finalizer).is_none()
 }
 
-fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
+fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let object = cx
         .get(key)
         .filter(|one| one.meta.is_deleting() && !cx.abandoned.contains(&one.meta.uid))?;
@@ -189,6 +190,6 @@ fn sync(cx: &mut Sync<'_>, key: ObjectKey) -> Option<()> {
 }
 
 /// What finalizing `object` deletes; `None` if it has no inventory or leaves it in place.
-pub(crate) fn inventory<'a>(cx: &mut Sync<'a>, object: &Object) -> Option<Inventory<'a>> {
+pub(crate) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     argo_cd::inventory(cx, object).or_else(|| flux::inventory(cx, object))
 }
