@@ -48,6 +48,14 @@
 //! # Ok::<(), kubeloupe_core::sim::Rejected>(())
 //! ```
 //!
+//! # Terms
+//!
+//! - *Upstream* is the Kubernetes source code. Ids such as `GC-41` name its behaviours, which `docs/rules` lists.
+//! - A *scenario* is a file that describes a whole cluster and the actions to apply to it.
+//! - A *snapshot* or *dump* is the objects read from a running cluster. It may be incomplete.
+//! - A *reconciler* is a simplified controller whose sync takes one step; see [`controllers`].
+//! - A *digest* is a hash of the simulation's state, used to check that two runs are identical.
+//!
 //! # Where to go next
 //!
 //! - [`sim::History`] adds rewinding and branching.

@@ -1,5 +1,5 @@
-//! A *hold* makes the API server fail some requests for one object. It reproduces a failure that a snapshot shows but
-//! whose cause is not simulated, such as a broken admission webhook.
+//! A *hold* makes the API server fail some requests for one object. It reproduces a failure that a dump of a cluster
+//! shows but whose cause is not simulated, such as a broken admission webhook.
 
 use super::ApiServer;
 use crate::model::{Actor, Cluster, Request, Verb};

@@ -6,11 +6,11 @@ use alloc::sync::Arc;
 
 const DEFAULT_GRACE_PERIOD_S: i64 = 30;
 
-/// Applies the tolerations and the deletion cost of `sent`. Returns `None` if the update is forbidden: it changes the
-/// node or the grace period, or removes a toleration.
+/// Applies the tolerations and the `pod-deletion-cost` annotation of `sent`, the request body. Returns `None` if the
+/// update is forbidden: it changes the node or the grace period, or removes a toleration.
 ///
-/// Scenarios abbreviate pods, so a body without a node keeps the stored one, and a body that sets none of these fields
-/// keeps the whole spec.
+/// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body that sets
+/// none of these fields keeps the whole spec.
 pub(super) fn with_spec(stored: &PodFacts, sent: &PodFacts, adds_defaults: bool) -> Option<Facts> {
     let mut pod = stored.clone();
     let has_spec = sent.node != Name::EMPTY

@@ -2,7 +2,7 @@
 //! PUT or PATCH to the reconcilers.
 //!
 //! Fields are looked up by uid, and a request body has no uid of its own. So the body gets a placeholder uid, which the
-//! world replaces by the original before the API server sees it.
+//! world replaces with the original uid before the API server sees it.
 
 use crate::model::{Patch, Request, Verb};
 use crate::object::{Name, Names, Object};

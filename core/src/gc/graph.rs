@@ -20,7 +20,7 @@ pub struct Graph {
     edges: Edges,
     by_uid: UidIndex,
     /// The dependents that each detached node had when it was detached.
-    frozen: Map<NodeId, Box<[NodeId]>>,
+    detached_dependents: Map<NodeId, Box<[NodeId]>>,
 }
 
 /// A violated invariant of the graph (GC-4).
@@ -89,7 +89,7 @@ impl Graph {
 
     /// A node's dependents in insertion order. For a detached node, those that it had when it was detached.
     pub fn dependents(&self, id: NodeId) -> impl Iterator<Item = NodeId> {
-        let frozen = self.frozen.get(&id).map_or(&[][..], |list| list);
+        let detached_dependents = self.detached_dependents.get(&id).map_or(&[][..], |list| list);
         let mut next = self
             .get(id)
             .and_then(|node| self.edges.first_dependent(node.links));
@@ -98,18 +98,18 @@ impl Graph {
             next = self.edges.next_dependent(edge);
             Some(self.edges.dependent_of(edge))
         });
-        linked.chain(frozen.iter().copied())
+        linked.chain(detached_dependents.iter().copied())
     }
 
     pub fn dependents_len(&self, id: NodeId) -> usize {
-        self.frozen.get(&id).map_or(0, |list| list.len())
+        self.detached_dependents.get(&id).map_or(0, |list| list.len())
             + self.get(id).map_or(0, |node| node.links.dependents_len())
     }
 
     /// Counts the dependents that block a node. This takes constant time unless the node is detached.
     pub(super) fn blockers(&self, id: NodeId) -> Blockers {
         let (uid, mut blockers) = (self[id].identity().uid, self[id].links.blockers);
-        for &dependent in self.frozen.get(&id).into_iter().flatten() {
+        for &dependent in self.detached_dependents.get(&id).into_iter().flatten() {
             blockers.add(self[dependent].as_blocker_of(uid));
         }
         blockers
@@ -276,7 +276,8 @@ impl Graph {
         }
     }
 
-    /// Saves the node's current dependents in `frozen`, and pins them so that they are not freed before it.
+    /// Saves the node's current dependents in `detached_dependents`, and pins them so that they are not freed before
+    /// it.
     fn freeze(&mut self, id: NodeId) {
         let dependents: Box<[NodeId]> = self.dependents(id).collect();
         for &dependent in &dependents {
@@ -284,7 +285,7 @@ impl Graph {
                 self.node_mut(dependent).pins += 1;
             }
         }
-        self.frozen.insert(id, dependents);
+        self.detached_dependents.insert(id, dependents);
     }
 
     /// Frees a node that a worker has finished with, if it is detached and unreferenced. Then does the same for the
@@ -298,7 +299,7 @@ impl Graph {
                 && !self.contains(id)
                 && !is_queued(id)
             {
-                for dependent in self.frozen.remove(&id).into_iter().flatten() {
+                for dependent in self.detached_dependents.remove(&id).into_iter().flatten() {
                     if dependent != id {
                         self.node_mut(dependent).pins -= 1;
                         candidates.push(dependent);

@@ -23,12 +23,12 @@ pub(super) struct LossFilter {
     /// The injected losses that have not matched an event yet.
     pub(super) waiting: Vec<EventLoss>,
     /// UIDs of terminating objects whose remaining events are dropped.
-    muted: Vec<Name>,
+    dropped_uids: Vec<Name>,
 }
 
 impl LossFilter {
     pub(super) fn is_empty(&self) -> bool {
-        self.waiting.is_empty() && self.muted.is_empty()
+        self.waiting.is_empty() && self.dropped_uids.is_empty()
     }
 
     /// Returns whether to drop the event. A matching loss is consumed.
@@ -39,15 +39,15 @@ impl LossFilter {
             Change::Modified if !meta.is_deleting() => return false,
             Change::Modified | Change::Deleted => EventLoss::Deletion,
         };
-        if let Some(index) = self.muted.iter().position(|uid| *uid == meta.uid) {
-            self.muted.remove(index);
+        if let Some(index) = self.dropped_uids.iter().position(|uid| *uid == meta.uid) {
+            self.dropped_uids.remove(index);
         } else if let Some(index) = self.waiting.iter().position(|waiting| *waiting == loss) {
             self.waiting.remove(index);
         } else {
             return false;
         }
         if event.change == Change::Modified {
-            self.muted.push(meta.uid);
+            self.dropped_uids.push(meta.uid);
         }
         true
     }
@@ -56,7 +56,7 @@ impl LossFilter {
         for loss in &self.waiting {
             digester.number(*loss as u64);
         }
-        for uid in &self.muted {
+        for uid in &self.dropped_uids {
             digester.number(names.hash_of(*uid));
         }
     }

@@ -152,8 +152,9 @@ impl Config {
         self.overrides.step_by_request = on;
     }
 
-    /// Whether the taint loop runs inside a monitor pass that stops a zone's evictions, so that one node is still
-    /// tainted (ND-4). If `None`, it does not, unless [`Config::set_random_taint_order`] leaves that to the seed.
+    /// Decides a race in the node lifecycle controller (ND-4). If `true`, one node is still tainted during the health
+    /// check that stops its zone's evictions. `None` means `false`, unless [`Config::set_random_taint_order`] lets the
+    /// seed decide.
     pub fn taint_during_pass(&self) -> Option<bool> {
         self.overrides.taint_during_pass
     }
@@ -163,8 +164,8 @@ impl Config {
         self.overrides.taint_during_pass = on;
     }
 
-    /// Makes a world with an even seed turn [`Config::taint_during_pass`] on if it is unset. Scenarios do this for the
-    /// random schedule, whose own choices almost never keep a pass open until the taint loop runs.
+    /// Makes a world with an even seed turn [`Config::taint_during_pass`] on if it is unset. Scenarios use this with
+    /// the random schedule, which would otherwise almost never produce that order.
     pub fn set_random_taint_order(&mut self, on: bool) {
         self.overrides.random_taint_order = on;
     }

@@ -1,4 +1,5 @@
-//! The race between the taint loop and the monitor pass that stops a zone's evictions (ND-4).
+//! A race in the node lifecycle controller (ND-4). Its periodic health check (the *monitor pass*) can stop a zone's
+//! evictions, while the loop that adds NoExecute taints (the *taint loop*) runs concurrently.
 //!
 //! Upstream queues nodes and updates their pods before it sets the zone's rate to 0. The taint loop runs every 100 ms
 //! meanwhile, and can use the one token of the zone's rate limiter.
@@ -9,7 +10,7 @@ use crate::model::{ZoneKey, ZoneState};
 use crate::object::Time;
 
 impl NodeLifecycle {
-    /// A zone that can taint a node now, but whose evictions stop when the current pass ends.
+    /// A zone in which the taint loop could taint a node now, but whose evictions stop when the current pass ends.
     pub(super) fn racing_zone(&self, now: Time) -> Option<ZoneKey> {
         let counted = &self.pass.as_ref()?.counted;
         let state_of = |&(ready, not_ready): &(u32, u32)| ZoneState::of(ready, not_ready, &self.flags);

@@ -16,7 +16,7 @@ pub fn tolerated_for(
 ) -> Option<Duration> {
     let mut used = alloc::vec::Vec::with_capacity(taints.len());
     for taint in taints {
-        // The first matching toleration counts, even if a later one lasts longer (test vector V75).
+        // The first matching toleration counts, even if a later one lasts longer.
         used.push(
             tolerations
                 .iter()

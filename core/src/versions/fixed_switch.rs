@@ -2,13 +2,15 @@
 
 use super::{Part, Priority};
 
-/// Like a [`Switch`](super::Switch), but only the version selects it. `Switch` is exhaustive and cannot gain variants.
+/// A behaviour that differs between minor versions. Unlike a [`Switch`](super::Switch), it cannot be overridden. It is
+/// a separate type because `Switch` is exhaustive and cannot gain variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum FixedSwitch {
     /// The node lifecycle controller deletes the health entry of a removed node.
     NodeHealthForgotten,
-    /// A Deployment writes its status after a failed scale, and a failed scale-down fails its sync.
+    /// A Deployment writes its status even if scaling a ReplicaSet failed, and an error while scaling down fails the
+    /// sync.
     DeploymentStatusAfterFailedScale,
     /// A `Parallel` StatefulSet deletes surplus pods before it creates missing ones.
     StatefulsetParallelDeletesFirst,
@@ -28,6 +30,7 @@ pub struct FixedSwitchRow {
     pub since: u32,
     pub priority: Priority,
     pub part: Part,
+    /// The ids of the rules in `docs/rules` that the switch affects.
     pub rules: &'static [&'static str],
     pub simulated: bool,
 }
@@ -51,7 +54,7 @@ const fn row(
     }
 }
 
-/// In the order of the variants.
+/// One row for each [`FixedSwitch`], in the order of its variants.
 #[rustfmt::skip]
 pub const FIXED_SWITCHES: &[FixedSwitchRow] = {
     use {FixedSwitch::*, Part::*, Priority::*};

@@ -76,7 +76,7 @@ const ALPHA: Option<GateState> = Some(GateState::AlphaOff);
 const OFF: Option<GateState> = Some(GateState::BetaOff);
 const ON: Option<GateState> = Some(GateState::BetaOn);
 const GA: Option<GateState> = Some(GateState::Locked);
-const DEP: Option<GateState> = Some(GateState::DeprecatedOff);
+const DEPRECATED: Option<GateState> = Some(GateState::DeprecatedOff);
 const GONE: Option<GateState> = Some(GateState::GoneOn);
 const GONE_OFF: Option<GateState> = Some(GateState::GoneOff);
 
@@ -102,7 +102,7 @@ gates! {
     InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON];
     AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON];
     JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, ON, ON, ON, GA, GA, GA, GONE];
-    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEP, DEP, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
+    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEPRECATED, DEPRECATED, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
 }
 
 impl Gate {

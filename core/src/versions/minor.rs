@@ -1,17 +1,17 @@
 use core::ops::RangeInclusive;
 
-/// The minor versions whose upstream source was compared in full.
+/// The minor versions for which the simulation was compared in full with the upstream source.
 pub const COMPARED_MINORS: RangeInclusive<u32> = 29..=38;
 
 /// The minor versions that can be simulated. Those before [`COMPARED_MINORS`] behave like 1.29, except for each
 /// [`Switch`](super::Switch) marked [`Evidence::Older`].
 pub const SUPPORTED_MINORS: RangeInclusive<u32> = 16..=38;
 
-/// The version that is used if none is given or inferred. It stays when a release is added, so that scenarios and links
-/// without a version keep their results.
+/// The version that is used if none is given or inferred. It does not change when a release is added, so that scenarios
+/// and links without a version keep their results.
 pub const DEFAULT_MINOR: u32 = 37;
 
-/// The minor version whose controllers were compared only with a release candidate, and that candidate.
+/// A minor version that was checked only against the source of a release candidate, with that candidate's version.
 #[doc(hidden)]
 pub const RELEASE_CANDIDATE: Option<(u32, &str)> = Some((38, "1.38.0-rc.0"));
 

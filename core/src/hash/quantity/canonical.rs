@@ -72,7 +72,7 @@ impl Quantity {
             decimal.digits *= 10_u32;
             exponent = exponent.wrapping_sub(1);
         }
-        if exponent_format || self.revised && !(-9..=18).contains(&exponent) {
+        if exponent_format || self.is_1_38_or_later && !(-9..=18).contains(&exponent) {
             let mut formatted = with_suffix(&decimal, "");
             if exponent != 0 {
                 write!(formatted, "e{exponent}").expect("writing to a String cannot fail");

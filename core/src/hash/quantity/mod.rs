@@ -1,6 +1,7 @@
 //! Quantities as `apimachinery/pkg/api/resource` represents them (QT-1 … QT-11).
 //!
-//! The dump prints a quantity's internal state, so the hash depends on its representation and its cached string.
+//! The [text that is hashed](crate::hash) for a pod template includes each quantity's internal state, so the hash
+//! depends on its representation and its cached string.
 
 mod amount;
 mod canonical;
@@ -12,9 +13,10 @@ use alloc::string::String;
 use amount::{Decimal, scale_int64};
 use core::cmp::Ordering;
 
-/// The minor version that revised quantities. It parses one more digit as an `int64Amount`, keeps the scale of an
-/// `inf.Dec`, always caches the string together with its format, and writes an exponent where no suffix fits.
-const REVISED_SINCE: u32 = 38;
+/// The minor version that changed the implementation of `Quantity`. The new one parses one more digit as an
+/// `int64Amount`, keeps the scale of an `inf.Dec`, always caches the string together with its format, and writes an
+/// exponent where no suffix fits.
+const NEW_IMPLEMENTATION_SINCE: u32 = 38;
 
 /// A Kubernetes resource quantity (upstream: `resource.Quantity`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -23,8 +25,8 @@ pub struct Quantity {
     /// The cached string, or empty (upstream: `s`).
     text: String,
     format: Format,
-    /// Whether it follows the implementation of [`REVISED_SINCE`].
-    revised: bool,
+    /// Whether the quantity behaves as described at [`NEW_IMPLEMENTATION_SINCE`].
+    is_1_38_or_later: bool,
 }
 
 /// The two representations of a number.
@@ -69,12 +71,12 @@ impl Format {
 }
 
 impl Quantity {
-    /// The quantity that `1.minor` decodes from a validated string. It is unset if `text` is `None`.
+    /// The quantity that Kubernetes `1.minor` decodes from a validated string. It is unset if `text` is `None`.
     pub(in crate::hash) fn decoded(text: Option<&str>, minor: u32) -> Quantity {
-        let revised = minor >= REVISED_SINCE;
-        let parsed = text.and_then(|text| Quantity::parse_as(text, revised).ok());
+        let is_1_38_or_later = minor >= NEW_IMPLEMENTATION_SINCE;
+        let parsed = text.and_then(|text| Quantity::parse_as(text, is_1_38_or_later).ok());
         parsed.unwrap_or(Quantity {
-            revised,
+            is_1_38_or_later,
             ..Quantity::default()
         })
     }
@@ -86,7 +88,7 @@ impl Quantity {
         }
     }
 
-    /// Caches the canonical string, as encoding an object does for its addressable quantities (QT-10).
+    /// Caches the canonical string, as encoding an object does for the quantities that are not map values (QT-10).
     pub fn cache_string(&mut self) {
         self.text = self.canonical();
     }
@@ -165,7 +167,7 @@ impl Quantity {
             Amount::Small { .. } => write("<nil>"),
             Amount::Large(decimal) => decimal.dump(write),
         }
-        if self.revised {
+        if self.is_1_38_or_later {
             write("} s:(resource.cachedString){str:(string)");
             write(&self.text);
             write(" format:(resource.formatCode)");

@@ -112,7 +112,7 @@ impl Quantity {
         Quantity::parse_as(text, false)
     }
 
-    pub(super) fn parse_as(text: &str, revised: bool) -> Result<Quantity, QuantityError> {
+    pub(super) fn parse_as(text: &str, is_1_38_or_later: bool) -> Result<Quantity, QuantityError> {
         if text.is_empty() {
             return Err(QuantityError::Format);
         }
@@ -124,30 +124,30 @@ impl Quantity {
                 amount: Amount::default(),
                 text: String::from("0"),
                 format: Format::DecimalSi,
-                revised,
+                is_1_38_or_later,
             });
         }
         let parts = split(text)?;
         let (exponent, format) = suffix(parts.suffix).ok_or(QuantityError::Suffix)?;
-        let mut quantity = match parse_int64(text, &parts, exponent, format, revised) {
+        let mut quantity = match parse_int64(text, &parts, exponent, format, is_1_38_or_later) {
             Some(quantity) => quantity,
-            None => parse_decimal(&parts, exponent, format, revised)?,
+            None => parse_decimal(&parts, exponent, format, is_1_38_or_later)?,
         };
-        if revised {
+        if is_1_38_or_later {
             quantity.cache_string();
         }
         Ok(quantity)
     }
 }
 
-/// Parses a number of up to 18 digits, or 19 if `revised`, as an `int64Amount` (QT-4), and caches the string if it
-/// looks canonical (QT-5). Returns `None` if the number needs an `inf.Dec`.
+/// Parses a number of up to 18 digits (19 from 1.38) as an `int64Amount` (QT-4), and caches the string if it looks
+/// canonical (QT-5). Returns `None` if the number needs an `inf.Dec`.
 fn parse_int64(
     text: &str,
     parts: &Parts<'_>,
     exponent: i32,
     format: Format,
-    revised: bool,
+    is_1_38_or_later: bool,
 ) -> Option<Quantity> {
     let digits = (parts.whole.len() + parts.fraction.len()) as i32;
     let (scale, factor) = if format == Format::BinarySi {
@@ -157,7 +157,7 @@ fn parse_int64(
         (0, 1_i64 << exponent)
     } else {
         let scale = exponent.wrapping_sub(parts.fraction.len() as i32);
-        if digits > 18 + i32::from(revised) || scale < -9 {
+        if digits > 18 + i32::from(is_1_38_or_later) || scale < -9 {
             return None;
         }
         (scale, 1)
@@ -190,7 +190,7 @@ fn parse_int64(
             String::new()
         },
         format,
-        revised,
+        is_1_38_or_later,
     })
 }
 
@@ -199,7 +199,7 @@ fn parse_decimal(
     parts: &Parts<'_>,
     exponent: i32,
     mut format: Format,
-    revised: bool,
+    is_1_38_or_later: bool,
 ) -> Result<Quantity, QuantityError> {
     let digits = parts.number.bytes().filter(u8::is_ascii_digit);
     if digits.clone().next().is_none() {
@@ -210,7 +210,7 @@ fn parse_decimal(
         digits: digits.fold(BigUint::ZERO, |number, digit| number * 10_u32 + (digit - b'0')),
         scale: parts.fraction.len() as i32,
     };
-    if revised {
+    if is_1_38_or_later {
         // Upstream: `maxBinarySISignificantDigits` and `maxSignificantDigits`.
         let kept = if format == Format::BinarySi { 70 } else { 29 };
         let surplus = (decimal.digits.to_str_radix(10).len() as i32 - kept).max(0);
@@ -225,7 +225,7 @@ fn parse_decimal(
         if decimal.scale.unsigned_abs() > MAX_QUANTITY_EXPONENT {
             return Err(QuantityError::Absurd);
         }
-        decimal.rescale(if revised { decimal.scale.min(9) } else { 9 });
+        decimal.rescale(if is_1_38_or_later { decimal.scale.min(9) } else { 9 });
     }
     if format == Format::BinarySi {
         let max = Decimal {
@@ -249,6 +249,6 @@ fn parse_decimal(
         amount: Amount::Large(decimal),
         text: String::new(),
         format,
-        revised,
+        is_1_38_or_later,
     })
 }

@@ -11,8 +11,8 @@ use alloc::vec::Vec;
 
 /// The most choices of one kind that are listed at a time. Unlisted choices can still be applied.
 const MAX_LISTED: usize = 64;
-/// The number of workers in a monitor pass (NL-6). This many nodes can pass the Lease circuit breaker's check before
-/// one of them trips it (CB-9).
+/// The number of workers in a monitor pass, the periodic health check of all nodes (NL-6). This many nodes can get past
+/// the circuit breaker for stale Lease caches before one of them trips it (CB-9).
 const PASS_WORKERS: usize = 8;
 /// The number of workers of the node queue (NL-1).
 const NODE_WORKERS: usize = 8;

@@ -387,8 +387,8 @@ impl Nodes {
         (self.next_pass, self.passes)
     }
 
-    /// When a monitor pass stopped a zone's evictions just before the taint loop would have tainted a node in it. See
-    /// [`Config::taint_during_pass`] for the other order.
+    /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
+    /// node. See [`Config::taint_during_pass`] for the other order.
     #[doc(hidden)]
     pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
         &self.avoided_taints

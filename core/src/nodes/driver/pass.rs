@@ -1,4 +1,5 @@
-//! Runs monitor passes on the virtual clock, and schedules the next one.
+//! Runs *monitor passes*, the node lifecycle controller's periodic health checks of all nodes, on the virtual clock.
+//! The *taint loop* adds NoExecute taints every 100 ms, and can run during a pass. Each run is a *tick*.
 
 use super::timing::TAINT_LOOP_PERIOD;
 use super::{NodeEnvironment, NodeWrites, Nodes};
@@ -21,9 +22,9 @@ pub(super) struct PassProgress {
     pub(super) spent: Duration,
     /// The zone states at the start of the pass.
     initial_zone_states: Vec<(ZoneKey, Option<ZoneState>)>,
-    /// Whether the pass waits for the taint loop the next time that the two race.
-    yields: bool,
-    /// The zone in which the pass raced with the taint loop, if any.
+    /// Whether the taint loop gets to run before the pass stops a zone's evictions. Cleared once that has happened.
+    lets_taint_loop_run: bool,
+    /// A zone whose evictions the pass stops, but in which the taint loop could still taint a node.
     racing_zone: Option<ZoneKey>,
     /// The time of the taint loop's run that the pass waits for.
     pub(super) open_until: Option<Time>,
@@ -48,7 +49,7 @@ impl PassProgress {
     /// Ends the pass, unless it must first let the taint loop run.
     pub(super) fn end(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>, order: ZoneOrder) {
         self.racing_zone = lifecycle.racing_zone(cx.now);
-        if self.racing_zone.is_none() || !core::mem::take(&mut self.yields) {
+        if self.racing_zone.is_none() || !core::mem::take(&mut self.lets_taint_loop_run) {
             lifecycle.end_pass_in(cx, order);
         }
     }
@@ -90,7 +91,7 @@ impl Nodes {
                 start: now,
                 spent: Duration::ZERO,
                 initial_zone_states: self.zone_states(),
-                yields: self.taint_during_pass,
+                lets_taint_loop_run: self.taint_during_pass,
                 racing_zone: None,
                 open_until: None,
             },
@@ -100,16 +101,16 @@ impl Nodes {
             run(lifecycle, cx, &mut progress)
         });
         let ticks = (now - self.started).0.div_euclid(TAINT_LOOP_PERIOD.0);
-        let ran = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
+        let latest_tick = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
         if self
             .lifecycle
             .as_ref()
             .is_some_and(NodeLifecycle::is_pass_in_progress)
         {
             if progress.racing_zone.take().is_some() {
-                // Skip one run, which can come before the controller's cache shows the nodes as not ready.
-                self.last_tick = Some(ran + TAINT_LOOP_PERIOD);
-                progress.open_until = Some(ran + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
+                // Skip the next tick, because it can come before the controller's cache shows the nodes as not ready.
+                self.last_tick = Some(latest_tick + TAINT_LOOP_PERIOD);
+                progress.open_until = Some(latest_tick + TAINT_LOOP_PERIOD + TAINT_LOOP_PERIOD);
             }
             self.pass_progress = Some(progress);
             return writes;
@@ -119,7 +120,7 @@ impl Nodes {
             .extend(progress.racing_zone.map(|zone| (now, zone)));
         // Mark the taint loop's runs up to now as done. At one instant it runs before the pass (ND-4), so nodes queued
         // by this pass wait for its next run.
-        self.last_tick = self.last_tick.max(Some(ran));
+        self.last_tick = self.last_tick.max(Some(latest_tick));
         let spent = progress.spent.max(MIN_PASS_DURATION);
         self.next_pass = now.max(progress.start + spent) + self.config.flags.monitor_period;
         if self.zone_states() != progress.initial_zone_states {

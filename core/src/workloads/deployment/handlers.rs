@@ -33,7 +33,7 @@ impl DeploymentController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         if set.meta.is_deleting() {
-            self.set_gone(cluster, cache, set, &mut events);
+            self.handle_set_deletion(cluster, cache, set, &mut events);
         } else if let Some(reference) = controller_of(set) {
             self.enqueue_owner(cluster, cache, set.meta.namespace, reference, &mut events);
         } else {
@@ -79,13 +79,13 @@ impl DeploymentController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.set_gone(cluster, cache, set, &mut events),
+            Ok(set) => self.handle_set_deletion(cluster, cache, set, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
     }
 
-    fn set_gone(
+    fn handle_set_deletion(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,

@@ -36,8 +36,8 @@ impl DeploymentSync<'_, '_> {
         FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
     }
 
-    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). If both fail, only the scaling
-    /// error is returned.
+    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). `scaled` is the result of scaling. If the
+    /// status write fails too, only the scaling error is returned.
     pub(super) fn write_status_after(
         &mut self,
         scaled: Result<(), Stop>,

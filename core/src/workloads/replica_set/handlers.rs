@@ -18,7 +18,7 @@ impl ReplicaSetController {
     pub fn set_updated(&mut self, cluster: &mut Cluster, old: &Object, new: &Object) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         if old.meta.uid != new.meta.uid {
-            self.set_gone(cluster, old, &mut events);
+            self.handle_set_deletion(cluster, old, &mut events);
         }
         self.enqueue(cluster, new, &mut events);
         events
@@ -28,13 +28,18 @@ impl ReplicaSetController {
     pub fn set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.set_gone(cluster, set, &mut events),
+            Ok(set) => self.handle_set_deletion(cluster, set, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
     }
 
-    fn set_gone(&mut self, cluster: &mut Cluster, set: &Object, events: &mut Vec<ControllerEvent>) {
+    fn handle_set_deletion(
+        &mut self,
+        cluster: &mut Cluster,
+        set: &Object,
+        events: &mut Vec<ControllerEvent>,
+    ) {
         let key = Self::key_of(cluster, set);
         self.consistency.clear(key, Some(set.meta.uid));
         if self.expectations.delete(key) {
@@ -52,7 +57,7 @@ impl ReplicaSetController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         if pod.meta.is_deleting() {
-            self.pod_gone(cluster, cache, pod, &mut events);
+            self.handle_pod_deletion(cluster, cache, pod, &mut events);
         } else if let Some(reference) = controller_of(pod) {
             if let Some(set) = self.resolve(cluster, cache, pod.meta.namespace, reference) {
                 let key = Self::key_of(cluster, &set);
@@ -81,9 +86,9 @@ impl ReplicaSetController {
         }
         let labels_changed = old.meta.labels != new.meta.labels;
         if new.meta.is_deleting() {
-            self.pod_gone(cluster, cache, new, &mut events);
+            self.handle_pod_deletion(cluster, cache, new, &mut events);
             if labels_changed {
-                self.pod_gone(cluster, cache, old, &mut events);
+                self.handle_pod_deletion(cluster, cache, old, &mut events);
             }
             return events;
         }
@@ -125,13 +130,13 @@ impl ReplicaSetController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.pods) {
-            Ok(pod) => self.pod_gone(cluster, cache, pod, &mut events),
+            Ok(pod) => self.handle_pod_deletion(cluster, cache, pod, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
     }
 
-    fn pod_gone(
+    fn handle_pod_deletion(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
