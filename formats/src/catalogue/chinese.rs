@@ -3,19 +3,21 @@
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// If nothing in a module sets this, link-time optimisation removes the messages that it guards.
+/// Whether the Chinese messages are compiled in. If this starts as `false` and the program never calls [`link`],
+/// link-time optimisation removes them.
 static LINKED: AtomicBool = AtomicBool::new(!cfg!(feature = "chinese-on-demand"));
+/// The text that was passed to [`supply`].
 static SUPPLIED: OnceLock<String> = OnceLock::new();
 
 /// Starts the line that names a file in the supplied text.
 const HEADING: &str = "\n### file ";
 
-/// Keeps the Chinese messages in this module, in spite of the `chinese-on-demand` feature.
+/// Keeps the Chinese messages in the compiled program, in spite of the `chinese-on-demand` feature.
 pub fn link() {
     LINKED.store(true, Ordering::Relaxed);
 }
 
-/// Returns `source` if the Chinese messages are part of this module.
+/// Returns `source` if the Chinese messages are compiled in.
 #[inline(always)]
 pub fn if_linked(source: &'static str) -> Option<&'static str> {
     LINKED.load(Ordering::Relaxed).then_some(source)
@@ -26,11 +28,12 @@ pub fn supply(files: String) {
     SUPPLIED.get_or_init(|| files);
 }
 
-/// Whether Chinese messages can be formatted. Until then, they are in English.
+/// Whether Chinese messages can be formatted. If not, English messages are used instead.
 pub fn is_available() -> bool {
     LINKED.load(Ordering::Relaxed) || SUPPLIED.get().is_some()
 }
 
+/// The content of the file `path` within the text that was passed to [`supply`].
 pub(super) fn supplied(path: &str) -> Option<&'static str> {
     let mut files = SUPPLIED.get()?.split(HEADING);
     files.find_map(|file| file.strip_prefix(path))

@@ -109,15 +109,18 @@ pub enum Piece<T> {
 /// Encloses the name of a slot while a message is formatted.
 const MARKER: char = '\0';
 
+/// Returns a file's Chinese text if it is compiled in; see [`chinese::if_linked`].
 type LinkedSource = fn() -> Option<&'static str>;
 
 /// One Fluent file in every language. Each language is parsed on first use.
 pub struct Catalogue {
     sources: [&'static str; 2],
-    /// Replaces the Chinese source: the file's path in `locales/zh-Hans`, and its text if the module has it.
+    /// Set if the Chinese text can be supplied later, and then used instead of `sources`. Holds the file's path in
+    /// `locales/zh-Hans`, and the function that returns the compiled-in text.
     chinese: Option<(&'static str, LinkedSource)>,
     bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
-    /// Constant messages that are not a slice of the source, such as those of several lines.
+    /// Keeps the messages without variables that cannot be borrowed from the file's text, such as those that span
+    /// several lines, so that each is allocated only once.
     assembled: Mutex<Vec<&'static str>>,
 }
 

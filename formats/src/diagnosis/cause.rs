@@ -73,8 +73,8 @@ impl RootCause {
         self
     }
 
-    /// Appends a remedy. If it aims to remove objects, and is the first remedy or has a `simulated_only_deletion`, its
-    /// edits become the `resolution`.
+    /// Appends a remedy. Its edits also become the `resolution` if its goal is to let deletions finish and it either is
+    /// the first remedy or has a `simulated_only_deletion`.
     pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
             if remedy.aim == FixGoal::Frees

@@ -2,7 +2,7 @@
 //! simulation leaves the object terminating.
 
 use crate::reference::reference;
-use crate::snapshot::view::{PARSING, View, items, string};
+use crate::snapshot::view::{FIELD_PARSING_COST, View, items, string};
 use kubeloupe_core::controllers::kinds::{CLAIM, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::ObjectKey;
@@ -20,7 +20,7 @@ impl DataAtRisk {
     pub(super) async fn new(view: &View<'_>, pace: &mut Pace) -> Self {
         let mut at_risk = DataAtRisk::default();
         for claim in view.list(CLAIM) {
-            pace.spend(2 * PARSING).await;
+            pace.spend(2 * FIELD_PARSING_COST).await;
             let fields = view.fields(claim);
             let volume = view.named(VOLUME, "", string(&fields["spec"]["volumeName"]));
             let spec = volume.map(|volume| view.fields(volume)).unwrap_or_default();

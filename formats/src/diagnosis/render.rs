@@ -2,7 +2,7 @@
 
 use super::cause::short_duration;
 use super::ids::{OUTCOMES, outcome_mark};
-use super::report::{deleted_for_s, monitors};
+use super::report::{awaited_resources, deleted_for_s};
 use super::{CauseReport, Findings};
 use crate::forecast::sanitize;
 use crate::reference::reference;
@@ -160,7 +160,7 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
             )
         }));
         details.extend(finding.at.map(|at| {
-            // The object may be in the input because the garbage collector is not working.
+            // Qualify the forecast: the object may still exist only because the garbage collector is not working.
             if matches!(finding.problem, Problem::Reference { .. }) {
                 return tr!(lang, diagnosis_if_collector_works).to_owned();
             }
@@ -243,7 +243,7 @@ impl Findings {
             lines.push(tr!(
                 lang,
                 diagnosis_collector_not_started,
-                resources = monitors(&self.cluster, diagnosis).join(lang.comma())
+                resources = awaited_resources(&self.cluster, diagnosis).join(lang.comma())
             ));
         }
         lines

@@ -243,7 +243,7 @@ impl Findings {
 }
 
 /// The resources that the garbage collector is waiting to list.
-pub(super) fn monitors(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
+pub(super) fn awaited_resources(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
     let kinds = diagnosis
         .waits_for_monitors
         .iter()
@@ -291,7 +291,7 @@ fn report<F>(
         references: diagnosis.references,
         quiescent: diagnosis.quiescent,
         time: diagnosis.end.to_string(),
-        collector_waits_for: monitors(cluster, diagnosis),
+        collector_waits_for: awaited_resources(cluster, diagnosis),
         counts,
         findings: reports.collect(),
         finalizers: finalizers(findings)

@@ -28,9 +28,9 @@ enum Root {
     ArgoCdWaits(Name, ObjectKey),
     SpecFinalizer(Name),
     Node(Name),
-    /// The Job that waits to retry the index of a failed pod.
+    /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
-    /// The first pod that uses the claim.
+    /// This pod uses a terminating PersistentVolumeClaim. If several pods do, it is the first.
     ClaimInUse(ObjectKey),
     ClaimUsersUnknown {
         overdue: bool,

@@ -24,7 +24,7 @@ pub struct DiagnosisOptions {
     pub coverage: Coverage,
     /// The wall-clock time of the snapshot.
     pub epoch: Option<Epoch>,
-    /// Whether `epoch` was given or measured. A Lease in the input has the same effect.
+    /// Whether `epoch` was given or measured. A recently renewed Lease in the input also makes the time count as known.
     pub time_is_known: bool,
     /// Limits the findings to this namespace and what its objects wait for.
     pub namespace: Option<String>,
@@ -89,7 +89,7 @@ impl DiagnosisRun {
         }
     }
 
-    /// The number of steps of the baseline.
+    /// The number of steps that the run without a deletion has taken.
     pub fn steps(&self) -> u64 {
         self.baseline.steps()
     }

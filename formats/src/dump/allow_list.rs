@@ -34,9 +34,9 @@ pub(super) struct Filter {
 struct Filters {
     /// Group, kind and filter.
     kinds: Vec<(&'static str, &'static str, Filter)>,
-    /// For an object whose kind is not known yet.
+    /// Allows the fields of every kind. It is used while an object's kind is not known yet.
     union: Filter,
-    /// For all other kinds.
+    /// Allows only annotations. It is used for the kinds that are not in `kinds`.
     annotations: Filter,
 }
 
@@ -46,7 +46,8 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         for key in annotations_read() {
             filter.entry("metadata").entry("annotations").entry(key);
         }
-        // `Metadata` has already reduced this field.
+        // Allow all of this field, because `Metadata` has already dropped everything except the owners of the
+        // annotation `helm.sh/resource-policy`.
         filter.entry("metadata").entry("managedFields");
         filter
     };
@@ -98,7 +99,8 @@ impl Filter {
             .map(|(_, child)| child)
     }
 
-    /// Adds a path of [`fields_read`].
+    /// Allows one of the dotted paths that [`fields_read`] returns. The suffix `!` sets `presence_only`, and `?` sets
+    /// `incidental`.
     fn allow(&mut self, path: &'static str) {
         let mut node = self;
         for key in path.trim_end_matches(['!', '?']).split('.') {

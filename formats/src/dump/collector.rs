@@ -1,4 +1,5 @@
-//! Accumulates the drafts and notes of all sources while they are parsed.
+//! Accumulates the notes and drafts of all sources while they are parsed. A [`Draft`] is a parsed object whose kind is
+//! not resolved yet.
 
 use super::document::PartialDocument;
 use super::dot_objects;
@@ -44,7 +45,7 @@ pub(crate) struct Collector {
     more_skipped: u64,
     /// For each reason to skip a file: the first such file, and the count.
     skipped_files: Vec<(FileSkipReason, String, u64)>,
-    /// How many notes and how many drafts, from the start, have a line number or need none.
+    /// The indexes of the first note and of the first draft that may still need a line number.
     located: (usize, usize),
 }
 

@@ -1,4 +1,4 @@
-//! Converts a single draft to an object, once its kind is resolved.
+//! Converts a single [`Draft`], which is the parsed form of an object, to an [`Object`] once its kind is resolved.
 
 use crate::dump::allow_list::Filter;
 use crate::dump::draft::{Draft, DraftFacts, DraftFields, DraftNamespace};

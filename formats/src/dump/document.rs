@@ -45,9 +45,10 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     }
 
     fn unread_keys(&self, item: &str) -> &'static [&'static str] {
-        // A template hash depends on the whole pod template, and Helm's resource policy on `managedFields`.
+        // Parse the whole item if its pod template may be hashed, or if it mentions `helm.sh/resource-policy`, whose
+        // owner must be looked up in `managedFields`.
         let reads_more =
-            self.context.workloads || item.contains(HELM_POLICY) || self.collector.templates.may_want(item);
+            self.context.workloads || item.contains(HELM_POLICY) || self.collector.templates.may_sample(item);
         if reads_more { &[] } else { UNREAD_KEYS }
     }
 
@@ -309,7 +310,7 @@ impl PartialDocument {
                     && !context.workloads
                     && let Some(label) = collector
                         .templates
-                        .wanted_label(context.names, &self.metadata.meta) =>
+                        .label_to_sample(context.names, &self.metadata.meta) =>
             {
                 let spec = map.tree()?;
                 self.parts.capture(key, &spec);
@@ -373,8 +374,8 @@ impl PartialDocument {
         }
         let is_top_level_list = self.has_items && !named && (self.depth, item) == (0, 0);
         if context.yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
-            // This is an error in a dump, which is what `repairs_uids` indicates. In a file that a scenario lists, it
-            // is only a warning, because a hand-written list may omit its kind.
+            // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
+            // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
             if collector.repairs_uids {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }

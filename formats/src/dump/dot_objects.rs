@@ -6,8 +6,8 @@ use crate::error::Place;
 use kubeloupe_core::object::{Name, Names, ObjectMeta, OwnerReference, Time};
 use kubeloupe_core::sorted::SortedMap;
 
-/// Converts the observed nodes of a graph to drafts. Nodes that are being deleted get `now` (nanoseconds since 1970) as
-/// their `deletionTimestamp`.
+/// Creates a [`Draft`] of an object for each node of a graph that is neither virtual nor missing. Nodes that are being
+/// deleted get `now` (nanoseconds since 1970) as their `deletionTimestamp`.
 ///
 /// The graph has no labels, no `blockOwnerDeletion`, and no finalizers other than `foregroundDeletion`.
 pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {

@@ -1,9 +1,11 @@
-//! Finds the clients that set Helm's resource policy on an object. Nothing else in `managedFields` is kept.
+//! Finds the clients that set the annotation `helm.sh/resource-policy` on an object. Nothing else in `managedFields` is
+//! kept.
 
 use kubeloupe_core::controllers::HELM_POLICY;
 use serde_json::{Value, json};
 
-/// The entries of `managed_fields` that own the annotation, reduced to that one field. `None` if there are none.
+/// Returns, as JSON, the entries of `managed_fields` whose manager owns the annotation. Each keeps only its manager and
+/// that annotation. Returns `None` if there are no such entries.
 pub(super) fn helm_policy_owners(managed_fields: &Value) -> Option<String> {
     let field = format!("f:{HELM_POLICY}");
     let owners = managed_fields

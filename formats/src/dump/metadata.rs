@@ -16,7 +16,7 @@ pub(super) struct Metadata {
     pub(super) meta: ObjectMeta,
     /// Annotations that controllers read.
     pub(super) annotations: serde_json::Map<String, serde_json::Value>,
-    /// The entries of `managedFields` that own Helm's resource policy, as JSON.
+    /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
     pub(super) helm_policy_owners: Option<String>,
     /// For a list: whether it has a continue token, and its `remainingItemCount`.
     pub(super) continues: bool,

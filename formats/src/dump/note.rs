@@ -127,7 +127,8 @@ pub enum Note {
     ControllerWithoutPods(&'static str),
     /// The scenario sets this flag, which has no effect in the simulation.
     FlagWithoutEffect(&'static str),
-    /// This minor is older than the versions that were compared with upstream, so only some behavior is certain.
+    /// This minor is older than the versions that were compared with upstream, so only some of its behavior is known to
+    /// be simulated correctly.
     OlderMinor(u32),
     /// This switch controls a mechanism that is not simulated.
     SwitchWithoutEffect(Switch),

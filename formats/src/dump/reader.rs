@@ -177,7 +177,7 @@ impl<'a> DumpReader<'a> {
         for drafts in self.collector.drafts.chunks(256) {
             let newest = super::node_status::newest(names, drafts);
             self.collector.newest = self.collector.newest.max(newest);
-            // A chunk with Nodes counts as more work, because each Node's status is parsed.
+            // Count a chunk with Nodes as more work towards the next pause, because each Node's status is parsed.
             pace.spend(drafts.len() * if newest.is_some() { 32 } else { 1 })
                 .await;
         }

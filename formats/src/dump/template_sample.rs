@@ -11,8 +11,9 @@ use serde_json::Value;
 pub(super) struct TemplateSample(Vec<(Option<i64>, Template, Name)>);
 
 impl TemplateSample {
-    /// The object's `pod-template-hash` label, if it has one and is new enough for the sample.
-    pub(super) fn wanted_label(&self, names: &Names, meta: &ObjectMeta) -> Option<Name> {
+    /// Returns the object's `pod-template-hash` label if the object belongs in the sample, that is, if it has the label
+    /// and is among the newest so far.
+    pub(super) fn label_to_sample(&self, names: &Names, meta: &ObjectMeta) -> Option<Name> {
         let (_, label) = meta
             .labels
             .iter()
@@ -21,8 +22,9 @@ impl TemplateSample {
             .then_some(*label)
     }
 
-    /// Whether an unparsed YAML list item may be wanted, judging by its first lines and its first `creationTimestamp`.
-    pub(super) fn may_want(&self, item: &str) -> bool {
+    /// Whether an unparsed YAML list item may belong in the sample, judging by its first lines and its first
+    /// `creationTimestamp`.
+    pub(super) fn may_sample(&self, item: &str) -> bool {
         if !item
             .lines()
             .take(4)

@@ -73,7 +73,8 @@ impl DeletionAnalysis {
         !self.policies_meeting("stuck").is_empty()
     }
 
-    /// The policies under which a condition of `--fail-on` is met.
+    /// The cascading policies under which `condition` is met. It is a value of the CLI's `--fail-on` option:
+    /// `data-loss`, `stuck`, `outage` or `not-simulated`.
     #[doc(hidden)]
     pub fn policies_meeting(&self, condition: &str) -> Vec<&'static str> {
         let meets = |impact: &&Impact| match condition {

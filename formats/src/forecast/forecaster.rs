@@ -141,8 +141,8 @@ impl Forecaster {
     }
 }
 
-/// Builds a [`Forecaster`] in slices: syncs the informers, lets the controllers process their initial work, and runs
-/// the baseline, in which nothing is deleted.
+/// Builds a [`Forecaster`] in short slices of work: syncs the informers, lets the controllers process their initial
+/// work, and runs the baseline, in which nothing is deleted.
 ///
 /// The result is deterministic, so clones share one computation.
 #[derive(Clone, Debug)]

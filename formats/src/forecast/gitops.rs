@@ -1,4 +1,4 @@
-//! The sentences about what Argo CD, Flux and Helm keep.
+//! Formats the warnings and assumptions ([`Caveat`]) about objects that Argo CD, Flux or Helm does not delete.
 
 use super::summary::abbreviated_list;
 use crate::reference::key_reference;
@@ -7,11 +7,11 @@ use kubeloupe_core::analyse::{Caveat, Concern};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::Exemption;
 
-/// Returns `None` for a caveat on another subject.
+/// Formats a caveat as a sentence. Returns `None` if it does not concern Argo CD, Flux or Helm.
 pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option<String> {
     let (exemption, owner, objects) = match caveat {
         Caveat::Exempt(exemption, owner, objects) => (exemption, key_reference(cluster, *owner), objects),
-        Caveat::About(concern, key) => return about(*concern, key_reference(cluster, *key), lang),
+        Caveat::About(concern, key) => return describe_concern(*concern, key_reference(cluster, *key), lang),
         _ => return None,
     };
     let names: Vec<String> = objects.iter().map(|key| key_reference(cluster, *key)).collect();
@@ -34,6 +34,7 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
         Exemption::AccountDeleted => tr!(lang, gitops_account_deleted, owner = owner, objects = objects),
         _ => return None,
     };
+    // Some exemptions only delay the deletion. Name the objects that are deleted once it continues.
     let deletes_later = exemption.blocks() && exemption.is_doubtful() && !names.is_empty();
     Some(if deletes_later {
         tr!(lang, gitops_then_deletes, sentence = sentence, objects = objects)
@@ -42,7 +43,7 @@ pub(crate) fn describe(cluster: &Cluster, caveat: &Caveat, lang: Lang) -> Option
     })
 }
 
-fn about(concern: Concern, object: String, lang: Lang) -> Option<String> {
+fn describe_concern(concern: Concern, object: String, lang: Lang) -> Option<String> {
     Some(match concern {
         Concern::ApplicationReleased => tr!(lang, gitops_application_released, object = object),
         Concern::HelmWouldKeep => tr!(lang, gitops_helm_would_keep, object = object),

@@ -47,7 +47,8 @@ pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
     assumptions: Vec<String>,
 }
 
-/// Serializes verdicts one at a time. The reports of all of them would take several times the memory of the forecast.
+/// Serializes the outcome of one object at a time. Building the reports of all objects first would take several times
+/// the memory of the forecast.
 struct Objects<'a>(&'a Cluster, &'a [Verdict]);
 
 impl Serialize for Objects<'_> {
@@ -74,7 +75,7 @@ pub fn impact_json(impact: &Impact) -> String {
     to_json(&ImpactReport::new(&[], impact))
 }
 
-/// Replaces the forecasts of `report` by those of `impacts`.
+/// Builds the JSON document: `report`, with one [`ImpactReport`] for each of `impacts` in place of its forecasts.
 pub(super) fn document(report: Report, delete: &[Arc<Object>], impacts: &[Impact]) -> impl Serialize {
     let forecasts = impacts.iter().map(|impact| ImpactReport::new(delete, impact));
     let Report {

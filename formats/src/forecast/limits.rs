@@ -1,4 +1,5 @@
-//! Reports the [limits](kubeloupe_core::controllers::LIMITS) of the simulation that affect a deletion.
+//! Reports the [limits](kubeloupe_core::controllers::LIMITS) that affect a deletion. A limit is a Kubernetes feature
+//! that is not simulated but can change the outcome, such as a ResourceQuota.
 
 use super::summary::abbreviated_list;
 use crate::reference::key_reference;
@@ -27,7 +28,8 @@ pub(super) fn limit_reports(impact: &Impact) -> Vec<LimitReport> {
     reports.collect()
 }
 
-/// The label and value of the headline's line about limits, if any affects the deletion.
+/// The label and value of the line that lists the limits at the top of a report. Returns `None` if no limit affects the
+/// deletion.
 #[doc(hidden)]
 pub fn limit_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
     let names = impact

@@ -1,6 +1,6 @@
 use kubeloupe_core::analyse::Fate;
 
-/// The symbol for a fate. Symbols differ in shape, so that they work without colour.
+/// The symbol for an object's outcome. Symbols differ in shape, so that they work without colour.
 pub(super) fn mark(fate: Fate) -> &'static str {
     match fate {
         Fate::Deleted => "✕",

@@ -37,7 +37,7 @@ pub(super) fn outage_reports(impact: &Impact) -> Vec<OutageReport> {
     impact.outages.iter().map(report).collect()
 }
 
-/// The references of the objects that stop working.
+/// The objects that stop working, each as `Kind namespace/name`.
 #[doc(hidden)]
 pub fn stopped_objects(impact: &Impact) -> Vec<String> {
     let keys: Set<ObjectKey> = impact.outages.iter().map(|outage| outage.object).collect();
@@ -46,7 +46,7 @@ pub fn stopped_objects(impact: &Impact) -> Vec<String> {
         .collect()
 }
 
-/// The label and value of the headline's line about outages, if there are any.
+/// The label and value of the line that counts the outages at the top of a report. Returns `None` if there are none.
 #[doc(hidden)]
 pub fn outage_headline(impact: &Impact, lang: Lang) -> Option<(&'static str, String)> {
     let objects = Some(stopped_objects(impact)).filter(|objects| !objects.is_empty())?;
@@ -63,11 +63,12 @@ pub fn outage_title(lang: Lang) -> &'static str {
     tr!(lang, outage_title)
 }
 
-/// What stops working. Objects that refer to the same missing object share one entry.
+/// Describes what stops working, in sentences. Objects that refer to the same missing object share one sentence.
 #[doc(hidden)]
 pub fn outages(impact: &Impact, lang: Lang) -> Vec<String> {
     let mut sentences = Vec::new();
-    // The objects for each missing one, keyed by the rest of their sentence.
+    // Group the affected objects by the missing object, the reason, and whether this deletion removes the missing
+    // object.
     let mut referrers: Map<(String, &str, bool), Vec<String>> = Map::new();
     for outage in &impact.outages {
         let object = key_reference(&impact.cluster, outage.object);

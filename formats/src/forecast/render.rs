@@ -6,7 +6,8 @@ use super::mark::mark;
 use super::outages::{outage_title, outages, stopped_objects};
 use super::report::{cascade_id, refused};
 use super::summary::{
-    Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings, warnings_named_as,
+    Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings,
+    warnings_with_pod_names_from,
 };
 use super::tree::{Row, rounded, rows};
 use crate::dump::Note;
@@ -62,18 +63,18 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     );
     writer.section(
         outage_title(lang),
-        by_policy(impacts, lang, &|impact| outages(impact, lang)),
+        merge_policy_sentences(impacts, lang, &|impact| outages(impact, lang)),
     );
     let all_warnings = |impact: &Impact| {
         [
             request_problems(delete, impact, lang),
-            warnings_named_as(impact, first, lang),
+            warnings_with_pod_names_from(impact, first, lang),
         ]
         .concat()
     };
     writer.section(
         tr!(lang, forecast_warnings),
-        by_policy(impacts, lang, &all_warnings),
+        merge_policy_sentences(impacts, lang, &all_warnings),
     );
     if impacts.len() > 1 {
         writer.comparison(impacts);
@@ -118,8 +119,8 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     writer.text
 }
 
-/// Appends to a text or Markdown report the notes about input that was skipped. Forbidden resources are left to
-/// [`Provenance`](crate::provenance::Provenance).
+/// Appends to a text or Markdown report the notes about input that was skipped. Forbidden resources are omitted,
+/// because [`Provenance`](crate::provenance::Provenance) reports them.
 #[doc(hidden)]
 pub fn with_skipped_input(
     report: String,
@@ -153,8 +154,9 @@ pub fn with_skipped_input(
     writer.text
 }
 
-/// The sentences of every policy. One that does not hold for all policies names those for which it does.
-fn by_policy(
+/// Collects the `sentences` of all cascading policies, without duplicates. A sentence that holds for only some policies
+/// is prefixed with their names, unless it already mentions `--cascade`.
+fn merge_policy_sentences(
     impacts: &[Impact],
     lang: Lang,
     sentences: &dyn Fn(&Impact) -> Vec<String>,

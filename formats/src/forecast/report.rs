@@ -297,7 +297,7 @@ impl References {
     }
 }
 
-/// The id of a fate in reports and scenario files.
+/// The id of an object's outcome in reports and scenario files.
 pub(crate) fn fate_id(fate: Fate) -> &'static str {
     match fate {
         Fate::Deleted => "deleted",

@@ -230,8 +230,9 @@ impl Selection<'_> {
         })
     }
 
-    /// Helm deletes no object that has a resource policy in the manifest, whatever its value, and never reads the live
-    /// object (`filterManifestsToKeep`).
+    /// Returns the warning about an object's `helm.sh/resource-policy` annotation, if it has one. Helm keeps every
+    /// object that has the annotation in the manifest, whatever its value, and ignores an annotation that only the live
+    /// object has (upstream: `filterManifestsToKeep`).
     fn helm_concern(
         &self,
         forecaster: &Forecaster,

@@ -258,12 +258,12 @@ pub(super) fn finally_stuck(impact: &Impact) -> usize {
 
 /// The warnings, one sentence each.
 pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
-    warnings_named_as(impact, impact, lang)
+    warnings_with_pod_names_from(impact, impact, lang)
 }
 
-/// Like [`warnings`], but new pods have the generated names that they have in `first`, the forecast for the first
-/// policy, so that policies with the same outcome have the same warnings.
-pub(super) fn warnings_named_as(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
+/// Like [`warnings`], but takes the names of new pods from `first`, the forecast for the first cascading policy. Each
+/// policy generates different random suffixes, so equivalent warnings would otherwise differ.
+pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
     let mut pods = first.caveats.iter().filter_map(Caveat::unready_pod);
     let generated_from = |pod: ObjectKey| {
         let (prefix, suffix) = impact.cluster.names.text(pod.name).rsplit_once('-')?;

@@ -1,4 +1,4 @@
-//! Arranges [`Verdict`]s in a tree by what caused them. Replicas share one row.
+//! Arranges the outcomes of objects ([`Verdict`]s) in a tree by what caused them. Replicas share one row.
 
 use super::report::blockers;
 use super::summary::abbreviated_list;
@@ -20,7 +20,7 @@ pub(super) struct Row {
     pub(super) depth: usize,
     pub(super) fate: Fate,
     pub(super) label: String,
-    /// The fate and its time.
+    /// What happens to the object, and when.
     pub(super) outcome: String,
     /// Empty if the row's position in the tree explains it.
     pub(super) explanation: String,

@@ -9,7 +9,7 @@ use kubeloupe_core::analyse::{Caveat, Concern};
 use kubeloupe_core::object::KindId;
 
 impl Selection<'_> {
-    /// Fails if a target that was not found may exist nevertheless.
+    /// Checks a target that was not found. Fails if its kind could not be listed, because the object may then exist.
     pub(super) fn check_target_was_read(
         &self,
         forecaster: &Forecaster,
@@ -23,8 +23,8 @@ impl Selection<'_> {
         self.check_was_read(forecaster, &kinds, target.namespace.or(namespace), false)
     }
 
-    /// Fails if one of `kinds` was not listed in `namespace`. `None` requires all namespaces, unless
-    /// `allows_partial` accepts a list from only one.
+    /// Fails if one of `kinds` was not listed in `namespace`. If `namespace` is `None`, each kind must have been listed
+    /// in all namespaces, or in at least one if `allows_partial` is true.
     pub(super) fn check_was_read(
         &self,
         forecaster: &Forecaster,
@@ -52,7 +52,8 @@ impl Selection<'_> {
     }
 }
 
-/// Attributes unknown volumes to a lack of permission, if `notes` report that.
+/// If `notes` say that listing PersistentVolumes or their claims was forbidden, changes each warning about an unknown
+/// volume to one that gives this reason.
 pub(super) fn attribute_unknown_volumes(caveats: &mut [Caveat], notes: &[Note]) {
     let is_forbidden = notes.iter().any(|note| {
         matches!(note, Note::NotRead { what, why: NotListed::Forbidden } if what.starts_with("persistentvolume"))

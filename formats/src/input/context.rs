@@ -37,7 +37,7 @@ pub(crate) enum Segment {
 /// Content of a source that is not part of an object, or a warning about the source.
 pub(crate) enum SourceDiagnostic {
     KubectlMessage(KubectlMessage),
-    /// A line of other text.
+    /// A line that is neither part of a document nor a kubectl message.
     Stray,
     /// Text that explains why the source has no objects, if it has none.
     Unusable(Issue),
@@ -78,7 +78,8 @@ pub(crate) trait Documents<'n> {
         true
     }
 
-    /// Keys, at any depth, whose collections are not read in this item of a long YAML list. They are not even parsed.
+    /// Returns the keys, at any depth, whose mappings and lists are not needed from this item of a long YAML list.
+    /// Their content is removed before the item is parsed.
     fn unread_keys(&self, _item: &str) -> &'static [&'static str] {
         &[]
     }

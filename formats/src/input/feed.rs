@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 /// The limit of nested archives and compressed files: a zip archive can hold a `.tar.gz` with gzip files in it.
 const MAX_NESTING: usize = 4;
 
-/// Reads sources in slices. A source is either complete, or supplied in chunks.
+/// Reads sources a limited number of bytes at a time. A source is either complete, or supplied in chunks.
 #[derive(Debug, Default)]
 pub(crate) struct Feed<'a> {
     waiting: VecDeque<Queued<'a>>,
@@ -28,7 +28,7 @@ pub(crate) struct Feed<'a> {
     single_file: bool,
     /// The number of files begun so far, including those in archives.
     files: u64,
-    /// The bytes of text of the finished files.
+    /// The total size of the finished files, after unpacking.
     text_bytes: u64,
     /// The sizes of all sources, and of the finished ones.
     added: u64,

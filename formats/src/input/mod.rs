@@ -1,7 +1,8 @@
 //! Turns bytes into JSON and YAML documents. Handles archives, encodings and the text that kubectl prints between
 //! documents.
 //!
-//! Documents are read with serde seeds, which intern strings directly and build no tree.
+//! Documents are read with implementations of serde's `DeserializeSeed`, which intern strings directly and build no
+//! tree.
 
 mod buffer;
 mod collections;

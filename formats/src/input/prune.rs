@@ -1,10 +1,11 @@
 //! Empties large collections that are never read, before the YAML parser spends time on them.
 
-/// Within a pod template, a collection that contains one of these has a field that is read.
+/// Parts of the names of the pod template fields that controllers read. Within a template, a collection that contains
+/// one of these strings is not pruned.
 pub(crate) const TEMPLATE_MARKERS: [&str; 4] = ["configMap", "secret", "hostPort", "privileged"];
 
-/// Replaces the block collection under each of `keys` with `[]` or `{}`, except as [`TEMPLATE_MARKERS`] says. Line
-/// numbers stay the same.
+/// Replaces the block collection under each of `keys` with `[]` or `{}`, unless it is in a pod template and contains
+/// one of [`TEMPLATE_MARKERS`]. Line numbers stay the same.
 pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut pruned = String::with_capacity(text.len());
     let mut lines = Lines::new(text);

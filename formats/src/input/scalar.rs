@@ -1,4 +1,4 @@
-//! Seeds that read scalars.
+//! Readers ([`Seed`]s) for scalar values.
 
 use super::{Context, Failed, Seed, Serde, Token};
 use crate::epoch::parse_timestamp;

@@ -55,7 +55,7 @@ enum List {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Line {
     Inside,
-    /// It begins something else.
+    /// It is not part of the document, which has therefore ended.
     Outside,
     /// It is indented with no-break spaces, as text copied from a web page can be.
     NoBreakSpace,

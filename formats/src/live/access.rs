@@ -20,7 +20,7 @@ pub struct Access {
 }
 
 impl Access {
-    /// One sentence for each list that is not empty.
+    /// One sentence for each of `forbidden`, `skipped` and `namespace_only` that is not empty.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
         let namespace = self.namespace.as_deref().unwrap_or_default();
         let list = |resources: &[String]| (!resources.is_empty()).then(|| resources.join(lang.comma()));

@@ -21,7 +21,7 @@ pub struct ExpectationResult {
     pub actual: String,
 }
 
-/// Checks an expectation against the verdicts. If several objects have the name, because one was deleted and
+/// Checks an expectation against the simulated outcomes. If several objects have the name, because one was deleted and
 /// re-created, it is enough that one of them matches.
 pub(super) fn check_expectation(
     cluster: &Cluster,

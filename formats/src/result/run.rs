@@ -26,7 +26,7 @@ pub struct RunOptions {
     pub limits: Limits,
 }
 
-/// A running scenario. It advances in slices, so that the caller can report progress.
+/// A running scenario. It advances a few steps at a time, so that the caller can report progress.
 #[derive(Clone, Debug)]
 pub struct ScenarioRun<'s> {
     scenario: Cow<'s, Scenario>,
@@ -169,12 +169,14 @@ impl<'s> ScenarioRun<'s> {
         result
     }
 
-    /// Reports the first race between a monitor pass and the taint loop, unless the scenario chose its order.
+    /// A note about the first time that the node lifecycle controller stopped a zone's evictions just before it would
+    /// have tainted a node there. In a real cluster, either can happen first. Returns `None` if the scenario chose the
+    /// order with `taintDuringPass`.
     fn avoided_taint_note(&self) -> Option<String> {
         let &(at, zone) = self.world.nodes()?.avoided_taints().first()?;
         let zone = zone_name(zone, &self.world.cluster().names);
-        let is_open = self.world.config().taint_during_pass().is_none();
-        is_open.then(|| tr!(Lang::En, note_avoided_taint, time = at.to_string(), zone = zone))
+        let is_order_unset = self.world.config().taint_during_pass().is_none();
+        is_order_unset.then(|| tr!(Lang::En, note_avoided_taint, time = at.to_string(), zone = zone))
     }
 
     /// The outcome for every object so far, as a forecast without deletion targets.

@@ -1,8 +1,9 @@
 //! Connects derived `Deserialize` implementations to the reader's [`Context`].
 //!
-//! Names must be interned in the order of the file, because digests depend on it, and a derived implementation takes no
-//! arguments. So [`read_document`] moves the context into a thread-local while it reads. The adapters here add what
-//! serde lacks: typed problems with a field path, limits, and `null` as an empty collection.
+//! Names must be interned in the order of the file, because the hash of the simulation's state depends on that order,
+//! and a derived implementation takes no arguments. So [`read_document`] moves the context into a thread-local while it
+//! reads. The adapters here add what serde lacks: typed problems with a field path, limits, and `null` as an empty
+//! collection.
 
 use crate::dump::Collector;
 use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, nearest};
@@ -101,8 +102,9 @@ pub(super) fn read_document(
     result.map(|()| reader.objects.collector)
 }
 
-/// The line on which a no-break space follows the colon of a key, so that YAML reads both as text. An indented line may
-/// be text on purpose, so it counts only if `error` is on it or on the next line.
+/// Finds the first line on which a no-break space follows the colon of a key. YAML reads such a line as a string
+/// instead of a key and its value. An indented line may be part of a multi-line string, so it counts only if `error` is
+/// on it or on the next line.
 fn no_break_space_after_key(source: Source<'_>, error: Option<&LoadError>) -> Option<u64> {
     memchr::memmem::find(source.bytes, ":\u{a0}".as_bytes())?;
     let mut lines = str::from_utf8(source.bytes).ok()?.lines().zip(1..);

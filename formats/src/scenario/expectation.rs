@@ -18,7 +18,7 @@ use std::fmt;
 pub struct Expectation {
     pub object: ObjectRef,
     pub fate: Option<Fate>,
-    /// When the object reaches its fate.
+    /// When the outcome must occur.
     pub at: Option<Comparison>,
     /// What the object must be waiting for at the end. It may be waiting for more.
     pub waits_for: Vec<ExpectedWait>,

@@ -10,7 +10,8 @@ use serde::Deserializer;
 use serde::de::value::StrDeserializer;
 use std::fmt::Display;
 
-/// A string from a fixed list. The alias keeps derives from borrowing it from the input.
+/// A string from a fixed list. Without this alias, `#[derive(Deserialize)]` would try to borrow the string from the
+/// input.
 pub(super) type Keyword = &'static str;
 
 readers! {

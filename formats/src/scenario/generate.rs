@@ -96,7 +96,7 @@ impl Topology {
             .saturating_add(self.pods())
     }
 
-    /// Creates the Nodes, the ReplicaSets and then the pods, lazily, so that the caller can work in slices.
+    /// Creates the Nodes, the ReplicaSets and then the pods, lazily, so that the caller can pause between them.
     pub fn objects(self, names: &mut Names, kinds: &Kinds) -> impl Iterator<Item = Object> {
         let [default, app, apps, apps_v1, replica_set, pod] =
             ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));

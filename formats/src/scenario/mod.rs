@@ -148,7 +148,7 @@ pub fn read_scenario_as(
 }
 
 /// Like [`read_scenario_as`], with [`Config::disable_reconcilers`] applied first. Objects then keep only the fields
-/// that release 0.1.0 kept, so its steps and digests are reproduced.
+/// that release 0.1.0 kept, so a run takes the same steps and reaches the same state as in that release.
 pub fn read_scenario_without_reconcilers(
     source: Source<'_>,
     loader: Loader<'_>,

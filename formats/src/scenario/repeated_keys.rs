@@ -1,4 +1,5 @@
-//! JSON scenarios may repeat a key, and the last value wins. Derived readers reject that.
+//! JSON scenarios may repeat a key, and the last value wins. Derived `Deserialize` implementations reject repeated
+//! keys, so the overridden entries are removed first.
 
 use serde_json::Deserializer;
 use std::collections::BTreeMap;

@@ -1,4 +1,5 @@
-//! `settle: true`: the controllers create what is missing before the scenario starts.
+//! Implements `settle: true`, which lets the controllers create missing objects, such as the pods of a Deployment,
+//! before the scenario starts.
 
 use super::{NextStep, Scenario, ScenarioProgress, Until, next_step};
 use kubeloupe_core::object::Duration;
@@ -8,13 +9,14 @@ use std::sync::Arc;
 /// Any work that is left after this many steps happens in the run itself.
 const MAX_STEPS: usize = 50_000;
 
-/// Replaces the objects with those of a run without actions.
+/// Runs the scenario without its actions, and makes the resulting objects its initial ones.
 pub(super) fn settle(scenario: &mut Scenario) {
     let mut set_up = Scenario {
         actions: Vec::new(),
         ..scenario.clone()
     };
-    // The clock starts again at 0, so the set-up must leave no timestamps that lie far ahead.
+    // Start pods without delay. The real run starts again at time 0, so timestamps from this one would lie in its
+    // future.
     let config = &mut set_up.config;
     config.pod_start = config.pod_start.map(|_| Duration(0));
     // Taint eviction stays on, because Pods get their default tolerations only with a node controller.
@@ -29,14 +31,14 @@ pub(super) fn settle(scenario: &mut Scenario) {
             NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,
         }
     }
-    // Figures lay out objects in this order, so put those that the scenario lists first.
+    // Put the objects that the scenario lists before the created ones, because diagrams lay out objects in this order.
     let api = world.api();
     let listed: kubeloupe_core::Set<_> = set_up.objects.iter().map(|object| object.key()).collect();
     let kept = set_up.objects.iter().filter_map(|object| api.get(&object.key()));
     let created = api.objects().filter(|object| !listed.contains(&object.key()));
     scenario.objects = kept.chain(created).cloned().collect();
     scenario.cluster = world.cluster().clone();
-    // Fields that controllers wrote, such as a Pod's volumes, are not part of an `Object`.
+    // Also copy the fields that controllers wrote, such as a Pod's volumes, which are stored outside the `Object`.
     let names = Arc::make_mut(&mut scenario.cluster.names);
     for object in &scenario.objects {
         let fields = world.fields(object);

@@ -78,7 +78,7 @@ impl Snapshot {
                 if view.ready(node)["status"] == "Unknown" {
                     config.silent_nodes.insert(node.meta.name);
                 }
-                pace.spend(view::PARSING).await;
+                pace.spend(view::FIELD_PARSING_COST).await;
             }
             // If a webhook rejects the final DELETE of a pod, do not also treat its kubelet as unresponsive.
             for (pod, _) in obstacles

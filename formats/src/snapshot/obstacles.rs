@@ -12,7 +12,7 @@ use kubeloupe_core::object::{
 use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
-/// How long a deletion can wait for a controller of Kubernetes or a storage driver before that is suspicious.
+/// How long a deletion can wait for a built-in controller or a storage driver before it counts as stuck.
 pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
 
 pub(crate) const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
@@ -138,7 +138,8 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
     found
 }
 
-/// The Job that holds this pod until it has retried the pod's index, if a terminating namespace prevents that (CTL-28).
+/// Returns the pod's Job if it is waiting to retry the pod's completion index in a terminating namespace. The Job keeps
+/// its finalizer on the pod until a replacement exists, but the namespace rejects new pods (CTL-28).
 pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
     let (owner, namespace) = (controller_of(pod)?, view.text(pod.meta.namespace));
     view.named(NAMESPACE, "", namespace)

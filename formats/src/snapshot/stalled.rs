@@ -1,4 +1,4 @@
-//! Finds the pod templates that do not run in a snapshot, such as that of a stalled rollout.
+//! Finds the pod templates in a snapshot whose pods do not become ready, as in a stalled rollout.
 
 use super::view::{fields, items};
 use kubeloupe_core::apiserver::Cluster;
@@ -8,9 +8,10 @@ use kubeloupe_core::workloads::controller_of;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// Returns one pod of each template that has unready pods and no ready one, by the name of its controller.
+/// Returns one pod of each template that has unready pods and no ready one. The pods are grouped by the name of their
+/// controller.
 ///
-/// A pod counts only if a kubelet or the scheduler has reported on it, and its node has not failed.
+/// A pod counts only if a kubelet or the scheduler has written to its status, and its node has not failed.
 pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Name, Vec<Arc<Object>>> {
     let has_failed = |object: &&Arc<Object>| {
         matches!(&object.facts, Facts::Node(node) if node.taints.iter().any(|taint| {

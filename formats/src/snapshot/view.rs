@@ -9,8 +9,8 @@ use std::iter::Copied;
 use std::slice;
 use std::sync::{Arc, OnceLock};
 
-/// The cost of one call of [`fields`], in the units of a [`Pace`](kubeloupe_core::job::Pace).
-pub(crate) const PARSING: usize = 64;
+/// The work of one call of [`fields`], as counted by a [`Pace`](kubeloupe_core::job::Pace) to decide when to pause.
+pub(crate) const FIELD_PARSING_COST: usize = 64;
 
 /// The fields that were kept from an object's manifest; `null` if only its metadata is known.
 pub(crate) fn fields(names: &Names, object: &Object) -> Value {

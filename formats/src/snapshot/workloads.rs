@@ -4,7 +4,7 @@
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.
 
-use super::view::{PARSING, fields, items};
+use super::view::{FIELD_PARSING_COST, fields, items};
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, TemplateHasher, WorkloadReader, is_workload_annotation, read_deployment, read_pod,
@@ -45,7 +45,7 @@ pub(super) async fn prepare(
     let names = Arc::make_mut(&mut cluster.names);
     for node in objects.iter_mut().filter(|object| Some(object.kind) == node) {
         Arc::make_mut(node).facts = node_facts(names, node);
-        pace.spend(PARSING).await;
+        pace.spend(FIELD_PARSING_COST).await;
     }
     let mut gaps = Gaps::default();
 
@@ -59,7 +59,7 @@ pub(super) async fn prepare(
         .iter_mut()
         .filter(|object| pod_owners.contains(&object.kind))
     {
-        pace.spend(2 * PARSING).await;
+        pace.spend(2 * FIELD_PARSING_COST).await;
         let (uid, fields) = (object.meta.uid, fields(names, object));
         let (spec, status) = (&fields["spec"], &fields["status"]);
         let present = pods.get(&uid).copied().unwrap_or(0);
@@ -71,7 +71,8 @@ pub(super) async fn prepare(
             < counted
                 .or(desired)
                 .unwrap_or(u64::from(status["conditions"].is_null()));
-        // A ReplicaSet that lacks pods is blocked by something that is not simulated, such as a quota.
+        // A ReplicaSet with fewer pods than replicas is assumed to be blocked by something that is not simulated, such
+        // as a quota.
         let blocked = Some(object.kind) != stateful_set && present < desired.unwrap_or(0);
         let mut complete = !missing && !blocked && spec["template"].is_object();
         let mut volumes = items(&spec["template"]["spec"]["volumes"]).iter();
@@ -105,7 +106,7 @@ pub(super) async fn prepare(
         .iter_mut()
         .filter(|object| Some(object.kind) == deployment)
     {
-        pace.spend(2 * PARSING).await;
+        pace.spend(2 * FIELD_PARSING_COST).await;
         let sets: Option<Vec<_>> = replica_sets
             .remove(&object.meta.uid)
             .and_then(|sets| sets.into_iter().collect());
@@ -150,7 +151,7 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
         if let Facts::Pod(facts) = &mut Arc::make_mut(pod).facts {
             facts.detail.clone_from(detail);
         }
-        pace.spend(2 + PARSING * (details.len() - known)).await;
+        pace.spend(2 + FIELD_PARSING_COST * (details.len() - known)).await;
     }
     counts
 }

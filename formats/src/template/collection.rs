@@ -14,7 +14,7 @@ use kubeloupe_core::sorted::sort_by_key;
 #[derive(Debug, Default)]
 pub struct Templates {
     objects: Vec<TemplateObject>,
-    /// The lineage of each entry of `objects`, at the same index.
+    /// The position of each of `objects` in its revision history, at the same index.
     lineages: Vec<Lineage>,
     /// The highest minor version of any kubelet in the input.
     newest_kubelet: Option<u32>,

@@ -76,8 +76,8 @@ impl<'a> TemplateReader<'a> {
         self.feed.add(name, bytes.into(), true);
     }
 
-    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. If `found` is
-    /// true, the source is from a folder, as in [`Self::add_found`].
+    /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. With `skip_if_invalid`,
+    /// the source is treated as in [`Self::add_found`].
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
         let name = self.remember_first_name(name.into());
         self.feed.add_streamed(name, size, skip_if_invalid);

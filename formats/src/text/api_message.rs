@@ -165,7 +165,7 @@ impl StatusFormatter<'_> {
             }
         }
         match causes.as_slice() {
-            // `Field` has no variant for a pod's spec, so a forbidden update to it has no cause.
+            // An invalid pod update without causes is a forbidden change to the spec, which `Field` cannot name.
             [] if self.kind.graceful && matches!(self.request.verb, Verb::Update(_)) => format!(
                 "{subject} is invalid: spec: Forbidden: pod updates may not change spec.nodeName or \
                  spec.terminationGracePeriodSeconds, and may only add to spec.tolerations or change tolerationSeconds"

@@ -77,7 +77,8 @@ fn is_on(range: OnIn, minor: u32) -> bool {
     }
 }
 
-/// Says that 1.`minor` was compared only with a release candidate, if that is so.
+/// A note that the simulation of 1.`minor` was compared only with a release candidate. Returns `None` for other
+/// versions.
 #[doc(hidden)]
 pub fn release_candidate_note(minor: u32, lang: Lang) -> Option<String> {
     let (_, candidate) = RELEASE_CANDIDATE.filter(|(compared, _)| *compared == minor)?;
@@ -126,7 +127,7 @@ pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
     rows(lang).into_iter().map(|(_, row)| row).collect()
 }
 
-/// Every switch and fixed switch, with the versions in which it is on.
+/// Every [`Switch`] and [`FixedSwitch`] (which users cannot override), with the versions in which it is on.
 fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
     let minor = |minor: u32| Some(format!("1.{minor}"));
     let mut rows = Vec::new();

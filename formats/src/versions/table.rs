@@ -1,4 +1,4 @@
-//! The plain-text reports of switches and version changes.
+//! The plain-text reports of switches, which are the behaviours that differ between Kubernetes versions.
 
 use super::{SwitchReport, is_on, release_candidate_note, rows};
 use crate::text::{Lang, describe_note};

@@ -58,13 +58,13 @@ pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts,
     let data = &object["data"];
     Ok(RevisionFacts {
         data: go_json(&hash_value(data), Integers::Exact).into(),
-        rebuilt: rebuilt(data, minor),
+        rebuilt: reencoded_template(data, minor),
         number,
     })
 }
 
 /// Decodes a revision's template, applies defaults and encodes it again (HS-24). Only StatefulSets compare the result.
-fn rebuilt(data: &Value, minor: u32) -> Option<Arc<str>> {
+fn reencoded_template(data: &Value, minor: u32) -> Option<Arc<str>> {
     let mut template = data["spec"]["template"].as_object()?.clone();
     if template.remove("$patch")? != "replace" {
         return None;

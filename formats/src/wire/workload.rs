@@ -321,8 +321,8 @@ pub fn workload_facts(
     facts_of(names, epoch, &group, &kind_name, object).ok().flatten()
 }
 
-/// Checks the types of the fields of a pod, a Deployment, or else a ReplicaSet. A Deployment is recognized by its
-/// `kind`.
+/// Checks that the fields of `object` have the right types. It is read as a pod if `is_pod` is true, as a Deployment if
+/// its `kind` says so, and otherwise as a ReplicaSet.
 pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result<(), WireError> {
     let (group, kind) = match object["kind"].as_str() {
         _ if is_pod => ("", "Pod"),

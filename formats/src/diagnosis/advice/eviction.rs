@@ -3,7 +3,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Message, message, short_duration};
-use crate::snapshot::view::{PARSING, items, string};
+use crate::snapshot::view::{FIELD_PARSING_COST, items, string};
 use kubeloupe_core::Map;
 use kubeloupe_core::controllers::kinds::{NODE, POD};
 use kubeloupe_core::job::Pace;
@@ -30,7 +30,7 @@ type Zones = Map<ZoneKey, [u32; 2]>;
 pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) -> Map<Name, Vec<Stranded>> {
     let (mut zones, mut failed) = (Zones::default(), Map::default());
     for node in cx.view.list(NODE) {
-        pace.spend(PARSING).await;
+        pace.spend(FIELD_PARSING_COST).await;
         let is_failed = matches!(cx.view.ready(node)["status"].as_str(), Some("False" | "Unknown"));
         if !node
             .meta

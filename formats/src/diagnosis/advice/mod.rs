@@ -78,7 +78,7 @@ impl Context<'_> {
         reference(self.view.cluster, object)
     }
 
-    /// `kubectl VERB OBJECT FLAGS` for the first few objects.
+    /// Builds the read-only command `kubectl VERB OBJECT FLAGS` for each of the first few objects.
     pub(super) fn check<'o>(
         &self,
         verb: &str,

@@ -21,14 +21,14 @@ pub(in crate::diagnosis) fn unready_snapshots<'a>(
         return Vec::new();
     }
     let snapshots = cx.view.list(("snapshot.storage.k8s.io", "VolumeSnapshot"));
-    let holding = snapshots.filter(|snapshot| {
+    let unready = snapshots.filter(|snapshot| {
         snapshot.meta.namespace == claim.meta.namespace && {
             let fields = cx.view.fields(snapshot);
             fields["spec"]["source"]["persistentVolumeClaimName"] == cx.view.text(claim.meta.name)
                 && fields["status"]["readyToUse"] != true
         }
     });
-    holding.collect()
+    unready.collect()
 }
 
 /// Explains claims that are the source of a VolumeSnapshot that is not ready.
@@ -59,10 +59,10 @@ pub(in crate::diagnosis) fn snapshot_not_ready(
         ..abandoned(cx, finalizer, claims)
     };
     cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
-    with_fix(cause.with_evidence(evidence), message!(advice_fix_snapshot))
+    for_working_controller(cause.with_evidence(evidence), message!(advice_fix_snapshot))
 }
 
-/// Why Argo CD does not remove `finalizer` from `object`, if the input shows a reason.
+/// Returns the reason why Argo CD does not remove `finalizer` from `object`, if the input shows one.
 pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
     cx: &'c Context<'_>,
     finalizer: Name,
@@ -79,7 +79,8 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
     blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
 }
 
-/// Explains an Application or AppProject that has an [`argo_cd_blocker`]. `objects` has only that object.
+/// Explains an Application or AppProject that has an [`argo_cd_blocker`]. `objects` must contain only that Application
+/// or AppProject.
 pub(in crate::diagnosis) fn argo_cd_waits(
     cx: &Context<'_>,
     finalizer: Name,
@@ -100,11 +101,12 @@ pub(in crate::diagnosis) fn argo_cd_waits(
         Exemption::ProjectMissing => message!(advice_fix_restore_project),
         _ => message!(advice_fix_empty_project),
     };
-    with_fix(cause, fix)
+    for_working_controller(cause, fix)
 }
 
-/// Replaces the advice to restore the controller, which is working.
-fn with_fix(mut cause: RootCause, instruction: Message) -> RootCause {
+/// Adapts a cause from [`abandoned`] to a controller that is working. `instruction` replaces the advice to restore the
+/// controller, and the steps that remove the finalizer by force are reworded.
+fn for_working_controller(mut cause: RootCause, instruction: Message) -> RootCause {
     cause.remedies[0].instruction = instruction;
     for force in &mut cause.remedies[1..] {
         force.instruction = message!(advice_force_finalizer_held);

@@ -1,4 +1,4 @@
-//! Resolves the kind of each draft, and registers the kinds that are not built in.
+//! Resolves the kind of each parsed object ([`Draft`]), and registers the kinds that are not built in.
 
 use super::Assembly;
 use crate::dump::definition::{CustomKind, define, group_of, plural_of};

@@ -1,4 +1,5 @@
-//! Converts drafts to objects: resolves kinds, drops duplicates and fills in missing identifiers.
+//! Converts each [`Draft`], which is the parsed form of an object, to an [`Object`]: resolves kinds, drops duplicates
+//! and fills in missing identifiers.
 
 mod identifiers;
 mod kinds;
@@ -50,7 +51,7 @@ pub(crate) fn assemble(
     ))
 }
 
-/// Like [`assemble`], but yields as `pace` requires.
+/// Like [`assemble`], but pauses regularly so that the caller stays responsive.
 pub(super) async fn assemble_in_slices(
     names: &mut Names,
     kinds: &mut Kinds,

@@ -11,8 +11,8 @@ use crate::live::reply::Reply;
 use crate::live::resource::Resource;
 use kubeloupe_core::controllers::needs_body;
 
-/// The group and name of each resource whose `spec` or `status` becomes [`DraftFacts`]. [`needs_body`] identifies the
-/// other kinds of which controllers read more than metadata.
+/// The group and name of each resource whose `spec` or `status` is parsed into typed fields ([`DraftFacts`]).
+/// [`needs_body`] identifies the other kinds of which controllers read more than metadata.
 const WITH_FACTS: [(&str, &str); 5] = [
     ("", "nodes"),
     ("", "pods"),

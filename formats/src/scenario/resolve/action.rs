@@ -115,8 +115,9 @@ impl Resolver<'_> {
         if let DraftFacts::Template(labels) = &mut draft.facts {
             template_labels = std::mem::take(labels).into();
         }
-        // Admission replaces an empty list with the defaults. Do so here, because the API server cannot distinguish
-        // an empty list from an omitted spec, which keeps the stored tolerations.
+        // Real admission replaces an empty `tolerations` list with the default tolerations. Do so here, because the
+        // simulated API server cannot distinguish an empty list from an omitted spec, which keeps the stored
+        // tolerations.
         if is_update
             && self.nodes.is_some()
             && let Some(whole) = &mut draft.whole
@@ -244,8 +245,8 @@ impl Resolver<'_> {
             let mut keys = status.as_object().into_iter().flatten();
             return keys.all(|(key, _)| key == "phase");
         }
-        // A patch is merged into the stored JSON, but these kinds keep some or all of their status in typed
-        // fields.
+        // A patch changes only the stored JSON fields. These kinds keep some or all of their status in `Facts` instead,
+        // where the patch cannot reach it.
         let is_typed = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
             || matches!((group, kind), ("", "Node" | "Namespace"));
         let merges_list = patch.form == PatchForm::Strategic && !status["conditions"].is_null();

@@ -208,8 +208,8 @@ pub(super) fn resolve_action(
     resolver.action("", draft.verb, None)
 }
 
-/// Drops a draft's full JSON unless an enabled controller reads it. If it is kept, the simulated minor is added,
-/// because the hash of a pod template depends on the version.
+/// Drops a parsed object's full JSON unless an enabled controller reads it. If it is kept, the simulated minor is
+/// added, because the hash of a pod template depends on the version.
 fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();

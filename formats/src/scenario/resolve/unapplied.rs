@@ -7,7 +7,8 @@ use kubeloupe_core::controllers::annotations_read;
 use kubeloupe_core::object::{Facts, NamespacePhase, PodPhase};
 use serde_json::Value;
 
-/// The keys of a patch's `metadata` that are applied, or that the API server ignores too.
+/// The keys of a patch's `metadata` that need no note, because they are either applied or ignored by a real API server
+/// too.
 const PATCHED_METADATA: [&str; 11] = [
     "creationTimestamp",
     "deletionTimestamp",
@@ -36,7 +37,8 @@ impl Resolver<'_> {
         }
     }
 
-    /// Reports what a `create` or `update` with these facts and allow-listed `fields` does not apply.
+    /// Reports the parts of a `create` or `update` body that are not applied. `facts` has the body's typed fields, and
+    /// `fields` has the other fields that controllers read, as JSON.
     pub(super) fn note_unapplied_body(&mut self, action: &str, facts: &Facts, fields: &str, is_update: bool) {
         let has_status = match facts {
             Facts::Pod(pod) => {
@@ -58,18 +60,19 @@ impl Resolver<'_> {
         if has_status || is_update && has_content(&fields["status"]) {
             self.note_unapplied(action, "status");
         }
-        let fixed = match facts {
+        let immutable_field = match facts {
             Facts::Namespace(namespace) if !namespace.spec_finalizers.is_empty() => "spec.finalizers",
             Facts::Crd(_) => "spec",
             Facts::IpAddress(_) => "spec.parentRef",
             _ => return,
         };
         if is_update {
-            self.note_unapplied(action, fixed);
+            self.note_unapplied(action, immutable_field);
         }
     }
 
-    /// Only an APIService among the initial objects makes discovery fail.
+    /// Reports the `status` of an unavailable APIService as not applied. Such a status makes discovery fail only if the
+    /// APIService is among the scenario's initial objects.
     pub(super) fn note_unavailable_api(&mut self, action: &str, draft: &Draft) {
         if matches!(draft.facts, DraftFacts::UnavailableApiService { .. }) {
             self.note_unapplied(action, "status");
