@@ -1,4 +1,4 @@
-//! Opens a link as the app does. The input is the fragment, or the JSON inside it.
+//! Opens a shared link as the web app does. The input is the URL fragment, or the JSON inside it.
 #![no_main]
 
 #[macro_use]

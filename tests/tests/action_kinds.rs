@@ -89,7 +89,7 @@ fn selective_loss_keeps_its_reserved_count() {
 }
 
 #[test]
-fn count_in_a_scenario_never_selects_a_loss() {
+fn reserved_count_in_a_scenario_is_not_decoded_as_a_selective_loss() {
     let scenario = scenario("fault: { loseEvents: { kind: Pod, count: 4294967294 } }");
     assert_eq!(
         scenario.actions[0].action.kind(&scenario.cluster.names),

@@ -98,7 +98,7 @@ fn events_are_grouped_by_object_up_to_1_32() {
 }
 
 #[test]
-fn drop_cannot_split_the_events_of_one_object_up_to_1_32() {
+fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
     let (mut world, actions) = world("1.32");
     for action in &actions {
         apply(&mut world, action);

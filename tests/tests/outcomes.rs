@@ -199,7 +199,7 @@ fn forecast_of(forecaster: &Forecaster, deletion: &Recorded) -> Result<(Forecast
 }
 
 #[test]
-fn a_full_dump_gives_every_object_its_real_fate() {
+fn a_full_dump_gives_every_object_its_recorded_outcome() {
     let forecaster = forecaster("everything.json");
     let recorded = recorded();
     assert_eq!(recorded.len(), DELETIONS + 1);

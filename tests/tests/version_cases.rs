@@ -31,7 +31,7 @@ fn folder() -> PathBuf {
 }
 
 #[test]
-fn every_outcome_switch_has_a_passing_case() {
+fn every_switch_that_affects_outcomes_has_a_passing_case() {
     let mut failures = Vec::new();
     for &switch in Switch::ALL {
         // Nodes and workloads have their own recordings and tests by version.

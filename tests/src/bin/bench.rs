@@ -1,4 +1,5 @@
-//! The native sections of `cargo xtask bench`: `bench SECTION…` prints a Markdown table for each.
+//! The benchmarks of `cargo xtask bench` that run natively instead of in WebAssembly. `bench SECTION…` prints a
+//! Markdown table for each.
 //!
 //! Each row is measured in its own process, because the allocator would reuse memory freed by an earlier row and hide
 //! the usage of later ones.

@@ -1,5 +1,5 @@
-//! Formats API calls in the notation of the vectors: `GET v1 pods ns1/p`, then any options or patch content in
-//! parentheses, then the status code if the call failed.
+//! Formats API calls in the notation of the [test vectors](super): `GET v1 pods ns1/p`, then any options or patch
+//! content in parentheses, then the status code if the call failed.
 
 use super::notation::ObjectTable;
 use kubeloupe_core::apiserver::{

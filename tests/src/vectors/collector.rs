@@ -1,4 +1,5 @@
-//! Runs vectors for the garbage collector, the API server and the namespace controller in a complete [`World`].
+//! Runs [test vectors](super) for the garbage collector, the API server and the namespace controller in a complete
+//! [`World`].
 //!
 //! A vector has these fields besides `steps`:
 //!

@@ -1,4 +1,4 @@
-//! Runs vectors for resource discovery and the garbage collector's monitors (GC-70 to GC-72).
+//! Runs [test vectors](super) for resource discovery and the garbage collector's monitors (GC-70 to GC-72).
 //!
 //! | Step | Action |
 //! |---|---|

@@ -1,4 +1,4 @@
-//! Runs vectors for the DOT dump of the garbage collector's graph (GC-62).
+//! Runs [test vectors](super) for the DOT dump of the garbage collector's graph (GC-62).
 //!
 //! Each of `nodes` is `{uid, apiVersion, kind, namespace, name, owners: [{uid, apiVersion, kind, name}], flags}`.
 //! Dependents are derived from the owners. The flags are `B` (beingDeleted), `F` (deletingDependents) and `V`

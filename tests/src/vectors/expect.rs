@@ -1,4 +1,4 @@
-//! Checks the `assert` steps of the garbage collector vectors.
+//! Checks the `assert` steps of the garbage collector [test vectors](super).
 //!
 //! Each list must match completely. `calls`, `events` and `watch` cover the time since the previous assertion.
 //!

@@ -1,7 +1,7 @@
 //! Runs the test vectors in `tests/vectors/gc`.
 //!
-//! A file contains one vector or a list of them. A vector describes a small cluster and a list of steps. Each step is
-//! an object with one field, whose name is the verb and whose value holds the arguments.
+//! A file contains one vector or a list of them. A vector is a test case written as JSON: a small cluster and a list of
+//! steps. Each step is an object with one field, whose name is the verb and whose value holds the arguments.
 //!
 //! The `bench` field selects the module that defines the verbs: `discovery`, `dot` or `queue`. The default is
 //! `collector`, which covers the graph, the queues, the API server and namespaces.

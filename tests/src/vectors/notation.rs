@@ -1,4 +1,4 @@
-//! The notation for objects, identities and owner references in vectors.
+//! The notation for objects, identities and owner references in [test vectors](super).
 //!
 //! An identity is written `v1 Pod ns1/p#uid`, without `ns1/` for a cluster-scoped kind. A vector's `objects` field
 //! assigns short names to identities and object definitions. An owner reference is the owner's short name or identity,

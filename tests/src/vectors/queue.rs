@@ -1,4 +1,4 @@
-//! Runs vectors for a standalone work queue (WQ-1 to WQ-4).
+//! Runs [test vectors](super) for a standalone work queue (WQ-1 to WQ-4).
 //!
 //! The step `{"failAll": N}` requeues N items at once with rate limiting. An `assert` step checks `due`, the number of
 //! delayed items that are due at each time.

@@ -1,4 +1,4 @@
-//! Parses the client requests in vectors.
+//! Parses the client requests in [test vectors](super).
 //!
 //! - `{"create": object}` creates an object. Later steps refer to it by its short name, such as `P1`.
 //! - `{"delete": "P1"}` and `deletecollection` accept `policy`, `orphanDependents`, `grace`, `uid` and

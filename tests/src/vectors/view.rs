@@ -1,4 +1,4 @@
-//! Formats the garbage collector's state in the notation of the vectors.
+//! Formats the garbage collector's state in the notation of the [test vectors](super).
 
 use super::collector::Harness;
 use super::notation::ObjectTable;

@@ -3,20 +3,20 @@
 use super::*;
 
 #[test]
-fn a_mounted_claim_keeps_its_protection() {
+fn a_mounted_claim_keeps_its_protection_finalizer() {
     let report = input("claim-in-use.json");
     assert_eq!(
         report.causes[0].what,
         "Pod shop/db-0 still uses PersistentVolumeClaim shop/data."
     );
     assert_eq!(
-        changes(&report),
+        mutating_commands(&report),
         ["kubectl delete pods/db-0 -n shop --cascade=background --wait=false"]
     );
     assert_contains(&report.causes[0].steps[1].warnings[0], "POSSIBLE DATA LOSS");
     assert_eq!(
         report.report.findings[0].fixes[0].fix.edits[0].command,
-        *changes(&report)[0]
+        *mutating_commands(&report)[0]
     );
 }
 
@@ -36,7 +36,7 @@ fn a_finished_pod_holds_a_claim_and_data_loss_follows_the_reclaim_policy() {
 }
 
 #[test]
-fn data_loss_that_needs_two_fixes_is_announced_by_both() {
+fn data_loss_that_follows_two_fixes_is_reported_for_each() {
     let owner = object(
         "example.com/v1 Database a/db",
         [deleted(600, &["example.com/a", "example.com/b"])],
@@ -82,7 +82,10 @@ fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
         &deleted(600, &["kubernetes.io/pv-protection", finalizer]),
     );
     let report = diagnose([claim, volume.clone()]);
-    assert_eq!((ids(&report), changes(&report).len()), (vec!["volume-bound"], 0));
+    assert_eq!(
+        (ids(&report), mutating_commands(&report).len()),
+        (vec!["volume-bound"], 0)
+    );
     merge_fields(
         &mut volume,
         &json!({"metadata": {"finalizers": [finalizer]}, "status": {"phase": "Released"}}),
@@ -93,15 +96,15 @@ fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
 }
 
 #[test]
-fn case_76_webhook_is_fixed_before_the_finalizer_is_removed() {
+fn webhook_is_fixed_before_the_finalizer_is_removed() {
     let report = input("76-dead-webhook-holds-the-namespace.yaml");
     assert_eq!(
         (ids(&report), outcomes(&report)),
         (vec!["webhook"], vec!["stuck"])
     );
     assert_contains(&report.report.findings[0].what, "validator.longhorn.io");
-    assert_contains(changes(&report)[0], "/longhorn-webhook-validator");
-    assert_contains(changes(&report)[1], "patch nodes.longhorn.io/w1");
+    assert_contains(mutating_commands(&report)[0], "/longhorn-webhook-validator");
+    assert_contains(mutating_commands(&report)[1], "patch nodes.longhorn.io/w1");
 }
 
 #[test]
@@ -127,7 +130,7 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
             object("v1 ConfigMap a/c", [deleted(600, &["example.com/a"])]),
         ];
         assert_eq!(
-            ids(&diagnose(dead_webhook(&change).into_iter().chain(held))),
+            ids(&diagnose(unreachable_webhook(&change).into_iter().chain(held))),
             [cause],
             "{change}"
         );
@@ -135,7 +138,7 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
 }
 
 #[test]
-fn case_78_conditions_name_the_finalizer_of_content_that_was_not_dumped() {
+fn conditions_name_the_finalizer_of_content_that_was_not_dumped() {
     let report = input("78-namespace-condition-names-the-finalizer.yaml");
     let finding = &report.report.findings[0];
     assert_eq!(
@@ -148,15 +151,15 @@ fn case_78_conditions_name_the_finalizer_of_content_that_was_not_dumped() {
         ["kubectl get routes.edge.example.com -n edge"]
     );
     assert_contains(finding.missing.as_ref().unwrap(), "-n edge");
-    assert!(changes(&report).is_empty() && !report.to_json().contains("\"Namespace \""));
+    assert!(mutating_commands(&report).is_empty() && !report.to_json().contains("\"Namespace \""));
 }
 
 #[test]
 fn commands_use_the_kind_when_the_plural_is_unknown() {
     let report = input("guessed-plural.json");
-    assert_eq!(changes(&report).len(), 5);
+    assert_eq!(mutating_commands(&report).len(), 5);
     assert_contains(
-        changes(&report)[4],
+        mutating_commands(&report)[4],
         "kubectl patch PodChaos.chaos-mesh.org/a -n shop",
     );
 }
@@ -238,7 +241,7 @@ fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
             [deleted(600, &[&format!("example.com/f{index}")])],
         )
     }));
-    assert_eq!((report.causes.len(), changes(&report).len()), (52, 50));
+    assert_eq!((report.causes.len(), mutating_commands(&report).len()), (52, 50));
     assert_contains(&report.causes[51].evidence[1], "first 50 causes");
 }
 
@@ -254,7 +257,7 @@ fn a_job_that_cannot_retry_an_index_is_deleted_to_free_its_namespace() {
         let report = diagnose([object("v1 Namespace a", [deleted(age, &[])]), job, pod]);
         assert_eq!(ids(&report), ["job-retry"]);
         assert_eq!(
-            changes(&report),
+            mutating_commands(&report),
             ["kubectl delete jobs.batch/render -n a --cascade=background --wait=false"]
         );
     }

@@ -5,7 +5,7 @@ use kubeloupe_core::analyse::{Cascade, Fate};
 use kubeloupe_formats::dump::Note;
 
 #[test]
-fn case_74_one_object_in_two_groups_is_no_finding() {
+fn one_object_in_two_api_groups_is_not_reported() {
     for name in [
         "74-one-object-in-two-api-groups.yaml",
         "event-in-two-groups.json",
@@ -27,7 +27,7 @@ fn case_74_one_object_in_two_groups_is_no_finding() {
 }
 
 #[test]
-fn case_75_overwritten_uids_give_one_note_and_no_finding() {
+fn overwritten_uids_give_one_note_and_no_finding() {
     let dump = read("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
     assert_eq!(diagnose_dump(&dump, None).report.findings, []);
     assert_eq!(
@@ -46,13 +46,13 @@ fn case_75_overwritten_uids_give_one_note_and_no_finding() {
     );
     let report = diagnose([blank("v1 Secret a/s", owned_by(&owner)), owner, orphan]);
     assert_eq!(
-        (outcomes(&report), changes(&report).len()),
+        (outcomes(&report), mutating_commands(&report).len()),
         (vec!["stuck", "cannot verify"], 0)
     );
 }
 
 #[test]
-fn case_80_an_owner_whose_kind_may_be_served_cannot_be_verified() {
+fn an_owner_whose_kind_may_be_served_cannot_be_verified() {
     for name in [
         "../../forecasts/80-kind-not-dumped-is-called-not-served.yaml",
         "owner-kind-not-dumped.json",
@@ -61,7 +61,7 @@ fn case_80_an_owner_whose_kind_may_be_served_cannot_be_verified() {
     ] {
         let report = input(name);
         assert_eq!(
-            (outcomes(&report), changes(&report).len()),
+            (outcomes(&report), mutating_commands(&report).len()),
             (vec!["cannot verify"], 0),
             "{name}"
         );
@@ -85,7 +85,7 @@ fn recorded_deletions_in_progress_are_not_stuck() {
         assert!(
             report.report.deleting > 0
                 && !outcomes(&report).contains(&"stuck")
-                && changes(&report).is_empty(),
+                && mutating_commands(&report).is_empty(),
             "{seconds}"
         );
     }
@@ -99,7 +99,7 @@ fn finalizer_counts_as_stuck_after_30_seconds() {
             object("v1 ConfigMap a/c", [deleted(seconds, &["example.com/a"])]),
         ]);
         assert_eq!(
-            (outcomes(&report), changes(&report).len()),
+            (outcomes(&report), mutating_commands(&report).len()),
             (vec![outcome; 2], commands)
         );
     }
@@ -113,7 +113,7 @@ fn a_stale_lease_does_not_make_a_deletion_look_recent() {
 }
 
 #[test]
-fn an_old_deletion_without_a_visible_blocker_is_not_called_normal() {
+fn an_old_deletion_without_a_visible_blocker_is_reported_as_unexplained() {
     assert_eq!(
         ids(&diagnose([object(
             "v1 ConfigMap a/c",
@@ -139,7 +139,7 @@ fn an_unused_claim_does_not_block_its_namespace() {
 }
 
 #[test]
-fn an_owner_that_was_filtered_out_does_not_get_pods_deleted() {
+fn an_owner_missing_from_the_dump_leads_to_no_command_that_deletes_pods() {
     let missing = owned_by(&object("v1 ConfigMap a/filtered", []));
     let pods = [
         object("v1 Pod a/user", [running("n0", "c")]),
@@ -157,5 +157,5 @@ fn an_owner_that_was_filtered_out_does_not_get_pods_deleted() {
             .chain(others),
     );
     assert!(ids(&report).contains(&"claim-in-use") && ids(&report).contains(&"node-down"));
-    assert_eq!(changes(&report), [""; 0]);
+    assert_eq!(mutating_commands(&report), [""; 0]);
 }

@@ -116,7 +116,7 @@ fn node(name: &str, ready: &str, zone: &str) -> Value {
 
 /// A webhook on ConfigMaps whose Service is missing, with `changes` merged in. The second object is an unrelated
 /// Service, which shows that the dump includes Services.
-fn dead_webhook(changes: &Value) -> [Value; 2] {
+fn unreachable_webhook(changes: &Value) -> [Value; 2] {
     let rule =
         json!({"apiGroups": [""], "apiVersions": ["*"], "resources": ["configmaps"], "operations": ["*"]});
     let service = json!({"namespace": "hooks", "name": "gone"});
@@ -144,7 +144,7 @@ fn outcomes(report: &FullReport) -> Vec<&str> {
 }
 
 /// Every command that changes the cluster.
-fn changes(report: &FullReport) -> Vec<&String> {
+fn mutating_commands(report: &FullReport) -> Vec<&String> {
     report
         .causes
         .iter()

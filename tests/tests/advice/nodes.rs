@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn case_79_a_pod_tolerates_a_dead_node() {
+fn a_toleration_keeps_a_pod_on_a_failed_node() {
     let report = input("79-pod-never-leaves-a-dead-node.yaml");
     let finding = &report.report.findings[0];
     assert_eq!(
@@ -26,7 +26,7 @@ fn the_toleration_timer_counts_from_the_taint() {
             object("v1 Pod a/p", [running("n0", "c"), tolerations]),
         ]);
         assert_contains(&report.report.findings[0].what, expected);
-        assert!(changes(&report).is_empty());
+        assert!(mutating_commands(&report).is_empty());
     }
 }
 
@@ -56,7 +56,7 @@ fn the_zone_state_explains_a_missing_taint() {
             object("v1 Pod a/p", [running("n0", "c")]),
         ]));
         assert_contains(&report.report.findings[0].what, expected);
-        assert!(changes(&report).is_empty());
+        assert!(mutating_commands(&report).is_empty());
     }
 }
 

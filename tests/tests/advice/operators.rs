@@ -10,7 +10,7 @@ fn leftover_dependents_point_to_the_garbage_collector() {
     assert_eq!(outcomes(&report), ["will be deleted"; 3]);
     assert_contains(&report.causes[0].evidence.concat(), "within seconds");
     assert_contains(&report.causes[0].steps[1].what, "kube-controller-manager");
-    assert!(changes(&report).is_empty());
+    assert!(mutating_commands(&report).is_empty());
 
     let options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
     let text = DiagnosisRun::new(dump.settled(), options).finish().text(Lang::En);

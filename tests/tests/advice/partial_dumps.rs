@@ -3,12 +3,12 @@
 use super::*;
 
 /// Diagnoses one object without a Lease, so that the current time is unknown.
-fn without_clock(object: &Value) -> FullReport {
+fn diagnose_at_unknown_time(object: &Value) -> FullReport {
     diagnose_dump(&load(object.to_string().as_bytes()), None)
 }
 
 /// A terminating pod whose 30-second grace period ended this many seconds ago. If negative, it has not ended yet.
-fn in_grace(seconds_since_end: i64) -> Value {
+fn terminating_pod(seconds_since_end: i64) -> Value {
     object(
         "v1 Pod a/p",
         [
@@ -53,7 +53,10 @@ fn a_claim_that_will_be_collected_has_a_warning() {
 
 #[test]
 fn a_mounted_claim_that_was_not_dumped_is_at_risk_with_its_namespace() {
-    let report = diagnose([object("v1 Namespace a", [deleted(700, &[])]), in_grace(600)]);
+    let report = diagnose([
+        object("v1 Namespace a", [deleted(700, &[])]),
+        terminating_pod(600),
+    ]);
     assert_eq!(
         report.causes[0].steps[2].effects.as_ref().unwrap().data_loss,
         ["PersistentVolumeClaim a/c"]
@@ -61,10 +64,10 @@ fn a_mounted_claim_that_was_not_dumped_is_at_risk_with_its_namespace() {
 }
 
 #[test]
-fn without_a_clock_a_deletion_is_not_declared_normal() {
+fn a_deletion_is_reported_as_slow_if_the_current_time_is_unknown() {
     let [claim, _] = storage("c", "Delete", deleted(0, &[]));
-    for object in [in_grace(0), claim] {
-        let report = without_clock(&object);
+    for object in [terminating_pod(0), claim] {
+        let report = diagnose_at_unknown_time(&object);
         assert_eq!(outcomes(&report), ["slow"]);
         assert_contains(&report.summary[1], "--now");
         assert!(!report.summary[0].contains("none is blocked"));
@@ -72,17 +75,20 @@ fn without_a_clock_a_deletion_is_not_declared_normal() {
 }
 
 #[test]
-fn a_stale_lease_alone_does_not_cut_a_grace_period_short() {
+fn a_stale_lease_alone_leads_to_no_forced_deletion_during_the_grace_period() {
     let lease = object(
         "coordination.k8s.io/v1 Lease kube-node-lease/n",
         [json!({"spec": {"renewTime": ago(90)}})],
     );
-    let report = diagnose([node("n", "True", "z"), lease, in_grace(-20)]);
-    assert_eq!((ids(&report), changes(&report).len()), (vec!["node-down"], 0));
+    let report = diagnose([node("n", "True", "z"), lease, terminating_pod(-20)]);
+    assert_eq!(
+        (ids(&report), mutating_commands(&report).len()),
+        (vec!["node-down"], 0)
+    );
 }
 
 #[test]
-fn an_old_job_finalizer_is_stuck_and_a_project_is_not_deleted_again() {
+fn an_old_job_finalizer_is_stuck_and_an_openshift_project_gets_no_command() {
     let pod = object(
         "v1 Pod a/p",
         [
@@ -95,7 +101,7 @@ fn an_old_job_finalizer_is_stuck_and_a_project_is_not_deleted_again() {
         object("project.openshift.io/v1 Project b", [deleted(7200, &[])]),
     ]);
     assert_eq!(
-        (ids(&report), outcomes(&report), changes(&report).len()),
+        (ids(&report), outcomes(&report), mutating_commands(&report).len()),
         (vec!["finalizer", "unexplained"], vec!["stuck"; 2], 1)
     );
 }

@@ -61,7 +61,7 @@ fn cluster(random: &mut Random) -> Vec<Value> {
         ));
     }
     if random.below(4) == 0 {
-        objects.extend(dead_webhook(&json!({})));
+        objects.extend(unreachable_webhook(&json!({})));
     }
     if random.below(4) == 0 {
         let status = json!({"conditions": [{"type": "Available", "status": "False"}]});

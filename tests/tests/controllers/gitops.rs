@@ -7,8 +7,8 @@ use kubeloupe_formats::text::Lang;
 const CLAIM: &str = "PersistentVolumeClaim shop/data";
 const VOLUME: &str = "PersistentVolume disk";
 
-/// Reads a file of `tests/forecasts/gitops`, after replacing each text of `edits`.
-fn input(name: &str, edits: &[(&str, &str)]) -> Forecaster {
+/// Reads a file of `tests/forecasts/gitops`, after replacing the first occurrence of each `(old, new)` pair in `edits`.
+fn gitops_dump(name: &str, edits: &[(&str, &str)]) -> Forecaster {
     let mut text = String::from_utf8(read_data(&format!("forecasts/gitops/{name}.yaml"))).expect("UTF-8");
     for (old, new) in edits {
         assert!(text.contains(old), "{name} lacks {old}");
@@ -17,7 +17,8 @@ fn input(name: &str, edits: &[(&str, &str)]) -> Forecaster {
     read(text.as_bytes())
 }
 
-/// The volumes that are destroyed once operators have finished, and the claims at risk.
+/// Returns two lists: the volumes that are destroyed once operators have removed their finalizers, and the claims whose
+/// data may be lost.
 fn data_loss(forecast: &Value) -> Value {
     let summary = &forecast["summary"];
     json!([
@@ -27,14 +28,14 @@ fn data_loss(forecast: &Value) -> Value {
 }
 
 #[test]
-fn helm_policy_that_kubectl_set_puts_the_claim_at_risk() {
-    let dump = input("helm-keep-added-by-hand", &[]);
+fn helm_keep_annotation_added_with_kubectl_puts_the_claim_at_risk() {
+    let dump = gitops_dump("helm-keep-added-by-hand", &[]);
     let result = forecast(&dump, "helmrelease/db");
     assert_eq!(data_loss(&result), json!([[], [CLAIM]]));
     assert_mentions(&result["warnings"], "Helm did not set it");
-    assert!(answer(&dump, "helmrelease/db", &[Cascade::Background]).loses_data());
+    assert!(analyse_deletion(&dump, "helmrelease/db", &[Cascade::Background]).loses_data());
 
-    let retained = input("helm-keep-added-by-hand", &[("Policy: Delete", "Policy: Retain")]);
+    let retained = gitops_dump("helm-keep-added-by-hand", &[("Policy: Delete", "Policy: Retain")]);
     assert_eq!(data_loss(&forecast(&retained, "helmrelease/db")), json!([[], []]));
 }
 
@@ -64,7 +65,7 @@ fn helm_policy_is_assumed_to_be_from_the_chart_unless_another_manager_set_it() {
         ("kubectl-annotate", "helm-controller"),
         ("managedFields", "other"),
     ] {
-        let result = forecast(&input("helm-keep-added-by-hand", &[edit]), "helmrelease/db");
+        let result = forecast(&gitops_dump("helm-keep-added-by-hand", &[edit]), "helmrelease/db");
         assert_eq!(data_loss(&result), json!([[], []]));
         assert_eq!(result["warnings"], json!([]));
         assert_mentions(&result["assumptions"], "helm get manifest");
@@ -73,7 +74,7 @@ fn helm_policy_is_assumed_to_be_from_the_chart_unless_another_manager_set_it() {
 
 #[test]
 fn helm_keeps_the_crds_of_the_crds_directory() {
-    let result = forecast(&input("helm-crds-directory", &[]), "helmrelease/db");
+    let result = forecast(&gitops_dump("helm-crds-directory", &[]), "helmrelease/db");
     assert_eq!(
         with_fate(&result["ifFinalized"], "deleted"),
         ["HelmRelease shop/db"]
@@ -82,14 +83,14 @@ fn helm_keeps_the_crds_of_the_crds_directory() {
         "labels: {helm",
         "labels: {app.kubernetes.io/managed-by: Helm, helm",
     )];
-    let result = forecast(&input("helm-crds-directory", &templated), "helmrelease/db");
+    let result = forecast(&gitops_dump("helm-crds-directory", &templated), "helmrelease/db");
     assert_eq!(data_loss(&result), json!([[VOLUME], []]));
 }
 
 #[test]
 fn delete_option_of_an_application_needs_argo_cd_3_4() {
     let name = "argo-app-level-delete-false";
-    let result = forecast(&input(name, &[]), "application/shop");
+    let result = forecast(&gitops_dump(name, &[]), "application/shop");
     assert_eq!(data_loss(&result), json!([[], []]));
     assert_mentions(&result["assumptions"], "3.4 or later");
     for (version, destroyed) in [("v3.3.14", json!([VOLUME])), ("v3.10.0", json!([]))] {
@@ -97,7 +98,7 @@ fn delete_option_of_an_application_needs_argo_cd_3_4() {
             "---\n{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: c, namespace: argocd, labels: \
              {{app.kubernetes.io/name: argocd-application-controller, app.kubernetes.io/version: {version}}}}}}}\n---\n"
         );
-        let result = forecast(&input(name, &[("---\n", &controller)]), "application/shop");
+        let result = forecast(&gitops_dump(name, &[("---\n", &controller)]), "application/shop");
         assert_eq!(data_loss(&result), json!([destroyed, []]));
         assert!(!result["assumptions"].to_string().contains("3.4"));
     }
@@ -105,7 +106,7 @@ fn delete_option_of_an_application_needs_argo_cd_3_4() {
 
 #[test]
 fn application_set_policy_keeps_its_applications() {
-    let dump = input("appset-create-update", &[]);
+    let dump = gitops_dump("appset-create-update", &[]);
     let result = forecast(&dump, "applicationset/all");
     assert_eq!(
         with_fate(&result["ifFinalized"], "orphaned"),
@@ -123,7 +124,10 @@ fn application_set_policy_keeps_its_applications() {
         ("create-update", "sync"),
         (", finalizers: [resources-finalizer.argocd.argoproj.io]", ""),
     ] {
-        let result = forecast(&input("appset-create-update", &[edit]), "applicationset/all");
+        let result = forecast(
+            &gitops_dump("appset-create-update", &[edit]),
+            "applicationset/all",
+        );
         assert_eq!(data_loss(&result), json!([[VOLUME], []]), "{edit:?}");
     }
 }
@@ -134,7 +138,7 @@ fn application_waits_for_approval_or_for_its_project() {
         ("argo-delete-confirm", "Delete=confirm"),
         ("argo-project-missing", "AppProject"),
     ] {
-        let result = forecast(&input(name, &[]), "application/shop");
+        let result = forecast(&gitops_dump(name, &[]), "application/shop");
         assert_eq!(
             with_fate(&result["objects"], "stuck"),
             ["Application argocd/shop"]
@@ -149,7 +153,7 @@ fn application_waits_for_approval_or_for_its_project() {
 #[test]
 fn approval_counts_only_if_the_application_is_already_terminating() {
     let approval = "uid: app\n  annotations: {argocd.argoproj.io/deletion-approved: '2026-01-01T00:05:00Z'}";
-    let earlier = input("argo-delete-confirm", &[("uid: app", approval)]);
+    let earlier = gitops_dump("argo-delete-confirm", &[("uid: app", approval)]);
     assert_eq!(
         data_loss(&forecast(&earlier, "application/shop")),
         json!([[], [CLAIM]])
@@ -157,7 +161,7 @@ fn approval_counts_only_if_the_application_is_already_terminating() {
 
     let started = format!("{approval}\n  deletionTimestamp: '2026-01-01T00:00:00Z'");
     let clock = ("uid: pod", "uid: pod, creationTimestamp: '2026-01-01T00:06:00Z'");
-    let approved = input("argo-delete-confirm", &[("uid: app", &started), clock]);
+    let approved = gitops_dump("argo-delete-confirm", &[("uid: app", &started), clock]);
     assert_eq!(
         data_loss(&forecast(&approved, "application/shop")),
         json!([[VOLUME], []])
@@ -173,14 +177,14 @@ fn claims_in_a_namespace_that_awaits_approval_are_at_risk() {
         ),
         ("argocd.argoproj.io/tracking-id", "other"),
     ];
-    let result = forecast(&input("argo-delete-confirm", &edits), "application/shop");
+    let result = forecast(&gitops_dump("argo-delete-confirm", &edits), "application/shop");
     assert_eq!(data_loss(&result), json!([[], [CLAIM]]));
 }
 
 #[test]
 fn project_waits_for_its_applications() {
     let project = "name: team, namespace: argocd, finalizers: [resources-finalizer.argocd.argoproj.io]";
-    let dump = input(
+    let dump = gitops_dump(
         "argo-project-missing",
         &[("name: default, namespace: argocd", project)],
     );
@@ -213,7 +217,7 @@ fn argo_cd_deletes_what_it_tracks() {
         (&[own, elsewhere], false),
         (&[("storage:/", "argocd_shop:/"), elsewhere], true),
     ] {
-        let result = forecast(&input("argo-tracked-by-another", edits), "application/shop");
+        let result = forecast(&gitops_dump("argo-tracked-by-another", edits), "application/shop");
         let volumes = Vec::from_iter(destroyed.then_some(VOLUME));
         assert_eq!(data_loss(&result), json!([volumes, []]), "{edits:?}");
         assert!(with_fate(&result["ifFinalized"], "deleted").contains(&"Application argocd/shop"));
@@ -227,13 +231,13 @@ fn flux_does_not_prune_without_its_service_account() {
         "helm.toolkit.fluxcd.io/v2\nkind: HelmRelease",
     );
     for (edits, target) in [(&[][..], "kustomization/shop"), (&[release], "helmrelease/shop")] {
-        let result = forecast(&input("flux-account-missing", edits), target);
+        let result = forecast(&gitops_dump("flux-account-missing", edits), target);
         assert_eq!(data_loss(&result), json!([[], []]));
         assert_eq!(with_fate(&result["ifFinalized"], "deleted").len(), 1);
         assert_mentions(&result["warnings"], &format!("leaves {CLAIM} in place"));
     }
 
-    let dump = input("flux-account-missing", &[("name: default", "name: deployer")]);
+    let dump = gitops_dump("flux-account-missing", &[("name: default", "name: deployer")]);
     assert_eq!(
         data_loss(&forecast(&dump, "kustomization/shop")),
         json!([[VOLUME], []])
@@ -262,7 +266,7 @@ fn object_that_keeps_an_owner_is_not_called_orphaned() {
         ("cm/a", Cascade::Orphan, 1, 1),
         ("cm/a cm/b", Cascade::Orphan, 2, 0),
     ] {
-        let text = answer(&dump, targets, &[cascade]).table(Lang::En);
+        let text = analyse_deletion(&dump, targets, &[cascade]).table(Lang::En);
         assert_eq!(text.matches(": orphaned").count(), orphaned, "{text}");
         assert_eq!(text.contains("Objects orphaned"), orphaned > 0, "{text}");
         assert_eq!(
@@ -283,7 +287,7 @@ fn object_that_keeps_an_owner_is_not_called_orphaned() {
 }
 
 #[test]
-fn a_namespace_that_only_the_inventory_has_is_at_risk() {
+fn namespace_known_only_from_the_flux_inventory_is_at_risk() {
     let dump = read(
         b"apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
@@ -296,6 +300,6 @@ status: {inventory: {entries: [{id: _app__Namespace, v: v1}]}}",
         data_loss(&forecast(&dump, target)),
         json!([[], ["Namespace app"]])
     );
-    let report = answer(&dump, target, &[Cascade::Background]).table(Lang::En);
+    let report = analyse_deletion(&dump, target, &[Cascade::Background]).table(Lang::En);
     assert!(report.contains("Volumes at risk: 1 (Namespace app)"), "{report}");
 }

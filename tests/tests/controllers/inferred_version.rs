@@ -48,7 +48,7 @@ fn dump_without_nodes_is_forecast_in_the_version_of_its_hashes() {
 }
 
 #[test]
-fn newest_replica_set_counts_wherever_it_is_in_the_dump() {
+fn newest_replica_set_decides_the_version_at_any_position_in_the_dump() {
     let bytes = read_data(CASE);
     let list = read_tree(
         Source {

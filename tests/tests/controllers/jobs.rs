@@ -1,18 +1,19 @@
-//! Failure policies of Jobs, and the removal of finished Jobs. The unedited cases were recorded on a real cluster.
+//! Failure policies of Jobs, and the removal of finished Jobs. The dumps were recorded on a real cluster, and some
+//! tests edit them.
 
 use super::*;
 
-const POLICY: &str = "145-job-ignores-a-disruption";
-const TTL: &str = "146-failed-job-is-removed-by-its-ttl";
-const HISTORY: &str = "147-failed-job-pushes-out-cronjob-history";
-const INDEXED: &str = "150-backoff-limit-per-index";
+const FAILURE_POLICY_CASE: &str = "145-job-ignores-a-disruption";
+const TTL_CASE: &str = "146-failed-job-is-removed-by-its-ttl";
+const CRON_JOB_HISTORY_CASE: &str = "147-failed-job-pushes-out-cronjob-history";
+const INDEXED_JOB_CASE: &str = "150-backoff-limit-per-index";
 
 const ON_DISRUPTION: &str = "onPodConditions:\n        - status: 'True'\n          type: DisruptionTarget";
 
 #[test]
 fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
     assert_eq!(
-        fates(&case(POLICY), "node/w3"),
+        fates(&case(FAILURE_POLICY_CASE), "node/w3"),
         ["created Pod", "deleted train-8v2lz", "deleted w3"]
     );
 }
@@ -20,7 +21,7 @@ fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
 #[test]
 fn deleting_a_pod_is_not_a_disruption() {
     assert_eq!(
-        fates(&case(POLICY), "pod/shop/train-8v2lz"),
+        fates(&case(FAILURE_POLICY_CASE), "pod/shop/train-8v2lz"),
         ["deleted train-8v2lz"]
     );
 }
@@ -33,7 +34,7 @@ fn exit_codes_match_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
         ("NotIn, values: [1]", true),
     ] {
         let dump = case_with(
-            POLICY,
+            FAILURE_POLICY_CASE,
             &[(ON_DISRUPTION, &format!("onExitCodes: {{ operator: {codes} }}"))],
         );
         assert_eq!(
@@ -53,7 +54,7 @@ fn exit_codes_match_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
 fn fail_job_overrides_the_backoff_limit() {
     for (action, replaced) in [("action: FailJob", false), ("action: Count", true)] {
         let dump = case_with(
-            POLICY,
+            FAILURE_POLICY_CASE,
             &[("action: Ignore", action), ("backoffLimit: 0", "backoffLimit: 6")],
         );
         assert_eq!(fates(&dump, "node/w3")[0] == "created Pod", replaced, "{action}");
@@ -63,26 +64,26 @@ fn fail_job_overrides_the_backoff_limit() {
 #[test]
 fn a_failed_job_is_deleted_by_its_ttl() {
     assert_eq!(
-        fates(&case(TTL), "pod/shop/import-ttckt"),
+        fates(&case(TTL_CASE), "pod/shop/import-ttckt"),
         ["deleted import", "deleted import-ttckt"]
     );
 }
 
 #[test]
 fn the_ttl_starts_when_the_last_pod_has_stopped() {
-    let dump = case_with(TTL, &[("Finished: 0", "Finished: 604800")]);
+    let dump = case_with(TTL_CASE, &[("Finished: 0", "Finished: 604800")]);
     let forecast = forecast(&dump, "pod/shop/import-ttckt");
     assert_eq!(seconds(object_with(&forecast, "deleted", "Job")), 604_830);
 }
 
 #[test]
 fn a_job_stays_if_it_retries_or_its_ttl_outlasts_the_forecast() {
-    let retries = case_with(TTL, &[("backoffLimit: 0", "backoffLimit: 1")]);
+    let retries = case_with(TTL_CASE, &[("backoffLimit: 0", "backoffLimit: 1")]);
     assert_eq!(
         fates(&retries, "pod/shop/import-ttckt"),
         ["created Pod", "deleted import-ttckt"]
     );
-    let long = case_with(TTL, &[("Finished: 0", "Finished: 2147483647")]);
+    let long = case_with(TTL_CASE, &[("Finished: 0", "Finished: 2147483647")]);
     assert_eq!(fates(&long, "pod/shop/import-ttckt"), ["deleted import-ttckt"]);
 }
 
@@ -94,34 +95,34 @@ fn a_work_queue_job_completes_when_its_last_pod_is_deleted() {
         ("active: 1", "active: 1\n    succeeded: 1"),
     ];
     assert_eq!(
-        fates(&case_with(TTL, &edits), "pod/shop/import-ttckt"),
+        fates(&case_with(TTL_CASE, &edits), "pod/shop/import-ttckt"),
         ["deleted import", "deleted import-ttckt"]
     );
 }
 
 #[test]
-fn the_ttl_of_a_job_that_had_already_finished_is_not_blamed_on_the_deletion() {
+fn ttl_expiry_of_an_already_finished_job_is_not_an_effect_of_the_deletion() {
     let dump = case_with(
-        HISTORY,
+        CRON_JOB_HISTORY_CASE,
         &[("    manualSelector: false", "    ttlSecondsAfterFinished: 3600")],
     );
     assert_eq!(fates(&dump, "pod/shop/sync-1-t2qcp"), ["deleted sync-1-t2qcp"]);
 }
 
 #[test]
-fn a_failed_job_pushes_the_oldest_out_of_the_history() {
+fn the_oldest_failed_job_is_deleted_when_the_history_limit_is_exceeded() {
     let target = "pod/shop/sync-2-hgq8q";
     assert_eq!(
-        fates(&case(HISTORY), target),
+        fates(&case(CRON_JOB_HISTORY_CASE), target),
         ["deleted sync-1", "deleted sync-1-t2qcp", "deleted sync-2-hgq8q"]
     );
-    let roomy = case_with(
-        HISTORY,
+    let higher_limit = case_with(
+        CRON_JOB_HISTORY_CASE,
         &[("failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: 2")],
     );
-    assert_eq!(fates(&roomy, target), ["deleted sync-2-hgq8q"]);
+    assert_eq!(fates(&higher_limit, target), ["deleted sync-2-hgq8q"]);
     let older = case_with(
-        HISTORY,
+        CRON_JOB_HISTORY_CASE,
         &[(
             "startTime: '2026-12-25T22:01:14Z'",
             "startTime: '2026-12-25T22:01:00Z'",
@@ -133,7 +134,7 @@ fn a_failed_job_pushes_the_oldest_out_of_the_history() {
 #[test]
 fn a_failed_index_is_not_replaced() {
     assert_eq!(
-        fates(&case(INDEXED), "pod/shop/render-0-gsv4f"),
+        fates(&case(INDEXED_JOB_CASE), "pod/shop/render-0-gsv4f"),
         ["deleted render-0-gsv4f"]
     );
 }
@@ -143,7 +144,7 @@ fn an_index_is_retried_until_its_limit() {
     let limit = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 2");
     let failures = |count| {
         case_with(
-            INDEXED,
+            INDEXED_JOB_CASE,
             &[
                 limit,
                 ("failure-count: '0'", &format!("failure-count: '{count}'")),
@@ -168,7 +169,7 @@ fn the_next_pending_index_starts_without_a_back_off() {
         ("completions: 2", "completions: 9"),
         ("active: 2", "active: 2\n    completedIndexes: 2-4,6"),
     ];
-    let forecast = forecast(&case_with(INDEXED, &edits), "pod/shop/render-0-gsv4f");
+    let forecast = forecast(&case_with(INDEXED_JOB_CASE, &edits), "pod/shop/render-0-gsv4f");
     assert_eq!(
         seconds(object_with(&forecast, "created", "Pod shop/render-5-")),
         0
@@ -178,7 +179,7 @@ fn the_next_pending_index_starts_without_a_back_off() {
 #[test]
 fn too_many_failed_indexes_fail_the_job() {
     let dump = case_with(
-        INDEXED,
+        INDEXED_JOB_CASE,
         &[("completions: 2", "completions: 2\n    maxFailedIndexes: 0")],
     );
     assert_eq!(
@@ -193,7 +194,7 @@ fn too_many_failed_indexes_fail_the_job() {
 fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
     let retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");
     assert_eq!(
-        fates(&case_with(INDEXED, &[retries]), "namespace/shop"),
+        fates(&case_with(INDEXED_JOB_CASE, &[retries]), "namespace/shop"),
         ["stuck render-0-gsv4f", "stuck render-1-m46cz", "stuck shop"]
     );
     let deleted = [
@@ -202,9 +203,12 @@ fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
         "deleted render-1-m46cz",
         "deleted shop",
     ];
-    assert_eq!(fates(&case(INDEXED), "namespace/shop"), deleted);
+    assert_eq!(fates(&case(INDEXED_JOB_CASE), "namespace/shop"), deleted);
     assert_eq!(
-        fates(&case_with(INDEXED, &[retries]), "job/shop/render namespace/shop"),
+        fates(
+            &case_with(INDEXED_JOB_CASE, &[retries]),
+            "job/shop/render namespace/shop"
+        ),
         deleted
     );
 }
@@ -213,7 +217,7 @@ fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
 fn a_job_fails_and_expires_in_a_namespace_that_other_pods_block() {
     let held = "\nitems:\n- { apiVersion: v1, kind: Pod, metadata: { name: held, namespace: shop, uid: held, finalizers: [example.com/hold] } }\n";
     assert_eq!(
-        fates(&case_with(TTL, &[("\nitems:\n", held)]), "namespace/shop"),
+        fates(&case_with(TTL_CASE, &[("\nitems:\n", held)]), "namespace/shop"),
         [
             "deleted import",
             "deleted import-ttckt",

@@ -1,23 +1,25 @@
-//! A limit of the simulation is reported if, and only if, it affects the deletion.
+//! A limit is a Kubernetes feature that is not simulated, such as a ResourceQuota. A forecast reports one if, and only
+//! if, it affects the deletion.
 
-use super::outages::changed;
 use super::*;
 use kubeloupe_core::Set;
 use kubeloupe_core::controllers::LIMITS;
 use kubeloupe_formats::text::Lang;
 
 const POD: &str = "pod/db-0";
-const NEWER: &str = "creationTimestamp: '2026-12-25T22:01:30Z'";
+/// Metadata of an object that was created after the StatefulSet's pod.
+const NEWER_THAN_POD: &str = "creationTimestamp: '2026-12-25T22:01:30Z'";
 const ADMISSION: &str = "apiVersion: admissionregistration.k8s.io/v1";
 const SERVICE: &str =
     "{apiVersion: v1, kind: Service, metadata: {name: hook, namespace: shop}, spec: {selector: {app: db}}}";
 
-/// A StatefulSet `shop/db` with one pod on the Node `w2`, plus `objects`, one per line, and a field in its pod template.
+/// A StatefulSet `shop/db` with one pod on the Node `w2`, plus `objects`, which has one YAML object per line.
+/// `template_field` is added to the spec of the pod template.
 fn cluster(objects: &str, template_field: &str) -> Forecaster {
     let items: String = objects.lines().map(|object| format!("- {object}\n")).collect();
     let template =
         "        restartPolicy: Always\n        terminationGracePeriodSeconds: 30\n    updateStrategy";
-    changed(
+    case_with(
         "142-local-volume-on-a-deleted-node",
         &[
             ("items:\n", &format!("items:\n{items}")),
@@ -66,11 +68,11 @@ fn each_limit_is_reported_only_with_evidence() {
         assert_eq!(limits(dump, targets).join(" "), expected, "{targets}");
         reported.insert(expected);
     };
-    let local = |kind: &str, metadata: &str, rest: &str| {
+    let namespaced = |kind: &str, metadata: &str, rest: &str| {
         object(kind, &format!("name: a, namespace: shop, {metadata}"), rest)
     };
     let quota = |used: &str| {
-        local(
+        namespaced(
             "v1 ResourceQuota",
             "",
             &format!(
@@ -86,7 +88,7 @@ fn each_limit_is_reported_only_with_evidence() {
         )
     };
     let backend = "clientConfig: {service: {name: hook, namespace: shop}}";
-    let served = |fields: &str| {
+    let webhook_with_service = |fields: &str| {
         format!(
             "{SERVICE}\n{}",
             webhook("", "CONNECT", &format!("{backend}, {fields}"))
@@ -99,26 +101,26 @@ fn each_limit_is_reported_only_with_evidence() {
         );
         format!(
             "{}\n{}",
-            local(owner, "uid: o", "spec: {concurrencyPolicy: Forbid}"),
-            local(kind, &reference, "status: {conditions: []}")
+            namespaced(owner, "uid: o", "spec: {concurrencyPolicy: Forbid}"),
+            namespaced(kind, &reference, "status: {conditions: []}")
         )
     };
     let flux = "labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: shop}";
     let flux = |suspend: bool| {
-        let owner = local(
+        let owner = namespaced(
             "kustomize.toolkit.fluxcd.io/v1 Kustomization",
             "",
             &format!("spec: {{suspend: {suspend}}}"),
         );
-        format!("{owner}\n{}", local("v1 Secret", flux, ""))
+        format!("{owner}\n{}", namespaced("v1 Secret", flux, ""))
     };
     let argo = |heals: bool| {
         let fields = format!(
             "spec: {{syncPolicy: {{automated: {{selfHeal: {heals}}}}}}}, status: {{resources: [{{group: apps, kind: StatefulSet, namespace: shop, name: db}}]}}"
         );
-        local("argoproj.io/v1alpha1 Application", "", &fields)
+        namespaced("argoproj.io/v1alpha1 Application", "", &fields)
     };
-    let role = local("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
+    let role = namespaced("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
     let spread = |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
     let anti_affinity = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}}";
     let none = String::new;
@@ -132,19 +134,29 @@ fn each_limit_is_reported_only_with_evidence() {
             "",
         ),
         (webhook("", "CREATE", ""), "", POD, ""),
-        (webhook(NEWER, "CREATE", ""), "", POD, "admission-webhook"),
-        (served(""), "", "svc/hook", "webhook-backend"),
-        (served(""), "", "sts/db", "webhook-backend"),
-        (served(""), "", POD, ""),
-        (served("failurePolicy: Ignore"), "", "svc/hook", ""),
+        (
+            webhook(NEWER_THAN_POD, "CREATE", ""),
+            "",
+            POD,
+            "admission-webhook",
+        ),
+        (webhook_with_service(""), "", "svc/hook", "webhook-backend"),
+        (webhook_with_service(""), "", "sts/db", "webhook-backend"),
+        (webhook_with_service(""), "", POD, ""),
+        (webhook_with_service("failurePolicy: Ignore"), "", "svc/hook", ""),
         (policy("Deny"), "", POD, "admission-policy"),
         (policy("Warn"), "", POD, ""),
         (quota("1500m"), "", POD, "resource-quota"),
         (quota("1500m"), "", "sts/db", ""),
         (quota("500m"), "", POD, ""),
-        (local("v1 LimitRange", NEWER, ""), "", POD, "limit-range"),
         (
-            local("v1 LimitRange", "creationTimestamp: '2026-12-25T22:00:00Z'", ""),
+            namespaced("v1 LimitRange", NEWER_THAN_POD, ""),
+            "",
+            POD,
+            "limit-range",
+        ),
+        (
+            namespaced("v1 LimitRange", "creationTimestamp: '2026-12-25T22:00:00Z'", ""),
             "",
             POD,
             "",
@@ -203,7 +215,7 @@ fn each_limit_is_reported_only_with_evidence() {
         (argo(true), "", "sts/db", "gitops-sync"),
         (argo(false), "", "sts/db", ""),
         (
-            local(
+            namespaced(
                 "v1 Service",
                 "finalizers: [service.kubernetes.io/load-balancer-cleanup]",
                 "",
@@ -213,7 +225,7 @@ fn each_limit_is_reported_only_with_evidence() {
             "load-balancer",
         ),
         (
-            local("snapshot.storage.k8s.io/v1 VolumeSnapshot", "", ""),
+            namespaced("snapshot.storage.k8s.io/v1 VolumeSnapshot", "", ""),
             "",
             "volumesnapshot/a",
             "volume-snapshot",
@@ -224,7 +236,7 @@ fn each_limit_is_reported_only_with_evidence() {
         check(&cluster(&objects, field), targets, expected);
     }
 
-    let full = edited(|object| {
+    let full = edited_full_cluster(|object| {
         match text(&object["metadata"]["name"]) {
             "reindex" => object["spec"]["activeDeadlineSeconds"] = 3600.into(),
             "web-67cd7f8d8f-rctnr" => object["status"]["qosClass"] = "Burstable".into(),
@@ -252,7 +264,7 @@ fn each_limit_is_reported_only_with_evidence() {
     ] {
         check(&full, targets, expected);
     }
-    let partial = edited(|object| {
+    let partial = edited_full_cluster(|object| {
         if object["metadata"]["name"] == "reindex" {
             let rule = json!({ "action": "FailJob", "onExitCodes": { "operator": "In", "values": [42] } });
             object["spec"]["podFailurePolicy"] = json!({ "rules": [rule] });
@@ -270,8 +282,8 @@ fn each_limit_is_reported_only_with_evidence() {
 
 #[test]
 fn the_headline_names_the_limit_and_a_warning_names_the_object() {
-    let answer = answer(&cluster(&policy("Deny"), ""), POD, &Cascade::ALL);
-    for report in [answer.table(Lang::En), answer.markdown(Lang::En)] {
+    let analysis = analyse_deletion(&cluster(&policy("Deny"), ""), POD, &Cascade::ALL);
+    for report in [analysis.table(Lang::En), analysis.markdown(Lang::En)] {
         let (headline, rest) = report.split_once("Warnings").expect("a warning");
         assert!(
             headline.contains("Not simulated: admission policies\n"),
@@ -286,7 +298,7 @@ fn the_headline_names_the_limit_and_a_warning_names_the_object() {
 
 #[test]
 fn ordinary_deletions_report_no_limit_and_no_outage() {
-    let (dump, outcomes) = (edited(|_| true), full_cluster("outcomes"));
+    let (dump, outcomes) = (edited_full_cluster(|_| true), full_cluster("outcomes"));
     let targets: Set<&str> = json_list(&outcomes["deletions"])
         .iter()
         .map(|deletion| text(&deletion["delete"]))
@@ -314,16 +326,16 @@ fn ordinary_deletions_report_no_limit_and_no_outage() {
 }
 
 #[test]
-fn a_limit_meets_the_condition_not_simulated() {
+fn a_limit_triggers_fail_on_not_simulated() {
     let dump = read(
         b"apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: system-node-critical, uid: p}",
     );
-    let answer = answer(
+    let analysis = analyse_deletion(
         &dump,
         "priorityclass/system-node-critical",
         &[Cascade::Background],
     );
-    assert_eq!(answer.policies_meeting("not-simulated"), ["background"]);
+    assert_eq!(analysis.policies_meeting("not-simulated"), ["background"]);
 }

@@ -6,7 +6,14 @@ use kubeloupe_formats::text::Lang;
 
 const CLAIM: &str = "PersistentVolumeClaim docs/wiki-pages";
 
-fn from_file(dump: &Forecaster, text: &str, namespace: &str, helm_uninstall: bool) -> Result<Value, String> {
+/// Forecasts the background deletion of the objects that `text` names, and returns the JSON report. `text` is a
+/// manifest or the output of a dry run.
+fn forecast_from_file(
+    dump: &Forecaster,
+    text: &str,
+    namespace: &str,
+    helm_uninstall: bool,
+) -> Result<Value, String> {
     let manifests = [Source {
         name: "file",
         bytes: text.as_bytes(),
@@ -28,7 +35,7 @@ fn file(name: &str) -> String {
 }
 
 #[test]
-fn helm_keeps_only_what_its_manifest_marks() {
+fn helm_keeps_only_objects_annotated_in_its_manifest() {
     let dump = case("100-helm-keeps-the-claim");
     let manifest = file("100-helm-keeps-the-claim.manifest.yaml");
     let unmarked = manifest.replace("helm.sh/resource-policy", "other");
@@ -42,7 +49,7 @@ fn helm_keeps_only_what_its_manifest_marks() {
             format!("{CLAIM} has the annotation helm.sh/resource-policy in the cluster but not"),
         ),
     ] {
-        let report = from_file(&dump, manifest, "docs", uninstalls).expect("the objects exist");
+        let report = forecast_from_file(&dump, manifest, "docs", uninstalls).expect("the objects exist");
         let forecast = &report["forecasts"][0];
         assert_eq!(
             json_list(&forecast["summary"]["volumesDestroyed"]).len(),
@@ -58,12 +65,12 @@ fn helm_keeps_only_what_its_manifest_marks() {
 fn pruned_objects_of_a_dry_run_are_the_targets() {
     let dump = case("101-what-a-prune-destroys");
     let output = file("101-what-a-prune-destroys.dry-run.txt");
-    let noisy = format!(
+    let with_warning_and_crlf = format!(
         "Warning: deprecated\r\n{}",
         output.replace("server dry", "dry").replace('\n', "\r\n")
     );
-    for output in [&output, &noisy] {
-        let report = from_file(&dump, output, "trial", false).expect("the namespace exists");
+    for output in [&output, &with_warning_and_crlf] {
+        let report = forecast_from_file(&dump, output, "trial", false).expect("the namespace exists");
         assert_eq!(report["delete"], json!(["Namespace agents"]));
         assert_eq!(report["forecasts"][0], forecast(&dump, "ns/agents"));
         assert_eq!(
@@ -77,7 +84,7 @@ fn pruned_objects_of_a_dry_run_are_the_targets() {
 fn dry_run_may_prune_nothing_but_must_not_have_failed() {
     let dump = case("101-what-a-prune-destroys");
     let unchanged = "service/web unchanged (server dry run)\n";
-    let report = from_file(&dump, unchanged, "trial", false).expect("an empty prune is valid");
+    let report = forecast_from_file(&dump, unchanged, "trial", false).expect("an empty prune is valid");
     assert_eq!(report["delete"], json!([]));
     for (line, message) in [
         ("Error from server (Forbidden): no", "the dry run failed"),
@@ -86,7 +93,7 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
             "deployment trial/gone was not found",
         ),
     ] {
-        let error = from_file(&dump, &format!("{unchanged}{line}"), "trial", false).expect_err(line);
+        let error = forecast_from_file(&dump, &format!("{unchanged}{line}"), "trial", false).expect_err(line);
         assert!(error.contains(message), "{error}");
     }
 }
@@ -95,15 +102,15 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
 fn helm_policy_does_not_protect_against_the_deletion_of_the_namespace() {
     let manifest = file("100-helm-keeps-the-claim.manifest.yaml")
         + "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: docs}}";
-    let report =
-        from_file(&case("100-helm-keeps-the-claim"), &manifest, "docs", true).expect("the objects exist");
+    let report = forecast_from_file(&case("100-helm-keeps-the-claim"), &manifest, "docs", true)
+        .expect("the objects exist");
     let warnings = &report["forecasts"][0]["warnings"];
     assert_mentions(warnings, &format!("does not protect {CLAIM}"));
     assert!(!warnings.to_string().contains("Helm does not delete"));
 }
 
 #[test]
-fn a_missing_target_may_be_an_object_without_a_kind() {
+fn not_found_error_mentions_objects_skipped_for_lack_of_a_kind() {
     let dump = read(
         br#"{"kind": "List", "items": [{"metadata": {"name": "web"}},
             {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a", "uid": "a"}}]}"#,

@@ -24,6 +24,7 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use serde_json::{Value, json};
 
+/// Reads a compressed JSON file of `tests/dumps/full-cluster`.
 fn full_cluster(name: &str) -> Value {
     let bytes = read_data(&format!("dumps/full-cluster/{name}.json.gz"));
     serde_json::from_reader(std::io::BufReader::new(flate2::read::GzDecoder::new(&bytes[..]))).expect(name)
@@ -37,6 +38,7 @@ fn read(bytes: &[u8]) -> Forecaster {
     Forecaster::read(&[Source { name: "dump", bytes }], config, &Options::default()).expect("a valid dump")
 }
 
+/// Loads the dump `tests/forecasts/NAME.yaml`.
 fn case(name: &str) -> Forecaster {
     read(&read_data(&format!("forecasts/{name}.yaml")))
 }
@@ -51,7 +53,8 @@ fn case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
     read(yaml.as_bytes())
 }
 
-/// The sorted fates of a background deletion, as `FATE NAME`. A created object has its kind instead of its name.
+/// What a background deletion of `targets` does to each object (its fate), as sorted lines such as `deleted web`. A
+/// created object has its kind instead of its name.
 fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
     let forecast = forecast(dump, targets);
     let describe = |object: &Value| {
@@ -81,7 +84,7 @@ fn object_with<'a>(forecast: &'a Value, fate: &str, prefix: &str) -> &'a Value {
         .expect(prefix)
 }
 
-/// The whole seconds after which the object meets its fate.
+/// The whole seconds from the deletion to the outcome for this object.
 fn seconds(object: &Value) -> u64 {
     text(&object["at"])
         .trim_end_matches('s')
@@ -90,20 +93,21 @@ fn seconds(object: &Value) -> u64 {
 }
 
 /// Loads the dump of the full cluster. `edit` may change each object, and returns whether to keep it.
-fn edited(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
+fn edited_full_cluster(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
     let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
     objects.retain_mut(edit);
     read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
 }
 
 /// Forecasts the deletion of the space-separated `targets` under each propagation policy in `cascades`.
-fn answer(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> DeletionAnalysis {
+fn analyse_deletion(dump: &Forecaster, targets: &str, cascades: &[Cascade]) -> DeletionAnalysis {
     let targets: Vec<String> = targets.split_whitespace().map(String::from).collect();
     DeletionAnalysis::new(dump, &targets, None, cascades).expect("the targets exist")
 }
 
 fn forecast_with(dump: &Forecaster, targets: &str, cascade: Cascade) -> Value {
-    let mut report: Value = serde_json::from_str(&answer(dump, targets, &[cascade]).json()).expect("JSON");
+    let mut report: Value =
+        serde_json::from_str(&analyse_deletion(dump, targets, &[cascade]).json()).expect("JSON");
     assert_eq!(report["forecasts"][0]["quiescent"], true, "{targets}");
     report["forecasts"][0].take()
 }

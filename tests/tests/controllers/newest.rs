@@ -43,7 +43,7 @@ fn scenario_without_a_version_stays_at_1_37() {
 }
 
 #[test]
-fn parallel_stateful_set_deletes_first() {
+fn parallel_stateful_set_deletes_pods_before_creating_others() {
     assert_eq!(
         stateful_set_calls("web-5"),
         [["create", "create", "delete"], ["delete", "create", "create"]]
@@ -51,7 +51,7 @@ fn parallel_stateful_set_deletes_first() {
 }
 
 #[test]
-fn stateful_set_releases_a_pod_with_a_padded_ordinal() {
+fn stateful_set_releases_a_pod_with_a_zero_padded_ordinal() {
     assert_eq!(
         stateful_set_calls("web-01"),
         [vec!["create"], vec!["patch", "create", "create"]]

@@ -30,7 +30,7 @@ fn deleting_an_application_set_deletes_its_workloads() {
 }
 
 #[test]
-fn a_provider_is_removed_before_its_resources_are_finalized() {
+fn deleting_a_crossplane_provider_leaves_its_resources_stuck() {
     let forecast = forecast(
         &case("72-forecast-stops-at-a-working-finalizer"),
         "provider/provider-queue",
@@ -80,7 +80,7 @@ fn discovery_fails_while_an_api_service_has_no_backend() {
 }
 
 #[test]
-fn inventories_honour_prune_and_orphan_settings() {
+fn argo_cd_and_flux_honour_prune_and_orphan_settings() {
     let argo = (
         "argoproj.io/v1alpha1",
         "Application",

@@ -6,19 +6,9 @@ use kubeloupe_formats::text::Lang;
 const BACKGROUND: &[Cascade] = &[Cascade::Background];
 const STALLED: &str = "140-stalled-rollout-is-forecast-to-finish";
 const LOCAL_VOLUME: &str = "142-local-volume-on-a-deleted-node";
-const ACCOUNT: &str = "143-replacement-needs-a-deleted-serviceaccount";
+const SERVICE_ACCOUNT: &str = "143-replacement-needs-a-deleted-serviceaccount";
 const REFERENCED: &str = "149-deleted-object-is-still-referenced";
 const REFERRING_POD: &str = "pod/shop/api-cd775f489-cvj4q";
-
-/// Loads a case after replacing each `from` in its text with `to`.
-pub(super) fn changed(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
-    let mut text = String::from_utf8(read_data(&format!("forecasts/{name}.yaml"))).expect("UTF-8");
-    for (from, to) in replacements {
-        assert!(text.contains(from), "{from:?} is not in {name}");
-        text = text.replace(from, to);
-    }
-    read(text.as_bytes())
-}
 
 /// The reason, object and missing object of each outage.
 fn outages(forecast: &Value) -> Vec<String> {
@@ -41,17 +31,17 @@ fn a_stalled_rollout_stays_stalled() {
         &forecast["warnings"],
         "no existing pod of the same template is ready",
     );
-    let answer = answer(&dump, target, BACKGROUND);
-    assert!(!answer.causes_outage());
+    let analysis = analyse_deletion(&dump, target, BACKGROUND);
+    assert!(!analysis.causes_outage());
     assert!(
-        answer
+        analysis
             .table(Lang::En)
             .contains("Objects re-created: 1 (1 pod does not become ready)")
     );
 }
 
 #[test]
-fn a_stalled_replica_set_is_re_created_stalled() {
+fn pods_of_a_re_created_stalled_replica_set_do_not_become_ready() {
     let forecast = forecast(&case(STALLED), "rs/shop/api-fb46c6786");
     assert_eq!(forecast["counts"], json!({ "created": 2, "deleted": 2 }));
     assert_eq!(json_list(&forecast["summary"]["notReady"]).len(), 1);
@@ -61,7 +51,7 @@ fn a_stalled_replica_set_is_re_created_stalled() {
 fn unready_pods_on_a_failed_node_do_not_imply_a_stalled_rollout() {
     let taint = "  spec: {taints: [{key: node.kubernetes.io/unreachable, effect: PreferNoSchedule}]}";
     let forecast = forecast(
-        &changed(STALLED, &[("  spec: {}", taint)]),
+        &case_with(STALLED, &[("  spec: {}", taint)]),
         "pod/shop/api-fb46c6786-8hpwq",
     );
     assert_eq!(forecast["summary"]["notReady"], Value::Null);
@@ -83,9 +73,9 @@ fn losing_the_last_ready_pods_is_an_outage() {
     let forecast = forecast(&dump, target);
     assert_eq!(forecast["counts"], json!({ "created": 1, "deleted": 3 }));
     assert_eq!(outages(&forecast), ["no-ready-pod Deployment shop/api"]);
-    let answer = answer(&dump, target, &Cascade::ALL);
-    assert!(answer.causes_outage());
-    for report in [answer.table(Lang::En), answer.markdown(Lang::En)] {
+    let analysis = analyse_deletion(&dump, target, &Cascade::ALL);
+    assert!(analysis.causes_outage());
+    for report in [analysis.table(Lang::En), analysis.markdown(Lang::En)] {
         for line in [
             "Stops working: 1 (Deployment shop/api)",
             "What stops working",
@@ -114,10 +104,10 @@ fn a_local_volume_on_a_deleted_node_is_at_risk() {
         "The new Pod shop/db-0 stays Pending: no remaining node",
     );
     assert_eq!(outages(&forecast), ["no-ready-pod StatefulSet shop/db"]);
-    assert!(answer(&dump, "node/w2", BACKGROUND).loses_data());
+    assert!(analyse_deletion(&dump, "node/w2", BACKGROUND).loses_data());
     for target in ["node/w1", "pod/shop/db-0"] {
-        let answer = answer(&dump, target, BACKGROUND);
-        assert!(!answer.loses_data() && !answer.causes_outage(), "{target}");
+        let analysis = analyse_deletion(&dump, target, BACKGROUND);
+        assert!(!analysis.loses_data() && !analysis.causes_outage(), "{target}");
     }
 }
 
@@ -150,8 +140,8 @@ fn only_storage_on_the_node_itself_is_at_risk() {
         (&host_path, "node/w2", true, false),
         (&host_path, "node/w1", false, false),
     ] {
-        let answer = answer(&changed(LOCAL_VOLUME, replacements), targets, BACKGROUND);
-        let found = (answer.loses_data(), answer.causes_outage());
+        let analysis = analyse_deletion(&case_with(LOCAL_VOLUME, replacements), targets, BACKGROUND);
+        let found = (analysis.loses_data(), analysis.causes_outage());
         assert_eq!(found, (loses_data, causes_outage), "{replacements:?} {targets}");
     }
 }
@@ -171,8 +161,8 @@ fn an_operator_finalizer_with_pvc_in_its_name_puts_claims_at_risk() {
             ("items:\n", &cluster),
             ("Policy: Retain", "Policy: Delete"),
         ];
-        let answer = answer(&changed(LOCAL_VOLUME, &replacements), "cluster/db", BACKGROUND);
-        assert_eq!(answer.loses_data(), loses_data, "{finalizer}");
+        let analysis = analyse_deletion(&case_with(LOCAL_VOLUME, &replacements), "cluster/db", BACKGROUND);
+        assert_eq!(analysis.loses_data(), loses_data, "{finalizer}");
     }
 }
 
@@ -183,7 +173,7 @@ fn a_pod_without_its_service_account_is_refused() {
         "no-ready-pod Deployment shop/api",
         "pods-refused Deployment shop/api ServiceAccount shop/api",
     ];
-    let deleted = forecast(&case(ACCOUNT), &format!("sa/shop/api {pod}"));
+    let deleted = forecast(&case(SERVICE_ACCOUNT), &format!("sa/shop/api {pod}"));
     assert_eq!(deleted["counts"], json!({ "deleted": 2 }));
     assert_eq!(outages(&deleted), expected);
     assert_mentions(
@@ -191,7 +181,10 @@ fn a_pod_without_its_service_account_is_refused() {
         "which is deleted. The API server refuses new pods.",
     );
 
-    let renamed = changed(ACCOUNT, &[("serviceAccountName: api", "serviceAccountName: old")]);
+    let renamed = case_with(
+        SERVICE_ACCOUNT,
+        &[("serviceAccountName: api", "serviceAccountName: old")],
+    );
     let missing = forecast(&renamed, pod);
     assert_eq!(missing["counts"], json!({ "deleted": 1 }));
     assert_mentions(
@@ -200,7 +193,7 @@ fn a_pod_without_its_service_account_is_refused() {
     );
 
     let not_dumped = forecast(
-        &changed(ACCOUNT, &[("kind: ServiceAccount", "kind: Secret")]),
+        &case_with(SERVICE_ACCOUNT, &[("kind: ServiceAccount", "kind: Secret")]),
         pod,
     );
     assert_eq!(not_dumped["counts"], json!({ "created": 1, "deleted": 1 }));
@@ -209,7 +202,7 @@ fn a_pod_without_its_service_account_is_refused() {
 
 #[test]
 fn admission_refuses_the_pods_of_every_controller() {
-    let dump = edited(|object| {
+    let dump = edited_full_cluster(|object| {
         if let Some(spec) = object.pointer_mut("/spec/template/spec") {
             spec["priorityClassName"] = "gone".into();
         }
@@ -248,7 +241,7 @@ fn a_deleted_object_that_is_still_referenced_is_an_outage() {
         let with_pod = forecast(&dump, &format!("{target} {REFERRING_POD}"));
         assert_eq!(with_pod["summary"]["created"], created, "{target}");
         assert_eq!(outages(&with_pod), ["no-ready-pod Deployment shop/api", outage]);
-        assert!(!answer(&dump, &format!("{target} deploy/api"), BACKGROUND).causes_outage());
+        assert!(!analyse_deletion(&dump, &format!("{target} deploy/api"), BACKGROUND).causes_outage());
     }
 }
 
@@ -272,9 +265,9 @@ fn references_in_containers_are_found_unless_optional() {
         ("env: [{name: A, value: settings}]", false),
     ] {
         let container = format!("{image}          {fields}\n");
-        let dump = changed(REFERENCED, &[("- configMap:", "- other:"), (image, &container)]);
+        let dump = case_with(REFERENCED, &[("- configMap:", "- other:"), (image, &container)]);
         assert_eq!(
-            answer(&dump, "cm/settings", BACKGROUND).causes_outage(),
+            analyse_deletion(&dump, "cm/settings", BACKGROUND).causes_outage(),
             is_outage,
             "{fields}"
         );
@@ -305,7 +298,7 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
 fn environment_values_are_not_kept() {
     let image = "        - image: example/api:1\n";
     let env = "          env: [{name: A, value: hunter2}, {name: B, valueFrom: {secretKeyRef: {name: keys, key: b}}}]\n";
-    let dump = changed(REFERENCED, &[(image, &format!("{image}{env}"))]);
+    let dump = case_with(REFERENCED, &[(image, &format!("{image}{env}"))]);
     let mut kept = dump
         .objects()
         .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
@@ -321,7 +314,7 @@ fn environment_values_are_not_kept() {
 }
 
 #[test]
-fn a_storage_class_in_use_is_an_outage() {
+fn deleting_a_storage_class_in_use_is_an_outage() {
     assert_eq!(
         outages(&forecast(&case(LOCAL_VOLUME), "storageclass/local")),
         [
@@ -333,7 +326,7 @@ fn a_storage_class_in_use_is_an_outage() {
 
 #[test]
 fn a_job_that_fails_is_an_outage() {
-    let dump = edited(|object| {
+    let dump = edited_full_cluster(|object| {
         if let Some(limit) = object.pointer_mut("/spec/backoffLimit") {
             *limit = 0.into();
         }
@@ -344,7 +337,10 @@ fn a_job_that_fails_is_an_outage() {
         ["job-fails Job batch/reindex"]
     );
     for target in ["job/reindex", "pod/migrate-tn694", "ns/batch"] {
-        assert!(!answer(&dump, target, &Cascade::ALL).causes_outage(), "{target}");
+        assert!(
+            !analyse_deletion(&dump, target, &Cascade::ALL).causes_outage(),
+            "{target}"
+        );
     }
 }
 
@@ -381,13 +377,13 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
         bytes: &read_data(&format!("forecasts/{REFERENCED}.yaml")),
     };
     let dump = Forecaster::read(&[source], Config::for_snapshot(controllers), &Options::default());
-    assert!(!answer(&dump.expect("a valid dump"), REFERRING_POD, BACKGROUND).causes_outage());
+    assert!(!analyse_deletion(&dump.expect("a valid dump"), REFERRING_POD, BACKGROUND).causes_outage());
 }
 
 #[test]
 fn a_config_map_is_missing_only_if_the_dump_lists_them_all() {
     let load = |kept: &dyn Fn(&str) -> bool| {
-        edited(|object| object["kind"] != "ConfigMap" || kept(text(&object["metadata"]["name"])))
+        edited_full_cluster(|object| object["kind"] != "ConfigMap" || kept(text(&object["metadata"]["name"])))
     };
     let all = load(&|_| true);
     let pod = json_list(&forecast(&all, "deploy/store/web")["objects"])
@@ -402,7 +398,7 @@ fn a_config_map_is_missing_only_if_the_dump_lists_them_all() {
     );
     assert_mentions(&missing["warnings"], "does not start");
 
-    let partial = edited(|object| {
+    let partial = edited_full_cluster(|object| {
         if object["kind"] == "ConfigMap" && object["metadata"]["name"] == "web-config" {
             object["metadata"]["name"] = "other".into();
         }
@@ -420,15 +416,16 @@ fn a_config_map_is_missing_only_if_the_dump_lists_them_all() {
 }
 
 #[test]
-fn conditions_name_the_policies_that_meet_them() {
-    let answer = answer(&case(REFERENCED), "deploy/api cm/settings", &Cascade::ALL);
-    assert_eq!(answer.policies_meeting("outage"), ["orphan"]);
-    assert!(answer.policies_meeting("not-simulated").is_empty());
+fn fail_on_outage_is_met_only_under_the_orphan_policy() {
+    let analysis = analyse_deletion(&case(REFERENCED), "deploy/api cm/settings", &Cascade::ALL);
+    assert_eq!(analysis.policies_meeting("outage"), ["orphan"]);
+    assert!(analysis.policies_meeting("not-simulated").is_empty());
 }
 
 #[test]
-fn policies_share_a_warning_about_a_generated_pod() {
-    let report = answer(&case(STALLED), "pod/shop/api-fb46c6786-8hpwq", &Cascade::ALL).table(Lang::En);
+fn warning_about_a_new_pod_is_printed_once_for_all_policies() {
+    let report =
+        analyse_deletion(&case(STALLED), "pod/shop/api-fb46c6786-8hpwq", &Cascade::ALL).table(Lang::En);
     assert_eq!(
         report.matches("assumed not to become ready").count(),
         1,

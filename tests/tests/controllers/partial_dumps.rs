@@ -30,7 +30,7 @@ fn controllers_do_not_act_on_a_missing_kind() {
         "CustomResourceDefinition",
     ] {
         assert_eq!(
-            forecast(&edited(|object| object["kind"] != kind), "")["objects"],
+            forecast(&edited_full_cluster(|object| object["kind"] != kind), "")["objects"],
             json!([]),
             "{kind}"
         );
@@ -39,10 +39,15 @@ fn controllers_do_not_act_on_a_missing_kind() {
 
 #[test]
 fn a_claim_is_not_freed_when_its_users_are_unknown() {
-    let without_pods = edited(|object| object["kind"] != "Pod");
-    let without_these_pods =
-        edited(|object| object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-"));
-    for dump in [without_pods, without_these_pods, edited(metadata_only)] {
+    let without_pods = edited_full_cluster(|object| object["kind"] != "Pod");
+    let without_these_pods = edited_full_cluster(|object| {
+        object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-")
+    });
+    for dump in [
+        without_pods,
+        without_these_pods,
+        edited_full_cluster(metadata_only),
+    ] {
         let forecast = forecast(&dump, "pvc/store/uploads");
         assert_eq!(forecast["counts"], json!({ "stuck": 1 }));
         assert_mentions(&forecast["assumptions"], "store/uploads is assumed to be in use");
@@ -53,8 +58,8 @@ fn a_claim_is_not_freed_when_its_users_are_unknown() {
 fn an_incomplete_workload_creates_no_pods() {
     let pod = "web-67cd7f8d8f-cs8ll";
     for dump in [
-        edited(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
-        edited(metadata_only),
+        edited_full_cluster(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
+        edited_full_cluster(metadata_only),
     ] {
         let forecast = forecast(&dump, &format!("pod/{pod}"));
         assert_eq!(forecast["counts"], json!({ "deleted": 1 }));
@@ -68,19 +73,19 @@ fn volumes_that_were_not_dumped_are_at_risk() {
         &["PersistentVolume"][..],
         &["PersistentVolume", "PersistentVolumeClaim"],
     ] {
-        let dump = edited(|object| !missing.contains(&text(&object["kind"])));
+        let dump = edited_full_cluster(|object| !missing.contains(&text(&object["kind"])));
         assert_eq!(
             json_list(&forecast(&dump, "sts/db/redis")["summary"]["claimsAtRisk"]).len(),
             2
         );
-        assert!(!answer(&dump, "sts/db/postgres", &Cascade::ALL).loses_data());
+        assert!(!analyse_deletion(&dump, "sts/db/postgres", &Cascade::ALL).loses_data());
     }
 }
 
 #[test]
-fn no_policy_is_stuck_without_namespace_objects() {
+fn missing_namespace_objects_block_no_deletion_under_any_policy() {
     let dump = read(&read_data("dumps/full-cluster/readme-command.json.gz"));
-    assert!(!answer(&dump, "deployment/store/web", &Cascade::ALL).leaves_stuck());
+    assert!(!analyse_deletion(&dump, "deployment/store/web", &Cascade::ALL).leaves_stuck());
 }
 
 #[test]
@@ -123,7 +128,7 @@ fn fields_of_the_wrong_type_are_ignored() {
             "volumes",
             "claimRef",
         ] {
-            let dump = edited(|object| {
+            let dump = edited_full_cluster(|object| {
                 if let Some(value) = object.pointer_mut(&format!("/spec/{field}")) {
                     value.clone_from(&wrong);
                 }
@@ -138,7 +143,7 @@ fn fields_of_the_wrong_type_are_ignored() {
 
 #[test]
 fn volume_reveals_a_claim_at_risk_from_namespace_deletion() {
-    let dump = edited(|object| object["metadata"]["namespace"] != "db");
+    let dump = edited_full_cluster(|object| object["metadata"]["namespace"] != "db");
     assert_mentions(
         &forecast(&dump, "ns/db")["summary"]["claimsAtRisk"],
         "db/data-redis-0",
@@ -147,7 +152,7 @@ fn volume_reveals_a_claim_at_risk_from_namespace_deletion() {
 
 #[test]
 fn data_loss_is_reported_for_partial_dumps() {
-    let without_claim_refs = edited(|object| {
+    let without_claim_refs = edited_full_cluster(|object| {
         object.pointer_mut("/spec/claimRef").map(Value::take);
         true
     });
@@ -157,20 +162,26 @@ metadata: {name: a, finalizers: [resources-finalizer.argocd.argoproj.io]}
 status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}";
     for (dump, target) in [
         (
-            edited(|object| object["metadata"]["name"] != "redis"),
+            edited_full_cluster(|object| object["metadata"]["name"] != "redis"),
             "pvc/data-redis-0",
         ),
-        (edited(|object| object["kind"] == "StatefulSet"), "sts/redis"),
-        (edited(|object| object["kind"] == "StatefulSet"), "ns/db"),
         (
-            edited(|object| object["kind"] != "ReplicaSet"),
+            edited_full_cluster(|object| object["kind"] == "StatefulSet"),
+            "sts/redis",
+        ),
+        (
+            edited_full_cluster(|object| object["kind"] == "StatefulSet"),
+            "ns/db",
+        ),
+        (
+            edited_full_cluster(|object| object["kind"] != "ReplicaSet"),
             "deploy/thumbnails",
         ),
         (without_claim_refs, "pvc/old-uploads"),
         (read(application), "application/a"),
     ] {
         assert!(
-            answer(&dump, target, &[Cascade::Background]).loses_data(),
+            analyse_deletion(&dump, target, &[Cascade::Background]).loses_data(),
             "{target}"
         );
     }
@@ -179,7 +190,7 @@ status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}"
 #[test]
 fn a_crd_without_dumped_instances_is_reported() {
     let forecast = forecast(
-        &edited(|object| object["kind"] != "Backup"),
+        &edited_full_cluster(|object| object["kind"] != "Backup"),
         "crd/backups.ops.example.com",
     );
     assert_mentions(

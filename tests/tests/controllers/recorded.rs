@@ -41,12 +41,12 @@ fn assert_all_agree(dump: &Forecaster) {
 
 #[test]
 fn forecasts_match_all_49_recorded_deletions() {
-    assert_all_agree(&edited(|_| true));
+    assert_all_agree(&edited_full_cluster(|_| true));
 }
 
 #[test]
 fn an_export_gives_the_same_forecasts_and_contains_no_container() {
-    let dump = edited(|_| true);
+    let dump = edited_full_cluster(|_| true);
     let objects: Value = dump
         .objects()
         .map(|object| object_json(dump.cluster(), dump.epoch(), &[], object))
@@ -78,7 +78,7 @@ fn the_order_of_fields_does_not_matter() {
 }
 
 #[test]
-fn a_healthy_dump_is_not_written_to() {
+fn controllers_write_nothing_to_a_healthy_dump() {
     for name in ["everything", "readme-command"] {
         let dump = read(full_cluster(name).to_string().as_bytes());
         assert_eq!(
@@ -91,7 +91,11 @@ fn a_healthy_dump_is_not_written_to() {
 
 #[test]
 fn a_replica_set_is_created_again_with_its_name() {
-    let forecast = forecast_with(&edited(|_| true), "rs/store/web-67cd7f8d8f", Cascade::Orphan);
+    let forecast = forecast_with(
+        &edited_full_cluster(|_| true),
+        "rs/store/web-67cd7f8d8f",
+        Cascade::Orphan,
+    );
     assert_eq!(
         with_fate(&forecast["objects"], "created"),
         ["ReplicaSet store/web-67cd7f8d8f"]
@@ -100,7 +104,10 @@ fn a_replica_set_is_created_again_with_its_name() {
 
 #[test]
 fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
-    let forecast = forecast(&edited(|_| true), "pvc/db/data-redis-0 pod/db/redis-0");
+    let forecast = forecast(
+        &edited_full_cluster(|_| true),
+        "pvc/db/data-redis-0 pod/db/redis-0",
+    );
     assert_eq!(json_list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
     assert_eq!(forecast["summary"]["stuck"], 0);
     assert_eq!(
@@ -111,7 +118,7 @@ fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
 
 #[test]
 fn a_job_past_its_backoff_limit_deletes_its_other_pods() {
-    let dump = edited(|object| {
+    let dump = edited_full_cluster(|object| {
         if object["kind"] == "Job" {
             object["spec"]["backoffLimit"] = json!(0);
         }
@@ -127,11 +134,14 @@ fn a_job_past_its_backoff_limit_deletes_its_other_pods() {
 fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
     let revision = "redis-8479cd788c";
     assert_eq!(
-        forecast(&edited(|_| true), &format!("controllerrevision/{revision}"))["counts"],
+        forecast(
+            &edited_full_cluster(|_| true),
+            &format!("controllerrevision/{revision}")
+        )["counts"],
         json!({ "deleted": 1 })
     );
     let later = forecast(
-        &edited(|object| object["metadata"]["name"] != revision),
+        &edited_full_cluster(|object| object["metadata"]["name"] != revision),
         "pod/redis-0",
     );
     assert_eq!(
@@ -142,7 +152,7 @@ fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
 
 #[test]
 fn a_stateful_set_does_not_notice_the_loss_of_a_pending_pods_claim() {
-    let dump = edited(|object| {
+    let dump = edited_full_cluster(|object| {
         if object["metadata"]["name"] == "redis-0" {
             object["spec"]["nodeName"].take();
             object["status"] = json!({ "phase": "Pending" });
@@ -157,7 +167,7 @@ fn a_stateful_set_does_not_notice_the_loss_of_a_pending_pods_claim() {
 
 #[test]
 fn a_terminating_stateful_set_restores_its_revision() {
-    let dump = edited(|object| {
+    let dump = edited_full_cluster(|object| {
         if object["metadata"]["name"] == "redis" {
             object["metadata"]["finalizers"] = json!(["example.com/hold"]);
         }

@@ -1,7 +1,7 @@
 //! The number of simulation steps grows linearly with the input, and each call of `advance` does a bounded amount
 //! (a slice) of the work.
 
-use super::{answer, edited, forecast_with, read, with_fate};
+use super::{analyse_deletion, edited_full_cluster, forecast_with, read, with_fate};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::controllers::ControllerSet;
@@ -106,9 +106,9 @@ fn a_cycle_is_found_behind_a_long_chain_of_owners() {
 }
 
 #[test]
-fn the_default_policy_is_the_same_alone_and_after_the_others() {
+fn default_policy_forecast_does_not_depend_on_the_other_requested_policies() {
     let waiting = waiting_owner(2);
-    let full = edited(|_| true);
+    let full = edited_full_cluster(|_| true);
     let job = full
         .objects()
         .find(|object| full.cluster().is_kind(object.kind, ("batch", "Job")))
@@ -120,7 +120,8 @@ fn the_default_policy_is_the_same_alone_and_after_the_others() {
         (&full, "deploy/store/web"),
         (&full, &job),
     ] {
-        let all: Value = serde_json::from_str(&answer(dump, target, &Cascade::ALL).json()).expect("JSON");
+        let all: Value =
+            serde_json::from_str(&analyse_deletion(dump, target, &Cascade::ALL).json()).expect("JSON");
         assert_eq!(
             all["forecasts"][3],
             forecast_with(dump, target, Cascade::ApiDefault),
@@ -130,7 +131,7 @@ fn the_default_policy_is_the_same_alone_and_after_the_others() {
 }
 
 #[test]
-fn large_inputs_run_in_slices_and_clones_continue() {
+fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     let secrets = (0..9_000).map(|index| {
         let secret = object("Secret", "shop", &format!("s{index}"));
         if index < 600 {
@@ -176,7 +177,7 @@ fn large_inputs_run_in_slices_and_clones_continue() {
     assert!(json.contains(r#""counts":{"deleted":601}"#));
     assert_eq!(clone.finish(&forecaster).json(), json);
     assert_eq!(
-        answer(&forecaster, "cm/shop/root", &[Cascade::Background]).json(),
+        analyse_deletion(&forecaster, "cm/shop/root", &[Cascade::Background]).json(),
         json
     );
     assert_eq!(

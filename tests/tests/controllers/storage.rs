@@ -1,11 +1,12 @@
-//! VolumeAttachments and binding to Available volumes. The unedited cases were recorded on a real cluster.
+//! VolumeAttachments and binding to Available volumes. The dumps were recorded on a real cluster, and some tests edit
+//! them.
 
 use super::*;
 
 const ATTACHED: &str = "144-volume-attachment-goes-with-the-pod";
 const ATTACHMENT: &str = "csi-a1f67f56e478a8987bb6cc033b3d82635e5e97309c0500480edc318cb829a3d1";
 const AVAILABLE: &str = "148-new-claim-takes-an-available-volume";
-const CACHE: &str = "pod/shop/cache-7759847c89-9nprb";
+const CACHE_POD: &str = "pod/shop/cache-7759847c89-9nprb";
 
 #[test]
 fn an_attachment_is_deleted_with_the_pod_claim_and_volume() {
@@ -37,7 +38,7 @@ fn a_deleted_attachment_is_created_again_with_its_name() {
 }
 
 #[test]
-fn a_deleted_node_is_detached_six_minutes_after_its_pods_are_removed() {
+fn volumes_of_a_deleted_node_are_detached_six_minutes_after_its_pods_are_removed() {
     let forecast = forecast(&case(ATTACHED), "node/w1");
     assert_eq!(
         seconds(object_with(&forecast, "deleted", "VolumeAttachment")),
@@ -64,7 +65,7 @@ fn an_attachment_that_has_been_terminating_for_long_stays_stuck() {
 #[test]
 fn a_new_claim_binds_to_an_available_volume() {
     assert_eq!(
-        fates(&case(AVAILABLE), CACHE),
+        fates(&case(AVAILABLE), CACHE_POD),
         [
             "changed nfs-1",
             "changed nfs-2",
@@ -74,7 +75,7 @@ fn a_new_claim_binds_to_an_available_volume() {
             "deleted cache-7759847c89-9nprb-scratch",
         ]
     );
-    let forecast = forecast(&case(AVAILABLE), CACHE);
+    let forecast = forecast(&case(AVAILABLE), CACHE_POD);
     assert_eq!(
         object_with(&forecast, "changed", "PersistentVolume nfs-2")["why"][0]["rule"],
         "CTL-33"
@@ -86,8 +87,9 @@ fn a_new_claim_binds_to_an_available_volume() {
     assert_eq!(forecast["warnings"], json!([]));
 }
 
-/// The Available volume that the new claim takes, if the dump also has the volume `extra` with these changes.
-fn bound_with(changes: Value) -> String {
+/// Adds an Available volume named `extra`, with `changes` merged into its spec, and returns the name of the volume that
+/// the new claim binds to.
+fn bound_volume_with_extra(changes: Value) -> String {
     let mut volume = json!({
         "apiVersion": "v1",
         "kind": "PersistentVolume",
@@ -100,7 +102,7 @@ fn bound_with(changes: Value) -> String {
         ("\nitems:\n", &*format!("\nitems:\n- {volume}\n")),
         ("storage: 10Gi\n    nfs:", "storage: 20Gi\n    nfs:"),
     ];
-    fates(&case_with(AVAILABLE, &edits), CACHE)
+    fates(&case_with(AVAILABLE, &edits), CACHE_POD)
         .iter()
         .filter_map(|fate| fate.strip_prefix("changed "))
         .filter(|name| *name != "nfs-1")
@@ -109,8 +111,11 @@ fn bound_with(changes: Value) -> String {
 
 #[test]
 fn the_smallest_matching_volume_is_taken() {
-    assert_eq!(bound_with(json!({})), "extra");
-    assert_eq!(bound_with(json!({ "capacity": { "storage": "21G" } })), "extra");
+    assert_eq!(bound_volume_with_extra(json!({})), "extra");
+    assert_eq!(
+        bound_volume_with_extra(json!({ "capacity": { "storage": "21G" } })),
+        "extra"
+    );
     for mismatch in [
         json!({ "capacity": { "storage": "22G" } }),
         json!({ "capacity": { "storage": "1Mi" } }),
@@ -121,7 +126,7 @@ fn the_smallest_matching_volume_is_taken() {
         json!({ "accessModes": ["ReadWriteOnce", "ReadOnlyMany"] }),
         json!({ "claimRef": { "namespace": "shop", "name": "other" } }),
     ] {
-        assert_eq!(bound_with(mismatch.clone()), "nfs-2", "{mismatch}");
+        assert_eq!(bound_volume_with_extra(mismatch.clone()), "nfs-2", "{mismatch}");
     }
 }
 
@@ -138,7 +143,7 @@ fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
         ("storage: 10Gi\n    nfs:", "storage: 1Mi\n    nfs:"),
     ];
     let dump = case_with(AVAILABLE, &edits);
-    let forecast = forecast(&dump, CACHE);
+    let forecast = forecast(&dump, CACHE_POD);
     assert_eq!(
         with_fate(&forecast["objects"], "changed"),
         ["PersistentVolume nfs-1"]
@@ -146,7 +151,7 @@ fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
     assert_mentions(&forecast["warnings"], "Pod shop/cache-");
 }
 
-/// The case with the attachment, whose pod is now `db-0` of a StatefulSet and has this volume.
+/// Loads the dump [`ATTACHED`], with its pod changed into `db-0` of a StatefulSet whose pods mount `volume`.
 fn stateful_set(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
     let set = format!(
         "\nitems:\n- {{ apiVersion: apps/v1, kind: StatefulSet, metadata: {{ name: db, namespace: shop, uid: set }}, \

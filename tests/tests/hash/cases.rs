@@ -1,5 +1,5 @@
-//! Cases about hashes and revisions: a collision (52), duplicate revisions (54), an explicit null timestamp (56) and
-//! a changed hash function (58).
+//! The numbered files of `tests/cases` that concern hashes and revisions: a collision (52), duplicate revisions (54),
+//! an explicit null timestamp (56) and a changed hash function (58).
 
 use crate::support::data_path;
 use kubeloupe_core::hash::analyse::{CollisionSearch, SearchState, find_hash_sources};

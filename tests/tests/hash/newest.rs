@@ -29,7 +29,7 @@ fn dump() -> String {
 }
 
 #[test]
-fn healthy_replica_set_of_1_38_is_explained() {
+fn hash_label_of_a_1_38_replica_set_is_reproduced() {
     let report = report(dump());
     let text = report.text(Lang::En);
     assert!(
@@ -39,7 +39,7 @@ fn healthy_replica_set_of_1_38_is_explained() {
 }
 
 #[test]
-fn label_is_unchecked_only_in_a_newer_cluster() {
+fn unmatched_label_is_accepted_only_if_the_cluster_is_newer_than_supported() {
     let unmatched = dump().replace("fdd549969", "555555555");
     assert!(!report(unmatched.clone()).is_explained());
     let newer = format!("1.{}", NEWEST_MINOR + 1);

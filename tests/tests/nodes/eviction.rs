@@ -371,7 +371,7 @@ objects:
 }
 
 #[test]
-fn a_cancellation_beats_a_timer_that_has_fired_since_1_35() {
+fn eviction_can_be_cancelled_after_its_timer_has_fired_since_1_35() {
     // TE-8: the pod tolerates the taint for a minute, and the taint is removed after exactly one minute.
     let run = |head: &str, removed: &str| {
         run(&format!(

@@ -1,5 +1,6 @@
 //! Nondeterminism in the node controllers. For each of its sources (ND-1 to ND-8), `World::enabled` offers two orders
-//! of steps with different results. A variable named `fair` follows the default order, [`Schedule::Fair`].
+//! of steps with different results. A test's name starts with the id of its rule in `docs/rules`. A variable named
+//! `fair` follows the default order, [`Schedule::Fair`].
 //!
 //! A pass is one check of all nodes. The taint loop runs every 100 ms, and takes a token from a zone's rate limiter
 //! for each node that it taints.
@@ -403,7 +404,7 @@ fn nd_5_seventh_update_attempt_can_succeed() {
 }
 
 /// Returns a cluster of twenty nodes, and the names of two nodes that renew their Leases in the same second.
-fn two_that_renew_together(head: &str) -> (Driver, [String; 2]) {
+fn cluster_with_simultaneous_renewals(head: &str) -> (Driver, [String; 2]) {
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number:02} z")).collect();
     let mut driver = cluster_with(head, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
     driver.run_until_time(seconds(12));
@@ -427,7 +428,7 @@ fn two_that_renew_together(head: &str) -> (Driver, [String; 2]) {
 }
 
 /// When the controller last observed a heartbeat of the node (upstream: `probeTimestamp`).
-fn probe(driver: &Driver, node: &str) -> Time {
+fn probe_timestamp(driver: &Driver, node: &str) -> Time {
     let health = driver.lifecycle().health(driver.name(node)).flatten();
     health.expect("the node has a health entry").probe
 }
@@ -442,22 +443,22 @@ fn wait_for_pass(driver: &mut Driver) -> Time {
 
 #[test]
 fn nd_6_lease_renewals_can_be_observed_a_pass_later() {
-    let (mut driver, [first, second]) = two_that_renew_together("");
+    let (mut driver, [first, second]) = cluster_with_simultaneous_renewals("");
     let mut fair = driver.clone();
     fair.run_until(|_, next| *next == PASS);
     let now = fair.0.now();
     fair.apply_enabled(PASS);
-    assert!(probe(&fair, &first) >= now && probe(&fair, &second) >= now);
+    assert!(probe_timestamp(&fair, &first) >= now && probe_timestamp(&fair, &second) >= now);
     driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     assert_eq!(wait_for_pass(&mut driver), now);
     driver.apply_enabled(PASS);
-    assert!(probe(&driver, &first) < now && probe(&driver, &second) < now);
+    assert!(probe_timestamp(&driver, &first) < now && probe_timestamp(&driver, &second) < now);
 }
 
 #[test]
 fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
     // Since 1.35 a batch enters the store at once. Earlier versions add one event at a time.
-    let (mut driver, [first, second]) = two_that_renew_together("kubernetes: \"1.30\"");
+    let (mut driver, [first, second]) = cluster_with_simultaneous_renewals("kubernetes: \"1.30\"");
     driver.choose(NodeChoice::Beat(driver.name(&first)));
     driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     let informer = driver.informer(|driver| driver.kinds().lease);
@@ -465,16 +466,16 @@ fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
     driver.apply_enabled(Action::Deliver(informer));
     let now = wait_for_pass(&mut driver);
     driver.apply_enabled(PASS);
-    assert!(probe(&driver, &first) >= now);
-    assert!(probe(&driver, &second) < now);
+    assert!(probe_timestamp(&driver, &first) >= now);
+    assert!(probe_timestamp(&driver, &second) < now);
     driver.run_until(|driver, next| *next == PASS && driver.0.now() > now);
     driver.apply_enabled(PASS);
-    assert!(probe(&driver, &second) >= driver.0.now());
+    assert!(probe_timestamp(&driver, &second) >= driver.0.now());
 }
 
 #[test]
 fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
-    let (driver, [first, second]) = two_that_renew_together("");
+    let (driver, [first, second]) = cluster_with_simultaneous_renewals("");
     let version = |driver: &Driver, node: &str| {
         let lease = driver.0.api().get(&ObjectKey {
             kind: driver.kinds().lease,
@@ -593,7 +594,7 @@ fn te_7_timers_that_are_due_together_fire_in_any_order() {
 }
 
 #[test]
-fn slice_size_does_not_change_the_state() {
+fn number_of_items_per_step_does_not_change_the_state() {
     let run = |slice_size: u32| {
         let mut driver = cluster(&["a y", "b y", "c y", "d y", "e z", "f z", "g z", "h z"]);
         let mut config = driver.0.config().clone();

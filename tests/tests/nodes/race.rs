@@ -1,14 +1,16 @@
-//! The race between the taint loop and the monitor pass that stops a zone's evictions (ND-4). The expected values are
-//! what Kubernetes 1.34.3 does in `cargo xtask conformance nodes`.
+//! The race between two loops of the node lifecycle controller (ND-4). A monitor pass (`monitorNodeHealth`) can stop a
+//! zone's evictions just before or just after the taint loop (`doNoExecuteTaintingPass`) taints a node there. The
+//! scenario setting `taintDuringPass` chooses the order. The expected values are what Kubernetes 1.34.3 does in `cargo
+//! xtask conformance nodes`.
 
 use super::{CONTROLLERS, read, run, seconds};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
-const THREE_OF_FOUR: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 3}}}]";
-const TWO_OF_FOUR: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 2}}}]";
-const ALL_ZONES: &str =
+const THREE_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 3}}}]";
+const TWO_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 2}}}]";
+const ALL_ZONES_FAIL: &str =
     "[{at: 22s, fault: {zoneOutage: {zone: zone-a}}}, {at: 22s, fault: {zoneOutage: {zone: zone-b}}}]";
 const ON: &str = ", taintDuringPass: true";
 const OFF: &str = ", taintDuringPass: false";
@@ -44,45 +46,45 @@ fn taints_and_evictions(result: &ScenarioResult) -> (Vec<u32>, Vec<u32>) {
     )
 }
 
-fn is_noted(result: &ScenarioResult) -> bool {
+fn has_race_note(result: &ScenarioResult) -> bool {
     result.notes.concat().contains("taintDuringPass")
 }
 
 #[test]
 fn taint_during_pass_taints_one_node_before_partial_disruption() {
-    let result = run(&outage(THREE_OF_FOUR, ON));
+    let result = run(&outage(THREE_OF_FOUR_FAIL, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
     assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
-    assert!(!is_noted(&result));
+    assert!(!has_race_note(&result));
 }
 
 #[test]
 fn taint_during_pass_taints_one_node_of_each_zone_in_a_total_outage() {
-    let result = run(&outage(ALL_ZONES, ON));
+    let result = run(&outage(ALL_ZONES_FAIL, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
 }
 
 #[test]
 fn unset_taint_during_pass_runs_like_false_and_reports_the_race() {
-    let result = run(&outage(THREE_OF_FOUR, ""));
+    let result = run(&outage(THREE_OF_FOUR_FAIL, ""));
     assert_eq!(taints_and_evictions(&result), (vec![], vec![]));
     assert!(
         result.notes[0].starts_with("At 75.015s, evictions stop in zone zone-b"),
         "{:?}",
         result.notes
     );
-    let chosen = run(&outage(THREE_OF_FOUR, OFF));
+    let chosen = run(&outage(THREE_OF_FOUR_FAIL, OFF));
     assert_eq!((&chosen.digest, chosen.steps), (&result.digest, result.steps));
-    assert!(!is_noted(&chosen) && is_noted(&run(&outage(ALL_ZONES, ""))));
+    assert!(!has_race_note(&chosen) && has_race_note(&run(&outage(ALL_ZONES_FAIL, ""))));
 }
 
 #[test]
 fn nothing_changes_where_the_race_cannot_occur() {
     // Before 1.34, a node is queued one pass after it becomes Unknown.
-    for (actions, version) in [(TWO_OF_FOUR, "1.34"), (THREE_OF_FOUR, "1.33")] {
+    for (actions, version) in [(TWO_OF_FOUR_FAIL, "1.34"), (THREE_OF_FOUR_FAIL, "1.33")] {
         let [default, on] = ["", ON].map(|setting| run(&outage(actions, setting).replace("1.34", version)));
         assert_eq!((&default.digest, default.steps), (&on.digest, on.steps));
-        assert!(!is_noted(&default));
+        assert!(!has_race_note(&default));
     }
 }
 
@@ -96,10 +98,11 @@ fn random_schedule_takes_both_orders() {
         };
         taints_and_evictions(&run_scenario(&read(text), options)).1.len()
     };
-    let (fair, random) = (outage(THREE_OF_FOUR, ""), Some(Schedule::Random));
+    let (fair, random) = (outage(THREE_OF_FOUR_FAIL, ""), Some(Schedule::Random));
     let in_file = format!("{fair}schedule: random");
     assert_eq!([1, 3].map(|seed| evicted(&in_file, None, seed)), [0, 0]);
-    // As in a real cluster, the loop can waste its token on a node that its cache still shows as ready.
+    // As in a real cluster, the taint loop can spend the zone's rate limiter token on a node that its cache still shows
+    // as ready.
     let seed = [2, 4, 6]
         .into_iter()
         .find(|&seed| evicted(&in_file, None, seed) == 5)
@@ -107,5 +110,5 @@ fn random_schedule_takes_both_orders() {
     assert_eq!(evicted(&fair, random, seed), 5);
     assert_eq!(evicted(&fair, None, seed), 0);
     assert_eq!(evicted(&in_file, Some(Schedule::Fair), seed), 0);
-    assert_eq!(evicted(&outage(THREE_OF_FOUR, OFF), random, seed), 0);
+    assert_eq!(evicted(&outage(THREE_OF_FOUR_FAIL, OFF), random, seed), 0);
 }

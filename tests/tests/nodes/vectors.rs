@@ -1,4 +1,5 @@
-//! Vectors V01 to V75 for the node controllers. Each names recordings or contains its own runs.
+//! Runs the test vectors V01 to V75, which are test cases for the node controllers written as JSON. Each either names
+//! recordings to replay, or contains its own inputs and expected outputs.
 
 use crate::support::data_path;
 use kubeloupe_tests::replay::{FORMATS, read_recordings};

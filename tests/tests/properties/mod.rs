@@ -109,8 +109,8 @@ fn or_fail<T>(result: Result<T, String>) -> Result<T, TestCaseError> {
 proptest! {
     #![proptest_config(config())]
 
-    /// The graph stays consistent, no object with a solid owner (GC-40) is deleted, and no owner loses its
-    /// `foregroundDeletion` finalizer too early.
+    /// The graph stays consistent, no object is deleted whose owner exists and is not in foreground deletion (GC-40),
+    /// and no owner loses its `foregroundDeletion` finalizer too early.
     #[test]
     fn invariants_hold_and_the_world_settles(spec in world_spec(), planned in action_specs()) {
         let mut checker = InvariantChecker::default();
@@ -295,7 +295,8 @@ proptest! {
         let zones = world.nodes().and_then(|nodes| nodes.lifecycle()).map(|lifecycle| lifecycle.zones());
         for zone in zones.into_iter().flatten() {
             let queue = zone.queue.as_ref().map(|queue| queue.queue());
-            // No healthy node is waiting for a taint. The queue's set may still have entries that the heap does not.
+            // No healthy node is waiting for a taint. Check only the heap: the queue's set of known nodes may keep
+            // nodes that were already processed.
             prop_assert!(queue.is_none_or(|queue| queue.heap().is_empty()), "{:?}", zone);
         }
     }

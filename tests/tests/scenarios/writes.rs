@@ -7,10 +7,10 @@ use kubeloupe_core::sim::Effect;
 use kubeloupe_formats::scenario::Scenario;
 use serde_json::{Value, json};
 
-/// Selects the controllers that read [`Facts`], and no reconciler.
+/// The controllers that read an object's typed fields ([`Facts`]) instead of its JSON fields.
 const TYPED_CONTROLLERS: &[&str] = &["nodelifecycle", "tainteviction", "replicaset", "deployment"];
 
-/// A field, as the bodies of two objects that differ only in it.
+/// The test case for one field: two object bodies that differ only in that field.
 struct Case {
     api_version: String,
     kind: &'static str,
@@ -20,10 +20,13 @@ struct Case {
     typed: bool,
 }
 
+/// What an action does with a field.
 #[derive(PartialEq, Debug)]
 enum Outcome {
     Applied,
+    /// The field is not applied, but an error or a note says so.
     Reported,
+    /// The field is silently ignored.
     Dropped,
 }
 
@@ -92,7 +95,8 @@ impl Case {
         try_read(&file.to_string()).ok()
     }
 
-    /// Runs only the actions. Returns whether the objects `a` and `b` then differ, or `None` if one is refused.
+    /// Runs only the actions. Returns whether the objects `a` and `b` then differ, or `None` if the API server refuses
+    /// an action.
     fn differs(&self, scenario: &Scenario) -> Option<bool> {
         let mut world = scenario.world(1);
         for timed in &scenario.actions {
@@ -160,7 +164,8 @@ impl Case {
     }
 }
 
-/// `value` at a dotted path. The keys whose index is a set bit of `lists` hold a list.
+/// Builds nested JSON objects that have `value` at the path `keys`. `lists` is a bit mask: if bit `i` is set, the value
+/// of `keys[i]` is wrapped in a list.
 fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
     keys.iter()
         .enumerate()
@@ -171,7 +176,8 @@ fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
         })
 }
 
-/// Allow-listed paths have no types, so this searches for two valid values that load differently.
+/// Builds the case for a field that a controller declares. A declaration does not give the field's type, so this tries
+/// values of several types until two of them load as different objects.
 fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     let pairs = [
         [json!("Delete"), json!("Retain")],
@@ -188,7 +194,7 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
     ];
     // A volume's `name` (allow-listed with the suffix `?`) is kept only if the volume has another allowed
     // field, so add one.
-    let beside = |body: Value| match keys {
+    let with_volume_source = |body: Value| match keys {
         [parents @ .., "volumes", "name"] if body.to_string().contains("[{") => {
             let name = body
                 .pointer(&format!("/{}/volumes/0/name", parents.join("/")))
@@ -208,9 +214,10 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
         .map(|index| 1 << index)
         .sum();
     let candidates = [plurals, 0].into_iter().chain(lists).flat_map(|lists| {
-        let bodies = pairs
-            .iter()
-            .map(move |pair| pair.clone().map(|value| beside(nested(keys, lists, value))));
+        let bodies = pairs.iter().map(move |pair| {
+            pair.clone()
+                .map(|value| with_volume_source(nested(keys, lists, value)))
+        });
         bodies.map(|bodies| Case::new(kind, bodies, false))
     });
     candidates.into_iter().find(Case::is_read)
@@ -365,7 +372,7 @@ actions:
 }
 
 #[test]
-fn note_names_the_action_and_its_field() {
+fn note_about_an_unapplied_field_names_the_action_and_the_field() {
     let result = run("kubeloupe: v1
 objects: [{apiVersion: v1, kind: Node, metadata: {name: n1, uid: n1}}]
 actions:

@@ -134,7 +134,7 @@ fn slow_start_stops_after_seven_calls_at_a_quota() {
 
 /// Pod events lag, so the ReplicaSet's status write triggers another sync before its pods are observed. Only
 /// expectations keep that sync from creating them again.
-fn lagging(fault: &str) -> Scenario {
+fn scenario_with_lagging_pod_events(fault: &str) -> Scenario {
     read(&format!(
         r#"
 kubeloupe: v1
@@ -162,8 +162,8 @@ until: quiescent
 
 #[test]
 fn without_expectations_pods_are_created_twice() {
-    let (with, peak_with) = run_and_count(&lagging(""), traced());
-    let ignoring = lagging("- { at: 0s, fault: { ignoreExpectations: {} } }");
+    let (with, peak_with) = run_and_count(&scenario_with_lagging_pod_events(""), traced());
+    let ignoring = scenario_with_lagging_pod_events("- { at: 0s, fault: { ignoreExpectations: {} } }");
     let (without, peak_without) = run_and_count(&ignoring, traced());
     assert!(with.quiescent && without.quiescent);
     assert_eq!((peak_with, pods(&with)), (3, 3));

@@ -1,5 +1,5 @@
-//! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: cases 54 and 56, template changes,
-//! adoption, name collisions and cascading deletion.
+//! ControllerRevisions of StatefulSets and DaemonSets in a whole cluster: duplicate revisions and null timestamps (54
+//! and 56 in `tests/cases`), template changes, adoption, name collisions and cascading deletion.
 
 use super::trace_text;
 use crate::support::data_path;

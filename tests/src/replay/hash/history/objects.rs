@@ -1,4 +1,4 @@
-//! Converts the recorded sets, ControllerRevisions and pods to the input types of the history code.
+//! Converts the recorded StatefulSets, DaemonSets, ControllerRevisions and pods to the input types of the history code.
 
 use super::{Replay, array_or_empty, sortable_time, text};
 use crate::replay::hash::RECORDED_MINOR;
@@ -11,7 +11,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 impl Replay {
-    /// Prepares the set's template, restoring the empty `securityContext` that the recordings omit.
+    /// Prepares the pod template of the StatefulSet or DaemonSet for hashing, and restores the empty `securityContext`
+    /// that the recordings omit.
     pub(super) fn template(&self) -> Result<Prepared, String> {
         let mut template = self.set["spec"]["template"].clone();
         let spec = &mut template["spec"];
@@ -76,7 +77,7 @@ impl Replay {
             }),
             created_s: sortable_time(&meta["creationTimestamp"]),
             is_deleting: meta.get("deletionTimestamp").is_some(),
-            rebuilt: self.rebuilt(&data),
+            rebuilt: self.reencoded_template(&data),
             data,
             number: recorded["revision"].as_i64().unwrap_or(0),
         }
@@ -84,7 +85,7 @@ impl Replay {
 
     /// Decodes and defaults the template in a revision's `data`, and encodes it again (HS-24). Returns `None` if `data`
     /// is not a patch that replaces the template.
-    fn rebuilt(&self, data: &str) -> Option<Arc<str>> {
+    fn reencoded_template(&self, data: &str) -> Option<Arc<str>> {
         let patch: Value = serde_json::from_str(data).ok()?;
         let mut template = patch["spec"]["template"].as_object()?.clone();
         if template.remove("$patch")? != "replace" {
