@@ -88,7 +88,7 @@ pub(super) struct HashRow {
     pub(super) name: Option<String>,
     /// The 32-bit FNV sum, before encoding.
     pub(super) sum: u32,
-    // Whether recordings of a real API server confirm how this template is stored, and so its hash.
+    // False for a manifest if the defaults that this version's API server applies were not recorded.
     pub(super) certain: bool,
     // Whether the hash depends on the controller manager's time zone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
