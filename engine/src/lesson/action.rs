@@ -1,9 +1,10 @@
-//! The commands, actions and overrides that a lesson option or a challenge move applies to the scenario.
+//! The commands, actions and overrides that are applied to the scenario when the reader picks an option of a lesson
+//! step, or makes a move in a challenge.
 
 use super::LessonError;
 use super::error::{check_length, invalid_value};
 use super::format::{OptionSpec, Overrides};
-use super::overrides::ScenarioDraft;
+use super::scenario_draft::ScenarioDraft;
 use crate::kubectl::{self, Context, Outcome};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::World;
@@ -24,6 +25,7 @@ pub(super) struct UserAction {
     kubectl: Vec<String>,
     actions: Vec<Value>,
     command: Option<String>,
+    /// How long after the reader's choice the commands and actions run.
     after: Duration,
 }
 
@@ -55,8 +57,8 @@ impl UserAction {
         (self.command.clone()).or_else(|| (!self.kubectl.is_empty()).then(|| self.kubectl.join("\n")))
     }
 
-    /// Replaces `$name` with the name of a subject.
-    pub(super) fn on(&self, subject: &str) -> Self {
+    /// Replaces `$name` with the object's name in `subject`, which has the form `Kind namespace/name`.
+    pub(super) fn for_subject(&self, subject: &str) -> Self {
         let name = short_name(subject);
         let mut action = self.clone();
         for line in action.kubectl.iter_mut().chain(&mut action.command) {
@@ -87,7 +89,7 @@ impl UserAction {
                 Value::String(text) => duration(format!("{field}.at"), text)?,
                 seconds => duration(format!("{field}.at"), &format!("{seconds}s"))?,
             };
-            draft.act(field, action.clone(), at + delay);
+            draft.add_user_action(field, action.clone(), at + delay);
         }
         for line in &self.kubectl {
             let scenario = draft.read()?;
@@ -99,7 +101,7 @@ impl UserAction {
             };
             let outcome = kubectl::run(context, line);
             for action in outcome.actions {
-                draft.act(format!("{field}.kubectl"), action, at);
+                draft.add_user_action(format!("{field}.kubectl"), action, at);
             }
             total.output = format!("{}\n{}", total.output, outcome.output).trim().to_owned();
             total.notes.extend(outcome.notes);
@@ -133,8 +135,7 @@ pub(super) fn world_at(scenario: &Scenario, time: Time) -> World {
     run.world().clone()
 }
 
-/// Describes a command that failed.
-pub(super) fn failure(command: &str, outcome: &Outcome, lang: Lang) -> String {
+pub(super) fn describe_failure(command: &str, outcome: &Outcome, lang: Lang) -> String {
     let output = format!("{} {}", outcome.output, outcome.notes.join(" "));
     tr!(
         lang,

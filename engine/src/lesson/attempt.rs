@@ -1,9 +1,9 @@
-//! A reader's work on a challenge.
+//! The state of a lesson's challenge after the reader's commands, moves and waits.
 
 use super::action::{ACTION_DELAY, duration, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
-use super::overrides::ScenarioDraft;
+use super::scenario_draft::ScenarioDraft;
 use super::text::Language;
 use super::{Challenge, GoalStatus, LessonError};
 use crate::figure::{Moment, Story};
@@ -15,13 +15,13 @@ use kubeloupe_formats::reference::ObjectRef;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-/// The time that a move takes if the reader controls the clock.
+/// The virtual time that a move takes in a challenge with `wait`, whose clock is otherwise stopped.
 pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 
 /// The challenge's scenario with the reader's commands and settings.
 ///
-/// Each change edits the scenario and plays it from the start, so the workbench opens exactly the run that was
-/// evaluated.
+/// Each change edits the scenario and plays it from the start, so opening that scenario in the app gives exactly the
+/// run that was evaluated.
 #[derive(Clone)]
 pub struct Attempt {
     pub(super) challenge: Rc<Challenge>,
@@ -29,8 +29,9 @@ pub struct Attempt {
     pub(super) cursor: Cursor,
     /// The virtual time since the reader last changed something.
     pub(super) waited: Duration,
+    /// The index of the chosen option of each setting.
     chosen: Vec<usize>,
-    /// The state that commands see.
+    /// The cluster state that kubectl commands read.
     world: Rc<World>,
     namespace: String,
     goals: Vec<GoalStatus>,
@@ -49,11 +50,11 @@ impl Attempt {
         let clock = challenge
             .wait
             .map(|_| challenge.start_at.unwrap_or(after_actions));
-        Self::show(challenge, chosen, cursor, clock)
+        Self::evaluate(challenge, chosen, cursor, clock)
     }
 
     /// Moves the picture to `clock`, or to the end of the run, and evaluates the goals there.
-    fn show(
+    fn evaluate(
         challenge: Rc<Challenge>,
         chosen: Vec<usize>,
         mut cursor: Cursor,
@@ -73,14 +74,14 @@ impl Attempt {
             met: goal.is_met(story, cursor.to),
         });
         let goals: Vec<_> = goals.collect();
-        let holds = || {
+        let all_met_at_end = || {
             challenge
                 .goals
                 .iter()
                 .all(|goal| goal.is_met(story, story.last_moment()))
         };
         Ok(Attempt {
-            meets_goals_at_end: goals.iter().all(|goal| goal.met) && (clock.is_none() || holds()),
+            meets_goals_at_end: goals.iter().all(|goal| goal.met) && (clock.is_none() || all_met_at_end()),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
             waited: Duration(0),
@@ -102,15 +103,15 @@ impl Attempt {
         }
         let (mut draft, at) = self.next_change();
         for action in &outcome.actions {
-            draft.act(String::new(), action.clone(), at);
+            draft.add_user_action(String::new(), action.clone(), at);
         }
         self.continue_with(draft, false)
-            .map_or_else(|error| refusal(error, lang), |()| outcome)
+            .map_or_else(|error| failed_outcome(error, lang), |()| outcome)
     }
 
-    /// Takes one entry of a solution: `wait`, the name of a move or of a setting's option, or a kubectl command.
-    /// Returns the command with its outcome, if there was one.
-    pub(super) fn take(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
+    /// Applies one input of the reader or of a solution: `wait`, the name of a move or of a setting's option, or a
+    /// kubectl command. Returns the command with its outcome, if there was one.
+    pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
         let (challenge, input) = (self.challenge.clone(), input.trim());
         let option = challenge
             .settings
@@ -146,14 +147,14 @@ impl Attempt {
                 tr!(lang, lesson_no_such_move).to_owned()
             }))
         };
-        result.unwrap_or_else(|error| Some((input.to_owned(), refusal(error, lang))))
+        result.unwrap_or_else(|error| Some((input.to_owned(), failed_outcome(error, lang))))
     }
 
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
         let (mut cursor, waited) = (self.cursor.clone(), Duration(self.waited.0 + duration.0));
-        cursor.rest();
+        cursor.reset_animation();
         let clock = self.now() + duration;
-        *self = Self::show(self.challenge.clone(), self.chosen.clone(), cursor, Some(clock))?;
+        *self = Self::evaluate(self.challenge.clone(), self.chosen.clone(), cursor, Some(clock))?;
         self.waited = waited;
         Ok(())
     }
@@ -174,15 +175,15 @@ impl Attempt {
     }
 
     /// Simulates a changed scenario. The animation starts at the displayed moment, unless the change affects
-    /// earlier events (`rewrites`).
-    fn continue_with(&mut self, draft: ScenarioDraft, rewrites: bool) -> Result<(), LessonError> {
+    /// earlier events (`changes_past`).
+    fn continue_with(&mut self, draft: ScenarioDraft, changes_past: bool) -> Result<(), LessonError> {
         let (mut cursor, now) = (Cursor::start(draft)?, self.now());
-        cursor.rewinds = rewrites || self.challenge.commands_at.is_some();
-        if !cursor.rewinds {
+        cursor.starts_with_jump = changes_past || self.challenge.commands_at.is_some();
+        if !cursor.starts_with_jump {
             cursor.from = cursor.story.moment_at(now);
         }
         let clock = self.challenge.wait.map(|_| now + MOVE_TIME);
-        *self = Self::show(self.challenge.clone(), self.chosen.clone(), cursor, clock)?;
+        *self = Self::evaluate(self.challenge.clone(), self.chosen.clone(), cursor, clock)?;
         Ok(())
     }
 
@@ -191,7 +192,7 @@ impl Attempt {
         kubectl::complete(self.context(lang), line)
     }
 
-    /// The commands that delete a subject in the picture, and that remove each of its finalizers.
+    /// The commands that delete the object `subject` (`Kind namespace/name`), and that remove each of its finalizers.
     pub fn commands(&self, subject: &str) -> Vec<String> {
         let (cluster, api) = (self.world.cluster(), self.world.api());
         let Some(object) = self.object(subject) else {
@@ -222,7 +223,7 @@ impl Attempt {
             let mut chosen = self.chosen.clone();
             chosen[setting] = option;
             *self = Self::new(self.challenge.clone(), chosen)?;
-            self.cursor.rewinds = true;
+            self.cursor.starts_with_jump = true;
         }
         Ok(())
     }
@@ -257,8 +258,8 @@ impl Attempt {
         self.story().file().text.clone()
     }
 
-    /// The goal states for the player. With `from`, a state that has changed since that moment includes the
-    /// position of the change.
+    /// The goal states that the page displays. With `from`, a state that has changed since that moment includes the
+    /// simulation step at which it changed.
     pub(super) fn goal_states(&self, from: Option<Moment>, language: &Language) -> Vec<GoalState> {
         let cursor = Cursor {
             from: from.unwrap_or(self.cursor.to),
@@ -269,7 +270,7 @@ impl Attempt {
             .goals
             .iter()
             .map(|goal| goal.state(&cursor, language));
-        let is_final = !self.challenge.rewrites_past();
+        let is_final = !self.challenge.can_change_past();
         let states = states.map(|state| GoalState {
             failed: state.failed && is_final,
             ..state
@@ -300,13 +301,13 @@ impl Attempt {
     }
 }
 
-/// The duration of `wait` or `wait 30s`, which is empty for the default.
+/// The text after `wait`: `30s` for `wait 30s`, and empty for `wait` alone. `None` for any other input.
 pub(super) fn wait_argument(input: &str) -> Option<&str> {
     let (word, rest) = input.split_once(' ').unwrap_or((input, ""));
     (word == "wait").then(|| rest.trim())
 }
 
-fn refusal(mut error: LessonError, lang: Lang) -> Outcome {
+fn failed_outcome(mut error: LessonError, lang: Lang) -> Outcome {
     error.field.clear();
     Outcome {
         failed: true,

@@ -1,12 +1,12 @@
 //! The exercise at the end of a lesson.
 
-use super::action::{duration, failure};
+use super::action::{describe_failure, duration};
 use super::attempt::wait_argument;
 use super::error::{check_length, check_unique, one_of, requires, unknown_name};
 use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
 use super::goal::Goal;
 use super::moves::AuthoredMove;
-use super::overrides::ScenarioDraft;
+use super::scenario_draft::ScenarioDraft;
 use super::{Attempt, LessonError, Text};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_formats::text::Lang;
@@ -16,7 +16,8 @@ pub(super) const FIELD: &str = "lesson.challenge";
 const MAX_ENTRIES: usize = 12;
 const MAX_INPUTS: usize = 30;
 
-/// A task that the reader solves with moves and kubectl commands, or by choosing settings.
+/// A task that the reader solves with moves (predefined actions on the drawn objects) and kubectl commands, or by
+/// choosing settings.
 #[derive(Clone)]
 pub struct Challenge {
     /// The instructions.
@@ -32,14 +33,17 @@ pub struct Challenge {
     /// Attempts that must miss a goal.
     pub wrong: Vec<Vec<String>>,
     pub(super) goals: Vec<Goal>,
+    /// If set, all commands run at this time, instead of after the scenario's actions.
     pub(super) commands_at: Option<Time>,
-    /// The time that Wait takes, if the reader controls the clock.
+    /// The virtual time that the Wait button skips. If `None`, the cluster runs until it is idle after each move.
     pub(super) wait: Option<Duration>,
+    /// With `wait`, the time at which the reader starts.
     pub(super) start_at: Option<Time>,
     pub(super) has_kubectl: bool,
     pub(super) moves: Vec<AuthoredMove>,
-    /// One for each wrong solution.
+    /// For each entry of `wrong`, the author's explanation of why it fails.
     pub(super) reasons: Vec<Option<Text>>,
+    /// The scenario before any setting or move is applied.
     base: ScenarioDraft,
 }
 
@@ -147,7 +151,7 @@ impl Challenge {
         Attempt::new(self.clone().into(), self.defaults())
     }
 
-    /// The first right solution: commands, or lines of the form `setting: option`.
+    /// The first entry of `right`: commands, or lines of the form `setting: option`.
     pub fn solution(&self, lang: Lang) -> Vec<String> {
         if self.settings.is_empty() {
             return self.right[0].clone();
@@ -174,9 +178,11 @@ impl Challenge {
         let attempt = Attempt::new(self.clone().into(), self.chosen_by(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;
         for input in solution.iter().filter(|_| self.settings.is_empty()) {
-            if let Some((command, outcome)) = attempt.take(input, lang).filter(|(_, outcome)| outcome.failed)
+            if let Some((command, outcome)) = attempt
+                .apply_input(input, lang)
+                .filter(|(_, outcome)| outcome.failed)
             {
-                return Err(failure(&command, &outcome, lang));
+                return Err(describe_failure(&command, &outcome, lang));
             }
         }
         Ok(attempt)
@@ -187,7 +193,7 @@ impl Challenge {
     }
 
     /// Whether a later move can change what has already happened.
-    pub(super) fn rewrites_past(&self) -> bool {
+    pub(super) fn can_change_past(&self) -> bool {
         let has_overrides = self.moves.iter().any(|authored| !authored.action.set.is_empty());
         has_overrides || self.commands_at.is_some() || !self.settings.is_empty()
     }

@@ -3,12 +3,12 @@
 use super::challenge::FIELD;
 use super::cursor::Cursor;
 use super::format::{Outline, Overrides, parse};
-use super::goal::expect;
+use super::goal::check_expectations;
 use super::pattern::Pattern;
-use super::run_doubts::run_doubts;
+use super::run_warnings::run_warnings;
 use super::script::{play_variants, split};
 use super::text::Language;
-use super::warnings::Vocabulary;
+use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
 use crate::figure::Story;
 use kubeloupe_formats::Source;
@@ -16,11 +16,11 @@ use kubeloupe_formats::scenario::{Expectation, Scenario, locate};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
-/// The results for a lesson whose captions all have an event.
+/// The results of checking a lesson that could be read and simulated.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Report {
     pub title: String,
-    /// The captions, the answer to each prediction, and the result of each option and solution.
+    /// The number of captions, the answer to each prediction, and the result of each option and solution.
     pub checks: Vec<Check>,
 }
 
@@ -158,17 +158,17 @@ impl Script {
                 }
             }
         }
-        let (mut vocabulary, mut doubts) = (Vocabulary::default(), self.doubts.clone());
+        let (mut known_names, mut warnings) = (KnownNames::default(), self.warnings.clone());
         for cursor in self.scenes[0]
             .pictures
             .iter()
             .chain(runs.iter().map(|run| &run.1))
         {
-            vocabulary.add(&cursor.story);
-            doubts.extend(run_doubts(&cursor.draft, cursor.story.scenario()));
+            known_names.add(&cursor.story);
+            warnings.extend(run_warnings(&cursor.draft, cursor.story.scenario()));
         }
-        doubts.extend(vocabulary.doubts(self));
-        doubts.extend(super::strings::doubts(&self.strings));
+        warnings.extend(known_names.unknown_names(self));
+        warnings.extend(super::strings::warnings(&self.strings));
         let runs = runs.into_iter().map(|(field, cursor)| CheckedRun {
             field,
             set: cursor.draft.changes_from(&self.base),
@@ -176,7 +176,7 @@ impl Script {
         Ok(Review {
             title: self.plain_title(&language),
             checks,
-            warnings: Warning::list(doubts, source, lang),
+            warnings: Warning::list(warnings, source, lang),
             runs: runs.collect(),
         })
     }
@@ -198,8 +198,11 @@ impl Script {
     }
 }
 
+/// An error for each of `expectations` that does not hold at the end of the run.
 fn failures(field: &str, scenario: &Scenario, expectations: &[Expectation]) -> Vec<LessonError> {
-    let results = expect(scenario, expectations, u64::MAX).into_iter().enumerate();
+    let results = check_expectations(scenario, expectations, u64::MAX)
+        .into_iter()
+        .enumerate();
     let failures = results.filter(|(_, result)| !result.ok).map(|(index, result)| {
         LessonError::new(format!("{field}[{index}]"), |lang| {
             let (object, expected, actual) = (&result.reference, &result.expected, &result.actual);
@@ -229,10 +232,10 @@ fn describe_goals(attempt: &Attempt, language: &Language) -> String {
     )
 }
 
-/// Lists the events of a scenario as steps refer to them, with their times and default captions.
+/// Lists the events of a scenario in the syntax of a step's `at`, with their times and default captions.
 ///
-/// The `lesson` section can be missing or unfinished. If it is valid, the events of each option and of its first right
-/// solution follow.
+/// The `lesson` section can be missing or unfinished. If it is valid, the events of each option and of the
+/// challenge's first right solution follow.
 pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError> {
     let mut lines = Vec::new();
     let variants = split(source).and_then(|(mut draft, section)| {

@@ -1,4 +1,4 @@
-//! Draws the scenes of a lesson in one language.
+//! Compiles a lesson into a frame file: JSON with the text and drawings of all its scenes (pages) in one language.
 
 use super::compiled::{
     self, Answer, ChallengeIntro, Layout, Layouts, LessonFile, Question, SceneOption, SceneSheet,
@@ -11,7 +11,7 @@ use crate::picture::Clip;
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
-/// The gap between variants.
+/// The gap in pixels between variants, the runs that a lesson shows side by side.
 const GAP: f64 = 16.0;
 const MAX_PIXELS: f64 = 4_000.0;
 /// If the compiled JSON exceeds this size, it is compiled again without animations.
@@ -19,12 +19,12 @@ const MAX_ANIMATED_BYTES: usize = 4_000_000;
 
 impl Layout {
     /// The viewport of each of `count` variants, and how many fit side by side.
-    pub(super) fn divide(self, count: usize) -> (Viewport, usize) {
-        let (least, gaps) = (Width::Narrow.pixels(), GAP * (count - 1) as f64);
-        let width = self.width.clamp(least, MAX_PIXELS);
-        let share = ((width - gaps) / count as f64).floor();
-        let (width, columns) = if share >= least {
-            (share, count)
+    pub(super) fn variant_viewport(self, count: usize) -> (Viewport, usize) {
+        let (min_width, gaps) = (Width::Narrow.pixels(), GAP * (count - 1) as f64);
+        let width = self.width.clamp(min_width, MAX_PIXELS);
+        let column_width = ((width - gaps) / count as f64).floor();
+        let (width, columns) = if column_width >= min_width {
+            (column_width, count)
         } else {
             (width, 1)
         };
@@ -88,13 +88,13 @@ impl Script {
             .unwrap_or_else(|| json(false)))
     }
 
-    /// The steps outside side branches as a plain figure, for static images.
+    /// The lesson's top-level steps as a figure without options or questions, for static images.
     pub fn frame_file(&self, tag: &str) -> FrameFile {
         let language = self.language(tag);
         let sheet = |width: Width| {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
             for picture in self.main_line().map(Scene::picture) {
-                let (story, [_, to]) = picture.painting();
+                let (story, [_, to]) = picture.story_and_moments();
                 let drawing = story.draw_moment(to, width.into(), language.labels);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
@@ -138,9 +138,10 @@ impl Script {
         frames.collect()
     }
 
+    /// The scene that introduces the challenge.
     fn task_scene(&self, attempt: &Attempt) -> Scene {
         let mut picture = attempt.cursor.clone();
-        picture.rest();
+        picture.reset_animation();
         Scene {
             text: attempt.challenge.task.clone(),
             step: Some(self.main_line().count()),
@@ -155,18 +156,19 @@ impl Script {
         }
     }
 
+    /// Draws all scenes at one size.
     fn sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, animated: bool) -> SceneSheet {
         let mut clip = Clip::default();
         let mut sheet = SceneSheet {
-            width: layout.divide(1).0.width,
+            width: layout.variant_viewport(1).0.width,
             height: 0.0,
             groups: Vec::new(),
             frames: Vec::new(),
-            columns: layout.divide(scenes[0].pictures.len()).1,
+            columns: layout.variant_viewport(scenes[0].pictures.len()).1,
             scenes: Vec::new(),
         };
         for (index, scene) in scenes.iter().enumerate() {
-            let viewport = layout.divide(scene.pictures.len()).0;
+            let viewport = layout.variant_viewport(scene.pictures.len()).0;
             let clips = scene.pictures.iter().map(|picture| {
                 match animated && index > 0 {
                     true => picture.animate(&mut clip, viewport, lang),
@@ -261,7 +263,8 @@ impl Script {
 
 fn question(prediction: &Prediction, language: &Language) -> Question {
     let answers = prediction.choices.iter().map(|choice| {
-        // Generated reasons exist in two languages only.
+        // Omit a reason that is not in the language of the explanation. Generated ones exist only in English and
+        // Chinese.
         let why = choice
             .reason
             .as_ref()

@@ -1,4 +1,5 @@
-//! The data that the player receives. `web/npm/src/lesson-types.ts` is generated from these types.
+//! The JSON that the lesson player in the npm package receives. `web/npm/src/lesson-types.ts` is generated from these
+//! types.
 
 use crate::ScenarioFile;
 use crate::figure::Frame;
@@ -6,7 +7,7 @@ use crate::picture::{Beat, Clip, Group, is_default};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The size of the stage in CSS pixels.
+/// The size of the area for a lesson's picture, in CSS pixels.
 #[derive(Clone, Copy, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
@@ -18,7 +19,7 @@ pub struct Layout {
     pub(super) height: Option<f64>,
 }
 
-/// The stages to draw a lesson for.
+/// The sizes at which to draw a lesson.
 #[derive(Clone, Copy, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]
@@ -44,7 +45,7 @@ pub(crate) struct LessonFile {
     #[cfg_attr(test, ts(type = "'deletion' | 'nodes' | 'expectations' | 'hash'"))]
     pub lens: &'static str,
     pub source: ScenarioFile,
-    /// The main line with plain captions, for viewers that do not know scenes.
+    /// The top-level steps with plain captions, for viewers that do not support scenes.
     pub frames: Vec<Frame>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) narrow: Option<SceneSheet>,
@@ -66,7 +67,7 @@ pub(super) struct SceneSheet {
     pub frames: Vec<Vec<usize>>,
     /// The number of variants that fit side by side, 16 px apart: all of them, or 1.
     pub columns: usize,
-    /// For each scene and variant, the motion from the previous scene. The last beat is the picture.
+    /// For each scene and variant, the animation from the previous scene. Its last beat is the scene's picture.
     pub scenes: Vec<Vec<Vec<Beat>>>,
 }
 
@@ -90,7 +91,8 @@ pub(super) struct Script {
     /// The glossary entries that the text mentions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub terms: Vec<Term>,
-    /// The lesson starts with the first. A side branch follows its choice.
+    /// The lesson starts with the first. The scenes of an option's own steps (a side branch) follow the scene that
+    /// offers the option.
     pub scenes: Vec<Scene>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub challenge: Option<ChallengeIntro>,
@@ -140,7 +142,7 @@ pub(super) struct Term {
 pub(super) struct Scene {
     /// The caption, the question or the challenge's task.
     pub text: RichText,
-    /// The index in the main line. Absent in a side branch.
+    /// The index among the top-level steps. Absent in a side branch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<usize>,
     /// The virtual time.
@@ -159,7 +161,7 @@ pub(super) struct Scene {
     pub options: Vec<SceneOption>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<usize>,
-    /// The choice to which the last scene of a side branch returns.
+    /// In the last scene of a side branch, the scene whose option led to that branch.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub back: Option<usize>,
 }
@@ -172,7 +174,7 @@ pub(super) struct GoalState {
     /// Whether it can no longer be met.
     #[serde(default, skip_serializing_if = "is_default")]
     pub failed: bool,
-    /// If it has just changed, it does so at the first beat that reaches this position.
+    /// If the state changes during the animation, the simulation step at which it does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position: Option<usize>,
 }
@@ -203,14 +205,14 @@ pub(super) struct Answer {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct SceneOption {
     pub label: RichText,
-    /// The subject that it belongs to, which may not be drawn.
+    /// The subject that offers it, such as `Pod shop/web-1`. That subject may not be drawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
     /// The commands that it stands for, one on each line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
     pub scene: usize,
-    /// Whether it continues the line of its choice, instead of returning to it.
+    /// Whether it continues with the next step, instead of starting a side branch.
     #[serde(default, skip_serializing_if = "is_default")]
     pub main: bool,
 }
@@ -243,7 +245,7 @@ pub(crate) struct Turn {
     pub(super) goals: Vec<GoalState>,
     pub solved: bool,
     pub can_undo: bool,
-    /// The moves on offer, other than Wait.
+    /// The moves that the reader can make, other than Wait.
     pub(super) moves: Vec<Move>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) message: Option<Message>,
@@ -254,10 +256,10 @@ pub(crate) struct Turn {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Move {
-    /// The input that makes this move.
+    /// The input that performs this move.
     pub id: String,
     pub label: RichText,
-    /// The subject that it belongs to.
+    /// The subject that offers it, such as `Pod shop/web-1`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,10 +1,10 @@
 //! The displayed moment of one simulation run, and the animation that leads to it.
 
 use super::LessonError;
-use super::action::{ACTION_DELAY, UserAction, failure};
-use super::overrides::ScenarioDraft;
+use super::action::{ACTION_DELAY, UserAction, describe_failure};
 use super::pattern::Pattern;
-use super::run_doubts::possible_causes;
+use super::run_warnings::possible_causes;
+use super::scenario_draft::ScenarioDraft;
 use crate::Lens;
 use crate::events::KeyEvent;
 use crate::figure::{Moment, Story, Viewport, Width};
@@ -16,13 +16,14 @@ use std::rc::Rc;
 #[derive(Clone)]
 pub(super) struct Cursor {
     pub draft: Rc<ScenarioDraft>,
+    /// The finished run of `draft`.
     pub story: Rc<Story>,
     /// The moment at which the animation starts.
     pub from: Moment,
     /// The displayed moment, at which the animation ends.
     pub to: Moment,
-    /// Whether the screen shows something other than `from`, so that the animation must first jump to it.
-    pub rewinds: bool,
+    /// Whether the animation first jumps to `from`, because the screen shows something else.
+    pub starts_with_jump: bool,
     /// A later run with the same events so far. It is drawn instead of `story`, so that the layout does not
     /// change when the user picks an option.
     pub layout_story: Option<Rc<Story>>,
@@ -37,13 +38,13 @@ impl Cursor {
             draft: draft.into(),
             from: Moment::default(),
             to: Moment::default(),
-            rewinds: false,
+            starts_with_jump: false,
             layout_story: None,
             restarts: 0,
         })
     }
 
-    /// The event in the picture.
+    /// The event at the displayed moment.
     pub(super) fn event(&self) -> KeyEvent {
         self.story.event_at(self.to)
     }
@@ -59,7 +60,8 @@ impl Cursor {
         events.split_at(shown + 1 + simultaneous.count())
     }
 
-    /// The error for a pattern that matches too few of the `later` events, with the warnings that may explain it.
+    /// The error for a pattern that has too few matches among the `later` events, with the warnings that may explain
+    /// it.
     pub(super) fn not_found(
         &self,
         pattern: &Pattern,
@@ -74,7 +76,7 @@ impl Cursor {
         }
     }
 
-    /// The subjects in the picture.
+    /// The names of what can be selected in the picture, such as `Pod shop/web-1`.
     pub(super) fn subjects(&self) -> Vec<String> {
         let drawing = self.story.draw_moment(self.to, Width::Wide.into(), Lang::En);
         let mut subjects = Vec::new();
@@ -87,8 +89,8 @@ impl Cursor {
     }
 
     /// Makes the next animation start at the displayed moment.
-    pub(super) fn rest(&mut self) {
-        (self.from, self.rewinds) = (self.to, false);
+    pub(super) fn reset_animation(&mut self) {
+        (self.from, self.starts_with_jump) = (self.to, false);
     }
 
     /// Moves the picture to a time, and continues the run if it ends earlier.
@@ -119,7 +121,9 @@ impl Cursor {
         if outcome.failed {
             let command = action.command().unwrap_or_default();
             let field = format!("{}.kubectl", action.field);
-            return Err(LessonError::new(field, |lang| failure(&command, &outcome, lang)));
+            return Err(LessonError::new(field, |lang| {
+                describe_failure(&command, &outcome, lang)
+            }));
         }
         let mut cursor = Cursor::start(draft).map_err(|error| error.within(&action.field))?;
         cursor.restarts = self.restarts + usize::from(!action.set.is_empty());
@@ -130,9 +134,9 @@ impl Cursor {
                 // With a random schedule, the earlier events of the two runs can differ.
                 None => Moment::of_event(moment.event.min(cursor.story.last_moment().event)),
             };
-            cursor.rest();
+            cursor.reset_animation();
         } else {
-            cursor.rewinds = self.to != Moment::default();
+            cursor.starts_with_jump = self.to != Moment::default();
         }
         Ok(cursor)
     }
@@ -147,15 +151,15 @@ impl Cursor {
                 .get(index)
                 .map(|event| (event.position, event.name))
         };
-        let agrees = self.restarts == later.restarts && event(&self.story) == event(&later.story);
-        if agrees && !Rc::ptr_eq(&self.story, &later.story) {
+        let is_same_event = self.restarts == later.restarts && event(&self.story) == event(&later.story);
+        if is_same_event && !Rc::ptr_eq(&self.story, &later.story) {
             self.layout_story = Some(later.story.clone());
         }
-        agrees
+        is_same_event
     }
 
     /// The story to draw, and the first and last moment of the animation in it.
-    pub(super) fn painting(&self) -> (&Story, [Moment; 2]) {
+    pub(super) fn story_and_moments(&self) -> (&Story, [Moment; 2]) {
         match &self.layout_story {
             Some(story) => (
                 story,
@@ -165,16 +169,16 @@ impl Cursor {
         }
     }
 
-    /// Appends the displayed moment to `clip` as one `Beat`.
+    /// Appends the drawing of the displayed moment to `clip`, without an animation.
     pub(super) fn show(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
-        let (story, [_, to]) = self.painting();
+        let (story, [_, to]) = self.story_and_moments();
         story.show_moment(clip, to, viewport, lang);
     }
 
     /// Appends the animation from `from` to `to` to `clip`.
     pub(super) fn animate(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
-        let (story, [from, to]) = self.painting();
-        if self.rewinds && from != to {
+        let (story, [from, to]) = self.story_and_moments();
+        if self.starts_with_jump && from != to {
             story.show_moment(clip, from, viewport, lang);
         }
         story.animate_moments(clip, [from, to], viewport, lang);

@@ -60,7 +60,7 @@ impl LessonError {
         self
     }
 
-    /// Names a field if the error has none.
+    /// Sets the error's field, unless it already has one.
     pub(super) fn within(mut self, field: &str) -> Self {
         if self.field.is_empty() {
             field.clone_into(&mut self.field);
@@ -158,7 +158,8 @@ pub(super) fn not_allowed(field: String) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_not_allowed).to_owned())
 }
 
-/// The known name that `name` could be a misspelling of. Among subjects, one of the same kind is preferred.
+/// The known name that `name` could be a misspelling of. For `Kind namespace/name`, a name with the same kind is
+/// preferred.
 pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k str> {
     let among = |prefix: &str| {
         let names = known
@@ -197,7 +198,7 @@ pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
     })
 }
 
-/// What separates two sentences.
+/// The separator between two sentences: a space in English, and nothing in Chinese.
 pub(super) fn space(lang: Lang) -> &'static str {
     if lang == Lang::En { " " } else { "" }
 }

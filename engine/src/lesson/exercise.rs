@@ -1,4 +1,4 @@
-//! Plays a challenge for the player: each input returns the next turn as JSON.
+//! Runs a challenge for the npm package's lesson player. Each input returns the new state, a `Turn`, as JSON.
 
 use super::compiled::{Layout, Message, Output, RichText, Turn};
 use super::text::Language;
@@ -15,8 +15,8 @@ pub struct Exercise {
     attempt: Attempt,
     /// The earlier attempts, beginning with the initial one.
     history: Vec<Attempt>,
-    /// The wrong solutions that have a reason, each played to its end.
-    mistakes: Vec<(Attempt, Text)>,
+    /// The wrong solutions that the author explained, each simulated to its end, with that explanation.
+    wrong_solutions: Vec<(Attempt, Text)>,
     language: Language,
     layout: Layout,
 }
@@ -28,7 +28,7 @@ impl Script {
             return Ok(None);
         };
         let language = self.language(tag);
-        let mistakes = challenge
+        let wrong_solutions = challenge
             .wrong
             .iter()
             .zip(&challenge.reasons)
@@ -39,7 +39,7 @@ impl Script {
         Ok(Some(Exercise {
             attempt: challenge.start().map_err(|error| error.locate(self.source()))?,
             history: Vec::new(),
-            mistakes: mistakes.collect(),
+            wrong_solutions: wrong_solutions.collect(),
             language,
             layout,
         }))
@@ -47,28 +47,31 @@ impl Script {
 }
 
 impl Exercise {
-    /// The current state, in a new layout if there is one.
+    /// The current state. If `layout` is given, it replaces the current layout.
     pub fn view(&mut self, layout: Option<Layout>) -> String {
         self.layout = layout.unwrap_or(self.layout);
         let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
-        let viewport = self.layout.divide(1).0;
+        let viewport = self.layout.variant_viewport(1).0;
         cursor.show(&mut clip, viewport, self.language.labels);
         self.turn(clip, false, None)
     }
 
-    /// Takes the id of a move, `wait`, or a kubectl command.
+    /// Applies the id of a move, `wait`, or a kubectl command.
     pub fn play(&mut self, input: &str) -> String {
         let (before, lang, mut clip) = (self.attempt.clone(), self.language.labels, Clip::default());
-        let output = self.attempt.take(input, lang).map(|(command, outcome)| Output {
-            command,
-            text: outcome.output,
-            notes: outcome.notes,
-            failed: outcome.failed,
-        });
+        let output = self
+            .attempt
+            .apply_input(input, lang)
+            .map(|(command, outcome)| Output {
+                command,
+                text: outcome.output,
+                notes: outcome.notes,
+                failed: outcome.failed,
+            });
         let cursor = &self.attempt.cursor;
         let has_changed = !Rc::ptr_eq(&before.cursor.story, &cursor.story) || before.cursor.to != cursor.to;
         if has_changed {
-            cursor.animate(&mut clip, self.layout.divide(1).0, lang);
+            cursor.animate(&mut clip, self.layout.variant_viewport(1).0, lang);
             if self.history.len() == MAX_UNDO {
                 self.history.remove(1);
             }
@@ -77,7 +80,7 @@ impl Exercise {
         self.turn(clip, has_changed, output)
     }
 
-    /// Takes back the latest move or wait.
+    /// Undoes the latest move or wait.
     pub fn undo(&mut self) -> String {
         if let Some(attempt) = self.history.pop() {
             self.attempt = attempt;
@@ -123,36 +126,41 @@ impl Exercise {
         serde_json::to_string(&turn).unwrap_or_default()
     }
 
-    /// `failed` is the first goal that can no longer be met.
+    /// The feedback on the current state, with its tone: `right`, `wrong` or `neutral`. `failed` is the index of the
+    /// first goal that can no longer be met.
     fn message(&self, failed: Option<usize>) -> Option<(&'static str, RichText)> {
         let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.labels);
-        let why_or = |why: Option<&Text>, key, text: &str| match why {
+        let authored_or = |why: Option<&Text>, key, text: &str| match why {
             Some(why) => self.language.rich(why),
             None => self.language.replaceable(text, Some(key), None),
         };
         if attempt.is_solved() {
             return Some((
                 "right",
-                why_or(
+                authored_or(
                     challenge.why.as_ref(),
                     "allGoalsMet",
                     tr!(lang, lesson_turn_solved),
                 ),
             ));
         }
-        if let Some((_, why)) = self.mistakes.iter().find(|(mistake, _)| self.repeats(mistake)) {
+        if let Some((_, why)) = self
+            .wrong_solutions
+            .iter()
+            .find(|(wrong, _)| self.matches_wrong_solution(wrong))
+        {
             return Some(("wrong", self.language.rich(why)));
         }
         if let Some(goal) = failed.map(|index| &challenge.goals[index]) {
             return Some((
                 "wrong",
-                why_or(goal.why.as_ref(), "goalLost", tr!(lang, lesson_turn_failed)),
+                authored_or(goal.why.as_ref(), "goalLost", tr!(lang, lesson_turn_failed)),
             ));
         }
         if attempt.goals().iter().all(|goal| goal.met) {
             return Some((
                 "neutral",
-                why_or(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
+                authored_or(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
             ));
         }
         let (cursor, story) = (&attempt.cursor, attempt.story());
@@ -164,16 +172,16 @@ impl Exercise {
         let caption = latest.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
         Some((
             "neutral",
-            why_or(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
+            authored_or(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
         ))
     }
 
     /// Whether the attempt matches a wrong solution: the same changes, the same unmet goals, and a wait that
     /// is at least as long.
-    fn repeats(&self, mistake: &Attempt) -> bool {
+    fn matches_wrong_solution(&self, wrong: &Attempt) -> bool {
         let attempt = &self.attempt;
-        attempt.waited >= mistake.waited
-            && attempt.goals() == mistake.goals()
-            && attempt.cursor.draft.without_times() == mistake.cursor.draft.without_times()
+        attempt.waited >= wrong.waited
+            && attempt.goals() == wrong.goals()
+            && attempt.cursor.draft.without_times() == wrong.cursor.draft.without_times()
     }
 }

@@ -1,7 +1,7 @@
 //! The `lesson` section as it is written. The JSON Schema is generated from these types and their comments.
 
 use super::error::suggestion;
-use super::pattern::{Mark, Pattern};
+use super::pattern::{EventOrTime, Pattern};
 #[cfg(test)]
 use super::schema::{self, Either};
 use super::{LessonError, Text};
@@ -100,7 +100,7 @@ pub(super) struct VariantSpec {
 )]
 pub(super) struct StepSpec {
     /// Moves the picture to the next matching event, or to a time since the start.
-    pub(super) at: Option<Mark>,
+    pub(super) at: Option<EventOrTime>,
     /// Moves to the nth next match of `at` instead.
     pub(super) nth: Option<NonZeroUsize>,
     /// The name of the variant that this step is about.

@@ -1,11 +1,11 @@
-//! Evaluates the goals of steps and challenges.
+//! Evaluates goals: conditions on a run that a lesson step or a challenge shows as met or unmet.
 
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::error::{check_length, invalid_value, one_of, requires, suggestion};
 use super::format::GoalSpec;
-use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
+use super::scenario_draft::ScenarioDraft;
 use super::text::Language;
 use super::{LessonError, Text};
 use crate::events::subject_of;
@@ -40,8 +40,11 @@ pub(super) struct Goal {
 
 #[derive(Clone)]
 enum Condition {
+    /// Entries like those of the scenario's `expect.objects` must hold.
     Expect(Vec<Expectation>),
+    /// These objects must not be deleted or replaced.
     Keeps(Vec<ObjectRef>),
+    /// The number of matching events must be in `times`. `at` and `before` limit which events count.
     Events {
         pattern: Pattern,
         times: RangeInclusive<usize>,
@@ -53,12 +56,13 @@ enum Condition {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verdict {
     Met,
-    Open,
+    NotYetMet,
+    /// The goal can no longer be met.
     Failed,
 }
 
 impl Goal {
-    /// Reads the `goals` of the step or challenge at `field`, which needs at least `min`.
+    /// Reads the `goals` of the step or challenge at `field`, which must have at least `min` of them.
     pub(super) fn list(
         field: &str,
         specs: &[GoalSpec],
@@ -141,8 +145,7 @@ impl Goal {
         self.verdict(story, moment) == Verdict::Met
     }
 
-    /// The goal's state at `cursor.to`, with the position at which it changed if that was after
-    /// `cursor.from`.
+    /// The goal's state at `cursor.to`, with the simulation step at which it changed if that was after `cursor.from`.
     pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
         let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
         let verdict = self.verdict(story, to);
@@ -165,7 +168,7 @@ impl Goal {
         let steps = if is_over { u64::MAX } else { now.position as u64 };
         let (is_met, is_final) = match &self.condition {
             Condition::Expect(expectations) => (
-                expect(scenario, expectations, steps)
+                check_expectations(scenario, expectations, steps)
                     .iter()
                     .all(|result| result.ok),
                 false,
@@ -210,7 +213,7 @@ impl Goal {
         };
         match (is_met, is_final) {
             (true, _) => Verdict::Met,
-            (false, false) => Verdict::Open,
+            (false, false) => Verdict::NotYetMet,
             (false, true) => Verdict::Failed,
         }
     }
@@ -228,7 +231,7 @@ pub(super) fn read_expectations(
 }
 
 /// Checks expectations after at most `steps` steps.
-pub(super) fn expect(
+pub(super) fn check_expectations(
     scenario: &Scenario,
     expectations: &[Expectation],
     steps: u64,

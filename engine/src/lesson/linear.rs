@@ -1,11 +1,11 @@
-//! The main line of a lesson, without its side branches.
+//! A lesson as a flat list of its top-level steps, without the steps nested in their options.
 
 use super::{Challenge, LessonError, Prediction, Script, Text};
 use crate::Lens;
 use crate::figure::Story;
 use kubeloupe_formats::Source;
 
-/// A simulated lesson. [`Script`] also has its choices.
+/// A simulated lesson. Use [`Script`] to include the options of its steps.
 pub struct Lesson {
     pub title: Text,
     /// The question that the lesson answers.
@@ -25,7 +25,6 @@ pub struct Lesson {
 pub struct Variant {
     /// The heading above its picture, if the lesson declares variants.
     pub label: Option<Text>,
-    /// The run.
     pub story: Story,
     /// The scenario as JSON, without the `lesson` section.
     pub scenario: String,

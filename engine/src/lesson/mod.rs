@@ -1,8 +1,12 @@
 //! Lessons: scenario files with captions, choices, predictions and a challenge. `docs/lessons.md` describes the format.
 //!
-//! [`Script::read`] simulates every branch of the file, and turns its steps into scenes. The answers to predictions come
-//! from those runs. [`Script::compile`] draws the scenes for the player in the npm package, and an [`Exercise`] plays
-//! the challenge for it. [`review`] checks a lesson for its author.
+//! [`Script::read`] simulates every branch of the file, and turns its steps into scenes. The answers to predictions
+//! come from those runs. [`Script::compile`] draws the scenes for the player in the npm package, and an [`Exercise`]
+//! plays the challenge for it. [`review`] checks a lesson for its author.
+//!
+//! A *scene* is one page. A step with `options` is a *choice*. An option with its own steps starts a *side branch*,
+//! and the top-level steps are the *main line*. A *subject* is what an event is about or a click selects, such as
+//! `Pod shop/web-1`.
 
 mod action;
 mod attempt;
@@ -17,11 +21,11 @@ mod format;
 mod goal;
 mod linear;
 mod moves;
-mod overrides;
 mod pattern;
 mod player;
 mod prediction;
-mod run_doubts;
+mod run_warnings;
+mod scenario_draft;
 #[cfg(test)]
 mod schema;
 mod script;

@@ -1,4 +1,4 @@
-//! The moves that a challenge offers on the objects in its picture.
+//! The moves of a challenge: actions that the reader picks from a menu, mostly on the objects in the picture.
 
 use super::action::{UserAction, short_name};
 use super::attempt::wait_argument;
@@ -22,6 +22,7 @@ use serde_json::{Value, json};
 pub(super) struct AuthoredMove {
     pub name: String,
     pub label: Text,
+    /// The subject that offers the move, such as `Pod shop/web-1`. `*` is a wildcard.
     pub on: Option<String>,
     pub action: UserAction,
 }
@@ -41,7 +42,8 @@ impl AuthoredMove {
         })
     }
 
-    /// The move that `input` stands for, if it is this one: its name, and a subject if `on` has a wildcard.
+    /// If `input` names this move, returns the move with `$name` filled in. `input` is the move's name, followed by a
+    /// subject if `on` has a wildcard.
     pub(super) fn resolve(&self, input: &str) -> Option<Self> {
         let on = self.on.as_deref().unwrap_or_default();
         let subject = match input.strip_prefix(&self.name)? {
@@ -54,13 +56,14 @@ impl AuthoredMove {
             name: input.to_owned(),
             label: self.label.replace("$name", short_name(subject)),
             on: self.on.as_ref().map(|_| subject.to_owned()),
-            action: self.action.on(subject),
+            action: self.action.for_subject(subject),
         })
     }
 }
 
 impl Attempt {
-    /// The first right solution from this initial state, as the reader would play it. Waits in a row are added up.
+    /// The first right solution from this initial state, as the reader would play it. Consecutive waits are merged
+    /// into one.
     pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
         let (challenge, lang, mut attempt) = (&self.challenge, language.labels, self.clone());
         let generated = |text: &str| language.rich(&Text::generated(lang, text));
@@ -72,14 +75,17 @@ impl Attempt {
                 .collect();
         }
         let wait = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
-        let runs = challenge.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
-        let lines = runs.map(|inputs| {
+        let input_groups =
+            challenge.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
+        let lines = input_groups.map(|inputs| {
             let offered = attempt
                 .moves(language)
                 .into_iter()
                 .find(|offered| offered.id == inputs[0]);
-            inputs.iter().for_each(|input| drop(attempt.take(input, lang)));
-            // A short command says more than its label, but a patch does not.
+            inputs
+                .iter()
+                .for_each(|input| drop(attempt.apply_input(input, lang)));
+            // Show the move's label, except for a delete command, which is short enough to show as it is typed.
             match offered
                 .filter(|offered| offered.group.is_some() || offered.command.as_ref() != Some(&offered.id))
             {
@@ -136,15 +142,15 @@ impl Attempt {
                 .filter_map(|subject| self.object(subject))
                 .collect();
             for object in &objects {
-                add_generic_moves(&mut moves, self.world().cluster(), object, &objects, language);
+                add_built_in_moves(&mut moves, self.world().cluster(), object, &objects, language);
             }
         }
         moves
     }
 }
 
-/// Deleting an object, removing a finalizer, and changing its owners.
-fn add_generic_moves(
+/// Adds the moves that every object has: delete it, remove a finalizer, and add or remove an owner.
+fn add_built_in_moves(
     moves: &mut Vec<Move>,
     cluster: &Cluster,
     object: &Object,
@@ -153,7 +159,7 @@ fn add_generic_moves(
 ) {
     let (lang, text) = (language.labels, |name| cluster.names.text(name));
     let rich = |text: &str| language.rich(&Text::generated(lang, text));
-    let keyed = |key, text: &str| language.replaceable(text, Some(key), None);
+    let replaceable = |key, text: &str| language.replaceable(text, Some(key), None);
     let subject = ObjectRef::of(cluster, object).to_string();
     let mut add = |group: Option<RichText>, label: RichText, command: String| {
         moves.push(Move {
@@ -169,30 +175,33 @@ fn add_generic_moves(
         |policy| delete_command(cluster, object.key(), Some(policy)).replace(" --cascade=background", "");
     add(
         None,
-        keyed("delete", tr!(lang, lesson_move_delete)),
+        replaceable("delete", tr!(lang, lesson_move_delete)),
         delete(Policy::Background),
     );
     add(
         None,
-        keyed("deleteForeground", tr!(lang, lesson_move_foreground)),
+        replaceable("deleteForeground", tr!(lang, lesson_move_foreground)),
         delete(Policy::Foreground),
     );
     add(
         None,
-        keyed("deleteOrphan", tr!(lang, lesson_move_orphan)),
+        replaceable("deleteOrphan", tr!(lang, lesson_move_orphan)),
         delete(Policy::Orphan),
     );
     if matches!(object.facts, Facts::Pod(_)) {
         add(
             None,
-            keyed("deleteForce", tr!(lang, lesson_move_force)),
+            replaceable("deleteForce", tr!(lang, lesson_move_force)),
             delete(Policy::Background) + " --force --grace-period=0",
         );
     }
     for &finalizer in object.meta.finalizers.iter() {
         let command = remove_finalizer_command(cluster, object, finalizer);
         add(
-            Some(keyed("removeFinalizer", tr!(lang, lesson_move_remove_finalizer))),
+            Some(replaceable(
+                "removeFinalizer",
+                tr!(lang, lesson_move_remove_finalizer),
+            )),
             rich(text(finalizer)),
             command,
         );
@@ -214,7 +223,7 @@ fn add_generic_moves(
     let label = |owner: &OwnerReference| format!("{} {}", text(owner.kind), text(owner.name));
     for owner in owners.iter() {
         add(
-            Some(keyed("removeOwner", tr!(lang, lesson_move_remove_owner))),
+            Some(replaceable("removeOwner", tr!(lang, lesson_move_remove_owner))),
             rich(&label(owner)),
             set_owners(Some(owner.uid), None),
         );
@@ -230,7 +239,7 @@ fn add_generic_moves(
         };
         if uid != object.meta.uid && owners.iter().all(|known| known.uid != uid) {
             add(
-                Some(keyed("addOwner", tr!(lang, lesson_move_add_owner))),
+                Some(replaceable("addOwner", tr!(lang, lesson_move_add_owner))),
                 rich(&label(&owner)),
                 set_owners(None, Some(&owner)),
             );

@@ -1,4 +1,4 @@
-//! Selects key events by name, subject and detail.
+//! The patterns by which a lesson refers to events, such as `removed Pod shop/*`.
 
 use super::LessonError;
 use super::error::suggestion;
@@ -8,7 +8,7 @@ use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// The number of events that an error lists.
+/// The maximum number of events that an error lists.
 const MAX_LISTED: usize = 30;
 
 /// `name subject (detail)`. An omitted part matches anything, and `*` matches any characters.
@@ -23,18 +23,18 @@ pub(super) struct Pattern {
 /// The value of a step's `at`.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
-pub(super) enum Mark {
+pub(super) enum EventOrTime {
     Event(Pattern),
     Time(String),
 }
 
-impl TryFrom<String> for Mark {
+impl TryFrom<String> for EventOrTime {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
         match text.starts_with(|first: char| first.is_ascii_digit()) {
-            true => Ok(Mark::Time(text)),
-            false => text.try_into().map(Mark::Event),
+            true => Ok(EventOrTime::Time(text)),
+            false => text.try_into().map(EventOrTime::Event),
         }
     }
 }
@@ -51,10 +51,10 @@ impl TryFrom<String> for Pattern {
         let (name, subject) = head.split_once(' ').unwrap_or((head, ""));
         if !events::names().any(|known| known == name) {
             let known = Vec::from_iter(BTreeSet::from_iter(events::names()));
-            let meant = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
-            return Err(match meant.or_else(|| nearest(name, &known)) {
-                Some(meant) => {
-                    format!("unknown event `{name}`, expected `{meant}` or another that `--events` lists")
+            let suggested = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
+            return Err(match suggested.or_else(|| nearest(name, &known)) {
+                Some(suggested) => {
+                    format!("unknown event `{name}`, expected `{suggested}` or another that `--events` lists")
                 }
                 None => format!("unknown event `{name}`, expected one of {}", known.join(", ")),
             });
@@ -88,7 +88,7 @@ impl Pattern {
         matches_wildcard(&self.subject, subject)
     }
 
-    /// The error for a pattern that matches too few of the `later` events. It lists those that do happen.
+    /// The error for a pattern that has too few matches among the `later` events. It lists the events that do happen.
     pub(super) fn not_found(&self, field: String, earlier: &[KeyEvent], later: &[KeyEvent]) -> LessonError {
         let is_similar = |event: &KeyEvent| event.name == self.name || event.subject == self.subject;
         let only_similar = later.len() > MAX_LISTED && later.iter().any(is_similar);
@@ -99,7 +99,7 @@ impl Pattern {
             .collect();
         let event = &self.to_string();
         let count = later.iter().filter(|event| self.matches(event)).count();
-        let alike = later.iter().filter(|event| event.name == self.name).map(|event| {
+        let similar = later.iter().filter(|event| event.name == self.name).map(|event| {
             let mut pattern = Pattern::of(event);
             for (part, written) in [
                 (&mut pattern.subject, &self.subject),
@@ -115,7 +115,7 @@ impl Pattern {
             .last()
             .filter(|end| end.name == "end" && end.detail == "stuck");
         // Suggest no similar events if the run is stuck on this subject: the cause is not a misspelling.
-        let alike: Vec<_> = alike
+        let similar: Vec<_> = similar
             .filter(|_| end.is_none_or(|end| end.subject != self.subject))
             .collect();
         let stuck = |lang| end.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
@@ -126,7 +126,7 @@ impl Pattern {
                 tr!(lang, lesson_event_passed, event = event)
             } else {
                 tr!(lang, lesson_event_missing, event = event)
-                    + &suggestion(event, &alike, lang)
+                    + &suggestion(event, &similar, lang)
                     + &stuck(lang)
             };
             format!(

@@ -27,7 +27,7 @@ pub struct Feedback {
     pub correct: bool,
     /// `false` if the reader revealed the answer without giving one.
     pub answered: bool,
-    /// What happens in the run, for each mistake.
+    /// For each choice that the reader got wrong, what really happens in the run.
     pub reasons: Vec<String>,
 }
 
@@ -73,7 +73,7 @@ impl Player {
         self.go_to(self.page.saturating_sub(1));
     }
 
-    /// Checks an open prediction, or else moves to the next page.
+    /// Checks the answer to this page's prediction if it is still unchecked, or else moves to the next page.
     pub fn forward(&mut self) {
         if self.is_asking() {
             self.answers[self.page].checked = true;
@@ -92,7 +92,7 @@ impl Player {
         self.prediction().is_some() && !self.answers[self.page].checked
     }
 
-    /// Toggles a choice of an open prediction. If only one can be selected, this selects it.
+    /// Toggles a choice of an unchecked prediction. If only one can be selected, this selects it.
     pub fn toggle(&mut self, choice: usize) {
         let open = self
             .prediction()
@@ -109,7 +109,7 @@ impl Player {
         }
     }
 
-    /// Toggles the choice for a subject in the picture, if there is one.
+    /// Toggles the choice that stands for `subject`, such as `Pod shop/web-1`, if there is one.
     pub fn toggle_subject(&mut self, subject: &str) {
         let choices = self
             .prediction()

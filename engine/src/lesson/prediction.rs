@@ -1,4 +1,4 @@
-//! Derives the answer to a question from the events that follow it.
+//! Predictions: questions about what happens next. Their answers are derived from the run's later events.
 
 use super::cursor::Cursor;
 use super::error::{check_length, check_unique, invalid_value, one_of, requires, unknown_name};
@@ -12,8 +12,8 @@ use kubeloupe_formats::scenario::parse_duration;
 use std::collections::BTreeSet;
 
 const MAX_CHOICES: usize = 30;
-/// A time is far from the answer if it is off by more than a quarter, and by more than this.
-const NEGLIGIBLE: Duration = Duration::from_secs(2);
+/// The author is warned if the nearest choice differs from the event's time by more than 25% and by more than this.
+const MIN_TIME_TOLERANCE: Duration = Duration::from_secs(2);
 
 /// A multiple-choice question that the run answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,7 +30,7 @@ pub struct Prediction {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
     pub label: Text,
-    /// The subject that selects this choice in the picture.
+    /// The object, such as `Pod shop/web-1`, that the reader can click in the picture to select this choice.
     pub subject: Option<String>,
     /// Whether the run confirms it.
     pub correct: bool,
@@ -40,6 +40,7 @@ pub struct Choice {
     pub(super) time: Option<Option<Duration>>,
 }
 
+/// What a question asks for. Each variant corresponds to the [`StepSpec`] field of the same name.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     All,
@@ -62,12 +63,12 @@ struct Question<'a> {
 }
 
 impl Prediction {
-    /// The prediction of a step with this picture, or `None` for a caption.
+    /// Builds a step's prediction from the events after `cursor`. Returns `None` if the step has no `ask`.
     pub(super) fn of_step(
         field: &str,
         spec: &StepSpec,
         cursor: &Cursor,
-        doubts: &mut Vec<LessonError>,
+        warnings: &mut Vec<LessonError>,
     ) -> Result<Option<Self>, LessonError> {
         let kinds = [
             ("all", Kind::All, &spec.all),
@@ -80,11 +81,11 @@ impl Prediction {
             .iter()
             .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
         if spec.ask.is_none() {
-            let stray = (given.next().map(|(key, ..)| key))
+            let unexpected = (given.next().map(|(key, ..)| key))
                 .or(spec.before.as_ref().map(|_| "before"))
                 .or(spec.choices.as_ref().map(|_| "choices"))
                 .or(spec.why.as_ref().map(|_| "why"));
-            return stray.map_or(Ok(None), |key| Err(requires(format!("{field}.{key}"), "ask")));
+            return unexpected.map_or(Ok(None), |key| Err(requires(format!("{field}.{key}"), "ask")));
         }
         let (Some((key, kind, pattern)), None) = (given.next(), given.next()) else {
             return Err(one_of(field, &kinds.map(|(key, ..)| key).join(", ")));
@@ -120,16 +121,21 @@ impl Prediction {
         check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES)?;
         check_unique(&question.choices_field, values.iter())?;
         let mut choices = match kind {
-            Kind::All => values.iter().map(|subject| question.any_match(subject)).collect(),
-            Kind::Next => question.next(&values)?,
-            Kind::Time => question.time(&values, doubts)?,
-            Kind::Count => question.exactly(&values, &question.matches().count().to_string(), None)?,
+            Kind::All => values
+                .iter()
+                .map(|subject| question.subject_choice(subject))
+                .collect(),
+            Kind::Next => question.next_subject_choices(&values)?,
+            Kind::Time => question.time_choices(&values, warnings)?,
+            Kind::Count => {
+                question.choices_with_answer(&values, &question.matches().count().to_string(), None)?
+            }
             Kind::Detail => {
                 let event = question.matches().next().ok_or_else(|| question.not_found())?;
-                question.exactly(&values, &event.detail, Some(event))?
+                question.choices_with_answer(&values, &event.detail, Some(event))?
             }
         };
-        explain(
+        apply_authored_texts(
             &mut choices,
             spec.choices.as_deref().unwrap_or_default(),
             kind == Kind::All,
@@ -143,7 +149,7 @@ impl Prediction {
 }
 
 /// Applies the author's labels and reasons. In a question with one answer, they replace the reason from the run.
-fn explain(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
+fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
     let keeps_generated = multiple || specs.iter().all(|spec| spec.why.is_none());
     for (choice, spec) in choices.iter_mut().zip(specs) {
         choice.reason = spec
@@ -189,7 +195,7 @@ impl Question<'_> {
         }
     }
 
-    /// The subjects in the picture that still exist, and those of the answer.
+    /// The default choices: the drawn objects that still exist, and the subjects of the matching events.
     fn default_subjects(&self) -> Vec<String> {
         let exists = |subject: &&str| {
             let mut own = self.earlier.iter().filter(|event| event.subject == *subject);
@@ -210,15 +216,15 @@ impl Question<'_> {
             .collect()
     }
 
-    fn any_match(&self, subject: &str) -> Choice {
+    fn subject_choice(&self, subject: &str) -> Choice {
         let event = self.matches().find(|event| event.subject == subject);
-        let instead = || {
+        let last_important_event = || {
             self.later
                 .iter()
                 .rfind(|event| event.subject == subject && event.important)
         };
-        let reason = match event.or_else(instead) {
-            Some(event) => evidence(event),
+        let reason = match event.or_else(last_important_event) {
+            Some(event) => reason_from_event(event),
             None => Text::literal(|lang| tr!(lang, lesson_reason_unaffected, subject = subject)),
         };
         Choice {
@@ -230,19 +236,23 @@ impl Question<'_> {
         }
     }
 
-    fn next(&self, subjects: &[String]) -> Result<Vec<Choice>, LessonError> {
+    fn next_subject_choices(&self, subjects: &[String]) -> Result<Vec<Choice>, LessonError> {
         let event = self.matches().find(|event| subjects.contains(&event.subject));
         let event = event
             .or_else(|| self.matches().next())
             .ok_or_else(|| self.not_found())?;
-        let mut choices = self.exactly(subjects, &event.subject, Some(event))?;
+        let mut choices = self.choices_with_answer(subjects, &event.subject, Some(event))?;
         for (choice, subject) in choices.iter_mut().zip(subjects) {
             choice.subject = Some(subject.clone());
         }
         Ok(choices)
     }
 
-    fn time(&self, values: &[String], doubts: &mut Vec<LessonError>) -> Result<Vec<Choice>, LessonError> {
+    fn time_choices(
+        &self,
+        values: &[String],
+        warnings: &mut Vec<LessonError>,
+    ) -> Result<Vec<Choice>, LessonError> {
         let parse = |value: &String| match parse_duration(value) {
             Some(duration) if duration.0 >= 0 => Ok(Some(duration)),
             _ if value == "never" => Ok(None),
@@ -266,8 +276,8 @@ impl Question<'_> {
         }
         if let Some((event, nearest)) = event.zip(nearest) {
             let actual = event.time - Time::START;
-            if nearest.0.abs_diff(actual.0) as i64 > (actual.0 / 4).max(NEGLIGIBLE.0) {
-                doubts.push(LessonError::new(&self.choices_field, |lang| {
+            if nearest.0.abs_diff(actual.0) as i64 > (actual.0 / 4).max(MIN_TIME_TOLERANCE.0) {
+                warnings.push(LessonError::new(&self.choices_field, |lang| {
                     let [actual, nearest] = [actual, nearest].map(|time| format_duration(lang, time));
                     tr!(
                         lang,
@@ -291,7 +301,7 @@ impl Question<'_> {
         Ok(choices.collect())
     }
 
-    fn exactly(
+    fn choices_with_answer(
         &self,
         values: &[String],
         answer: &str,
@@ -309,7 +319,7 @@ impl Question<'_> {
 
 fn single_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice {
     let reason = correct.then(|| match event {
-        Some(event) => evidence(event),
+        Some(event) => reason_from_event(event),
         None => Text::literal(|lang| tr!(lang, lesson_reason_answer, answer = label.plain(lang))),
     });
     Choice {
@@ -321,7 +331,7 @@ fn single_choice(label: Text, correct: bool, event: Option<&KeyEvent>) -> Choice
     }
 }
 
-fn evidence(event: &KeyEvent) -> Text {
+fn reason_from_event(event: &KeyEvent) -> Text {
     Text::literal(|lang| {
         let time = format_duration(lang, event.time - Time::START);
         tr!(

@@ -2,7 +2,7 @@
 
 use super::Text;
 use super::format::LessonSpec;
-use super::pattern::{Mark, Pattern};
+use super::pattern::{EventOrTime, Pattern};
 use super::text::MAX_CHARACTERS;
 use schemars::generate::SchemaSettings;
 use schemars::transform::RecursiveTransform;
@@ -34,7 +34,7 @@ impl<A: JsonSchema, B: JsonSchema> JsonSchema for Either<A, B> {
     }
 }
 
-impl JsonSchema for Mark {
+impl JsonSchema for EventOrTime {
     fn schema_name() -> Cow<'static, str> {
         "EventOrTime".into()
     }

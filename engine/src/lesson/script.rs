@@ -3,7 +3,7 @@
 use super::cursor::Cursor;
 use super::error::{check_length, check_unique, invalid_value};
 use super::format::{self, LessonSpec, VariantSpec};
-use super::overrides::{ScenarioDraft, files_refused};
+use super::scenario_draft::{ScenarioDraft, files_refused};
 use super::steps::{self, Branch, Scene};
 use super::text::is_language_tag;
 use super::{Challenge, LessonError, Text};
@@ -29,17 +29,17 @@ pub struct Script {
     pub(super) lang: String,
     pub(super) strings: Vec<(String, Text)>,
     pub(super) view: Lens,
-    /// The labels of the variants. Empty if the lesson declares none.
+    /// The labels of the variants, the runs that are shown side by side. Empty if the lesson declares none.
     pub(super) variants: Vec<Text>,
-    /// There is at least one.
+    /// The pages of all branches. There is at least one.
     pub(super) scenes: Vec<Scene>,
-    /// The run of each option.
+    /// One for each option of a step.
     pub(super) branches: Vec<Branch>,
     pub(super) challenge: Option<Challenge>,
     /// The file's scenario.
     pub(super) base: ScenarioDraft,
     /// Warnings about fields. They do not stop the lesson from playing.
-    pub(super) doubts: Vec<LessonError>,
+    pub(super) warnings: Vec<LessonError>,
 }
 
 /// Whether a file has a `lesson` section. The file can still be invalid.
@@ -69,7 +69,7 @@ impl Script {
         &pictures[variant.min(pictures.len() - 1)].story.file().text
     }
 
-    /// The scenes outside side branches.
+    /// The scenes of the top-level steps, without those nested in options.
     pub(super) fn main_line(&self) -> impl Iterator<Item = &Scene> {
         self.scenes.iter().filter(|scene| scene.step.is_some())
     }
@@ -133,7 +133,7 @@ impl Script {
             variants: spec.variants.iter().map(label).collect(),
             scenes: resolved.scenes,
             branches: resolved.branches,
-            doubts: resolved.doubts,
+            warnings: resolved.warnings,
             challenge: challenge.transpose()?,
             base: draft,
         })
@@ -160,7 +160,7 @@ pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), Lesson
     Ok((draft, section))
 }
 
-/// The start of each variant, or of the scenario itself if there are none.
+/// Simulates each variant, or the scenario itself if there are none, and returns a cursor at the start of each run.
 pub(super) fn play_variants(base: &ScenarioDraft, specs: &[VariantSpec]) -> Result<Vec<Cursor>, LessonError> {
     check_length("lesson.variants", specs.len(), 0..=MAX_VARIANTS)?;
     check_unique("lesson.variants", specs.iter().map(|spec| &spec.name))?;

@@ -1,11 +1,15 @@
 //! Turns the steps of a lesson and of its options into linked scenes.
+//!
+//! A step with `options` is a *choice*. An option with its own steps starts a *side branch*, which returns to the
+//! choice. The option without steps is the *main option*, and continues with the next step. The top-level steps are
+//! the *main line*.
 
 use super::action::{UserAction, duration};
 use super::cursor::Cursor;
 use super::error::{check_length, not_allowed, one_of, requires, unknown_name};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
 use super::goal::{Goal, read_expectations};
-use super::pattern::{Mark, Pattern};
+use super::pattern::{EventOrTime, Pattern};
 use super::{LessonError, Prediction, Text};
 use crate::figure::{FigureError, Moment};
 use kubeloupe_core::object::{Duration, Time};
@@ -23,13 +27,13 @@ pub(super) struct Scene {
     pub text: Text,
     /// The index in the main line, or `None` in a side branch.
     pub step: Option<usize>,
-    /// One for each variant.
+    /// What each variant (one of the runs shown side by side) displays.
     pub pictures: Vec<Cursor>,
     /// The variant that the scene is about. A prediction always has one.
     pub variant: Option<usize>,
     pub goals: Rc<Vec<Goal>>,
     pub prediction: Option<Prediction>,
-    /// Indexes of branches.
+    /// Indexes into [`Resolved::branches`].
     pub options: Vec<usize>,
     pub next: Option<usize>,
     /// The choice to which a side branch returns.
@@ -48,6 +52,7 @@ impl Scene {
 /// An option of a choice.
 pub(super) struct Branch {
     pub label: Text,
+    /// The subject that offers the option, such as `Pod shop/web-1`.
     pub on: Option<String>,
     pub action: UserAction,
     /// Its first scene.
@@ -62,15 +67,15 @@ pub(super) struct Branch {
 pub(super) struct Resolved {
     pub scenes: Vec<Scene>,
     pub branches: Vec<Branch>,
-    pub doubts: Vec<LessonError>,
+    pub warnings: Vec<LessonError>,
 }
 
 /// What one step passes on to the next.
 #[derive(Clone)]
-struct Line {
+struct StepState {
     cursors: Vec<Cursor>,
     goals: Rc<Vec<Goal>>,
-    /// 0 for the main line.
+    /// The number of enclosing side branches; 0 for the main line.
     depth: usize,
 }
 
@@ -80,7 +85,8 @@ struct Resolver<'a> {
     result: Resolved,
 }
 
-/// Without steps, the scenes are the first variant's key frames. A challenge is the scene after the last.
+/// Builds the scenes. A lesson without steps gets one for each important event of its first variant. If there is a
+/// challenge, the last scenes link to the index that its scene will have.
 pub(super) fn resolve(
     specs: Option<&[StepSpec]>,
     variants: &[VariantSpec],
@@ -92,14 +98,14 @@ pub(super) fn resolve(
         has_challenge,
         result: Resolved::default(),
     };
-    let line = Line {
+    let state = StepState {
         cursors,
         goals: Rc::default(),
         depth: 0,
     };
     let exits = match specs {
-        Some(specs) => resolver.steps("lesson.steps", specs, line)?,
-        None => resolver.key_frames(line)?,
+        Some(specs) => resolver.steps("lesson.steps", specs, state)?,
+        None => resolver.key_frames(state)?,
     };
     if has_challenge {
         resolver.link(&exits);
@@ -108,28 +114,34 @@ pub(super) fn resolve(
 }
 
 impl Resolver<'_> {
-    /// Returns the scenes at which the steps end.
-    fn steps(&mut self, field: &str, specs: &[StepSpec], mut line: Line) -> Result<Vec<usize>, LessonError> {
+    /// Adds the scenes of a list of steps. Returns its exits: the scenes that lead to whatever follows the list.
+    fn steps(
+        &mut self,
+        field: &str,
+        specs: &[StepSpec],
+        mut state: StepState,
+    ) -> Result<Vec<usize>, LessonError> {
         check_length(field, specs.len(), 1..=MAX_STEPS)?;
         let (mut exits, mut scenes) = (Vec::new(), Vec::new());
         for (index, spec) in specs.iter().enumerate() {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
             let text = (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of(&field, "say, ask"))?;
-            let mut variant = self.advance(&field, spec, &mut line.cursors)?;
-            let asked = variant.unwrap_or(0);
+            let mut variant = self.advance(&field, spec, &mut state.cursors)?;
+            let asked_variant = variant.unwrap_or(0);
             if let Some(goals) = &spec.goals {
-                line.goals = Goal::list(&field, goals, 0, line.cursors[asked].story.scenario())?.into();
+                state.goals =
+                    Goal::list(&field, goals, 0, state.cursors[asked_variant].story.scenario())?.into();
             }
-            let mut subject = line.cursors[asked].clone();
+            let mut question_cursor = state.cursors[asked_variant].clone();
             if let Some(next) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
-                subject = self.after_choice(&next_field, next, &line.cursors, asked)?;
+                question_cursor = self.prediction_cursor(&next_field, next, &state.cursors, asked_variant)?;
             }
-            let prediction = Prediction::of_step(&field, spec, &subject, &mut self.result.doubts)?;
+            let prediction = Prediction::of_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
             if prediction.is_some() {
-                variant = Some(asked);
+                variant = Some(asked_variant);
             }
             self.link(&exits);
-            let scene = self.push(field, text, index, &mut line)?;
+            let scene = self.push(field, text, index, &mut state)?;
             (
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
@@ -143,8 +155,8 @@ impl Resolver<'_> {
                     ));
                 }
                 Some(options) => {
-                    let continues = index + 1 < specs.len() || line.depth == 0 && self.has_challenge;
-                    self.choice(scene, options, &mut line, continues)?
+                    let continues = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
+                    self.choice(scene, options, &mut state, continues)?
                 }
                 None => vec![scene],
             };
@@ -153,7 +165,7 @@ impl Resolver<'_> {
             for (picture, later) in self.result.scenes[scene]
                 .pictures
                 .iter_mut()
-                .zip(&mut line.cursors)
+                .zip(&mut state.cursors)
             {
                 if !picture.share_layout_with(later) {
                     later.clone_from(picture);
@@ -163,8 +175,8 @@ impl Resolver<'_> {
         Ok(exits)
     }
 
-    fn key_frames(&mut self, mut line: Line) -> Result<Vec<usize>, LessonError> {
-        let (story, mut exits) = (line.cursors[0].story.clone(), Vec::new());
+    fn key_frames(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
+        let (story, mut exits) = (state.cursors[0].story.clone(), Vec::new());
         let frames = story.key_frames();
         if frames.len() > MAX_STEPS {
             return Err(LessonError::new("lesson", |lang| {
@@ -173,13 +185,13 @@ impl Resolver<'_> {
         }
         for (step, index) in frames.into_iter().enumerate() {
             let event = &story.events()[index];
-            line.cursors[0].to = Moment::of_event(index);
-            line.cursors[1..]
+            state.cursors[0].to = Moment::of_event(index);
+            state.cursors[1..]
                 .iter_mut()
-                .for_each(|cursor| catch_up(cursor, event.time));
+                .for_each(|cursor| advance_to_just_before(cursor, event.time));
             self.link(&exits);
             let text = Text::literal(|lang| event.caption(lang).to_owned());
-            exits = vec![self.push("lesson".to_owned(), text, step, &mut line)?];
+            exits = vec![self.push("lesson".to_owned(), text, step, &mut state)?];
         }
         Ok(exits)
     }
@@ -189,7 +201,7 @@ impl Resolver<'_> {
         field: String,
         text: Text,
         step: usize,
-        line: &mut Line,
+        state: &mut StepState,
     ) -> Result<usize, LessonError> {
         if self.result.scenes.len() == MAX_STEPS {
             return Err(LessonError::new(field, |lang| {
@@ -198,17 +210,17 @@ impl Resolver<'_> {
         }
         self.result.scenes.push(Scene {
             text,
-            step: (line.depth == 0).then_some(step),
-            pictures: line.cursors.clone(),
+            step: (state.depth == 0).then_some(step),
+            pictures: state.cursors.clone(),
             variant: None,
-            goals: line.goals.clone(),
+            goals: state.goals.clone(),
             prediction: None,
             options: Vec::new(),
             next: None,
             back: None,
             field,
         });
-        line.cursors.iter_mut().for_each(Cursor::rest);
+        state.cursors.iter_mut().for_each(Cursor::reset_animation);
         Ok(self.result.scenes.len() - 1)
     }
 
@@ -219,13 +231,13 @@ impl Resolver<'_> {
         }
     }
 
-    /// Adds the side branches of a choice, and moves `line` into the main option. Returns the scenes that lead to the
+    /// Adds the side branches of a choice, and moves `state` into the main option. Returns the scenes that lead to the
     /// next step.
     fn choice(
         &mut self,
         choice: usize,
         options: &[OptionSpec],
-        line: &mut Line,
+        state: &mut StepState,
         continues: bool,
     ) -> Result<Vec<usize>, LessonError> {
         let field = format!("{}.options", self.result.scenes[choice].field);
@@ -237,7 +249,7 @@ impl Resolver<'_> {
                 return Err(not_allowed(format!("{field}.name")));
             }
             let action = UserAction::new(field.clone(), option)?;
-            let cursors = line.cursors.iter().map(|cursor| cursor.branch(&action));
+            let cursors = state.cursors.iter().map(|cursor| cursor.branch(&action));
             let cursors = cursors.collect::<Result<Vec<_>, _>>()?;
             let branch = self.result.branches.len();
             self.result.scenes[choice].options.push(branch);
@@ -262,15 +274,15 @@ impl Resolver<'_> {
                 }
                 continue;
             };
-            if line.depth == MAX_DEPTH {
+            if state.depth == MAX_DEPTH {
                 return Err(LessonError::new(field, |lang| {
                     tr!(lang, lesson_too_deep, max = MAX_DEPTH)
                 }));
             }
-            let side = Line {
+            let side = StepState {
                 cursors,
-                goals: line.goals.clone(),
-                depth: line.depth + 1,
+                goals: state.goals.clone(),
+                depth: state.depth + 1,
             };
             for exit in self.steps(&format!("{field}.steps"), steps, side)? {
                 self.result.scenes[exit].back = Some(choice);
@@ -278,33 +290,36 @@ impl Resolver<'_> {
             }
         }
         let Some((branch, cursors)) = main else {
-            line.cursors.iter_mut().for_each(|cursor| cursor.rewinds = true);
+            state
+                .cursors
+                .iter_mut()
+                .for_each(|cursor| cursor.starts_with_jump = true);
             return Ok(exits);
         };
         self.result.branches[branch].scene = self.result.scenes.len();
-        line.cursors = cursors;
+        state.cursors = cursors;
         Ok(Vec::new())
     }
 
     /// The cursor at which a prediction is evaluated. If the next step has options, it is in the run of the
     /// main option, which is the one without `steps`.
-    fn after_choice(
+    fn prediction_cursor(
         &self,
         field: &str,
         next: &StepSpec,
         cursors: &[Cursor],
-        asked: usize,
+        asked_variant: usize,
     ) -> Result<Cursor, LessonError> {
         let options = next.options.as_deref().unwrap_or_default();
         let Some(main) = options.iter().position(|option| option.steps.is_none()) else {
-            return Ok(cursors[asked].clone());
+            return Ok(cursors[asked_variant].clone());
         };
         let mut later = cursors.to_vec();
         self.advance(field, next, &mut later)?;
         let action = UserAction::new(format!("{field}.options[{main}]"), &options[main])?;
-        let mut cursor = later[asked].branch(&action)?;
-        if cursors[asked].to.event < cursor.to.event {
-            cursor.to = cursors[asked].to;
+        let mut cursor = later[asked_variant].branch(&action)?;
+        if cursors[asked_variant].to.event < cursor.to.event {
+            cursor.to = cursors[asked_variant].to;
         }
         Ok(cursor)
     }
@@ -322,11 +337,11 @@ impl Resolver<'_> {
             .map(|name| self.find_variant(format!("{field}.in"), name));
         let variant = named.transpose()?;
         match (&spec.at, spec.nth) {
-            (Some(Mark::Event(pattern)), nth) => {
+            (Some(EventOrTime::Event(pattern)), nth) => {
                 seek(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
             }
             (_, Some(_)) => return Err(requires(format!("{field}.nth"), "at: EVENT")),
-            (Some(Mark::Time(text)), None) => {
+            (Some(EventOrTime::Time(text)), None) => {
                 let field = format!("{field}.at");
                 let time = Time::START + duration(field.clone(), text)?;
                 for cursor in cursors {
@@ -385,12 +400,12 @@ fn seek(
     };
     others
         .into_iter()
-        .for_each(|index| catch_up(&mut cursors[index], now));
+        .for_each(|index| advance_to_just_before(&mut cursors[index], now));
     Ok(())
 }
 
-/// Moves to just before a time, which leaves simultaneous events for later steps.
-fn catch_up(cursor: &mut Cursor, now: Time) {
+/// Stops just before `now`, so that later steps can still match the events at that time.
+fn advance_to_just_before(cursor: &mut Cursor, now: Time) {
     let passed = cursor.story.events().iter().rposition(|event| event.time < now);
     if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
         cursor.to = Moment::of_event(passed);

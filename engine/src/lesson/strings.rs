@@ -1,9 +1,9 @@
-//! Checks a lesson's replacements for the player's strings.
+//! Checks `lesson.strings`, which replaces the lesson player's interface texts, such as "Next".
 
 use super::error::{space, suggestion};
 use super::{LessonError, Text};
 
-/// Each key with its placeholders. A test compares this list with the player's.
+/// The valid keys, each followed by its placeholders as `key:first:second`. A test compares them with the player's.
 const KEYS: &str = "back next play pause try return returnLesson workbench restart step:step:steps picture variants \
     clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
     selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
@@ -13,11 +13,11 @@ const KEYS: &str = "back next play pause try return returnLesson workbench resta
     deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner never allGoalsMet \
     goalLost goalsMetForNow unchanged";
 
-/// Unknown keys and placeholders.
-pub(super) fn doubts(strings: &[(String, Text)]) -> Vec<LessonError> {
+/// Warns about unknown keys and placeholders.
+pub(super) fn warnings(strings: &[(String, Text)]) -> Vec<LessonError> {
     let entries = || KEYS.split(' ').map(|entry| entry.split(':').map(str::to_owned));
     let keys: Vec<_> = entries().filter_map(|mut parts| parts.next()).collect();
-    let mut doubts = Vec::new();
+    let mut warnings = Vec::new();
     for (key, text) in strings {
         let field = format!("lesson.strings.{key}");
         let Some(parts) = keys
@@ -25,7 +25,7 @@ pub(super) fn doubts(strings: &[(String, Text)]) -> Vec<LessonError> {
             .position(|known| known == key)
             .and_then(|index| entries().nth(index))
         else {
-            doubts.push(LessonError::new(field, |lang| {
+            warnings.push(LessonError::new(field, |lang| {
                 tr!(lang, lesson_warning_string, name = key) + &suggestion(key, &keys, lang)
             }));
             continue;
@@ -34,7 +34,7 @@ pub(super) fn doubts(strings: &[(String, Text)]) -> Vec<LessonError> {
         let parts = text.all_spans().flat_map(|span| span.text.split('{').skip(1));
         for name in parts.filter_map(|part| Some(part.split_once('}')?.0.trim())) {
             if !known.iter().any(|known| known == name) {
-                doubts.push(LessonError::new(&field, |lang| {
+                warnings.push(LessonError::new(&field, |lang| {
                     let mut message = tr!(lang, lesson_warning_placeholder, name = name);
                     if !known.is_empty() {
                         message += space(lang);
@@ -45,5 +45,5 @@ pub(super) fn doubts(strings: &[(String, Text)]) -> Vec<LessonError> {
             }
         }
     }
-    doubts
+    warnings
 }

@@ -12,7 +12,7 @@ pub(super) const MAX_CHARACTERS: usize = 1000;
 /// Text in one or more languages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Text(
-    /// At least one version. The tag of a plain string is empty.
+    /// The language tag and the spans of each translation; there is at least one. A plain string has an empty tag.
     Vec<(String, Vec<Span>)>,
 );
 
@@ -38,7 +38,8 @@ pub struct Span {
 }
 
 impl Text {
-    /// Generated text, which is not parsed as Markdown. If it is the same in both languages, it belongs to any.
+    /// Generated text, which is not parsed as Markdown. If it is the same in English and Chinese, it gets no language
+    /// tag.
     pub(super) fn literal(text: impl Fn(Lang) -> String) -> Self {
         let mut versions = Vec::from(Lang::ALL.map(|lang| version(lang.tag(), text(lang), false)));
         if versions[0].1 == versions[1].1 {
@@ -65,7 +66,7 @@ impl Text {
         text
     }
 
-    /// The parts in all languages.
+    /// The spans of all translations.
     pub(super) fn all_spans(&self) -> impl Iterator<Item = &Span> {
         self.0.iter().flat_map(|(_, spans)| spans)
     }
@@ -123,7 +124,8 @@ impl Language {
         }
     }
 
-    /// Generated text that the player's strings can replace: the string `key`, or a time, or a string with a time.
+    /// Generated text that a lesson's `strings` can replace. `key` names the replacement, and `time` is the duration
+    /// that the text states.
     pub(super) fn replaceable(
         &self,
         text: &str,

@@ -2,9 +2,9 @@
 
 use super::error::{nearest_name, suggestion};
 use super::goal::Goal;
-use super::overrides::ScenarioDraft;
 use super::pattern::Pattern;
-use super::run_doubts::run_doubts;
+use super::run_warnings::run_warnings;
+use super::scenario_draft::ScenarioDraft;
 use super::{LessonError, Script};
 use crate::events::{matches_wildcard, subject_of};
 use crate::figure::{Appearance, Story, Width};
@@ -14,10 +14,10 @@ use kubeloupe_formats::scenario::{Scenario, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
-/// Details that a goal can name although no run of the lesson has them.
+/// Event details that are valid in a goal even if they occur in no run of the lesson.
 const COMMON_DETAILS: &str = "create update patch delete scale finalize solid dangling waiting graphChanges \
     attemptToDelete attemptToOrphan foregroundDeletion orphan Normal PartialDisruption FullDisruption";
-/// Locating a field parses the file again.
+/// Warnings are limited, because finding the line of each one parses the file again.
 const MAX_WARNINGS: usize = 20;
 
 /// A field that is probably not what its author meant.
@@ -32,18 +32,18 @@ pub struct Warning {
 }
 
 impl Warning {
-    pub(super) fn list(doubts: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
+    pub(super) fn list(warnings: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
         let mut distinct = Vec::new();
-        for doubt in doubts {
-            if distinct.len() < MAX_WARNINGS && !distinct.contains(&doubt) {
-                distinct.push(doubt);
+        for warning in warnings {
+            if distinct.len() < MAX_WARNINGS && !distinct.contains(&warning) {
+                distinct.push(warning);
             }
         }
-        let located = distinct.into_iter().map(|doubt| doubt.locate(source));
-        let warnings = located.map(|doubt| Warning {
-            message: doubt.cause(lang).to_owned(),
-            field: doubt.field,
-            line: doubt.line,
+        let located = distinct.into_iter().map(|warning| warning.locate(source));
+        let warnings = located.map(|warning| Warning {
+            message: warning.cause(lang).to_owned(),
+            field: warning.field,
+            line: warning.line,
         });
         warnings.collect()
     }
@@ -53,20 +53,20 @@ impl Warning {
 pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) -> Vec<Warning> {
     let tree = read_tree(source, Limits::default()).unwrap_or_default();
     Warning::list(
-        run_doubts(&ScenarioDraft::new(source.name, tree), scenario),
+        run_warnings(&ScenarioDraft::new(source.name, tree), scenario),
         source,
         lang,
     )
 }
 
-/// The subjects and details that occur in any run of a lesson.
+/// The event subjects (such as `Pod shop/web-1`) and details (such as a finalizer) that occur in any run of a lesson.
 #[derive(Default)]
-pub(super) struct Vocabulary {
+pub(super) struct KnownNames {
     subjects: Vec<String>,
     details: Vec<String>,
 }
 
-impl Vocabulary {
+impl KnownNames {
     pub(super) fn add(&mut self, story: &Story) {
         let scenario = story.scenario();
         let drawn = story
@@ -95,15 +95,15 @@ impl Vocabulary {
         }
     }
 
-    /// The names in a lesson that match nothing.
-    pub(super) fn doubts(&self, script: &Script) -> Vec<LessonError> {
-        let mut doubts = Vec::new();
+    /// Warns about each name in the lesson that matches nothing.
+    pub(super) fn unknown_names(&self, script: &Script) -> Vec<LessonError> {
+        let mut warnings = Vec::new();
         let challenge = script.challenge.iter();
         let goals = script.scenes.iter().flat_map(|scene| scene.goals.iter());
         for goal @ Goal { field, .. } in goals.chain(challenge.clone().flat_map(|challenge| &challenge.goals))
         {
             for (key, pattern) in goal.patterns() {
-                doubts.extend(self.check_pattern(format!("{field}.{key}"), pattern));
+                warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
             }
         }
         let options = script.branches.iter().map(|branch| (&branch.action, &branch.on));
@@ -111,7 +111,7 @@ impl Vocabulary {
             .flat_map(|challenge| &challenge.moves)
             .map(|one| (&one.action, &one.on));
         for (action, on) in options.chain(moves) {
-            doubts.extend(
+            warnings.extend(
                 on.as_ref()
                     .and_then(|on| self.check_subject(format!("{}.on", action.field), on)),
             );
@@ -127,16 +127,17 @@ impl Vocabulary {
                     .iter()
                     .filter_map(|subject| Some(subject.split_once(' ')?.0.to_owned()));
                 let known: Vec<_> = kinds.chain(self.subjects.iter().cloned()).collect();
-                doubts.push(unknown(format!("lesson.hide[{index}]"), entry, &known));
+                warnings.push(unknown(format!("lesson.hide[{index}]"), entry, &known));
             }
         }
-        doubts
+        warnings
     }
 
     fn check_pattern(&self, field: String, pattern: &Pattern) -> Option<LessonError> {
         let detail = &pattern.detail;
         let is_unseen = !self.details.iter().any(|known| matches_wildcard(detail, known));
-        // A detail that no run has can be correct, as in a goal that forbids it.
+        // A detail that never occurs can be intended, as in a `never` goal, so warn only if it looks like a
+        // misspelling.
         let is_suspect = pattern.name == "request" || nearest_name(detail, &self.details).is_some();
         if is_unseen && is_suspect && detail.parse::<u32>().is_err() {
             return Some(unknown(field, detail, &self.details));

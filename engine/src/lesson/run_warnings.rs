@@ -2,7 +2,7 @@
 
 use super::LessonError;
 use super::error::{nearest_name, suggestion};
-use super::overrides::ScenarioDraft;
+use super::scenario_draft::ScenarioDraft;
 use crate::events::{subject_of, switched_off_controller};
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
@@ -10,7 +10,7 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
 const METADATA_FIELDS: &str = "name generateName namespace selfLink uid resourceVersion generation creationTimestamp \
     deletionTimestamp deletionGracePeriodSeconds labels annotations ownerReferences finalizers managedFields";
-/// The controller of each has the kind's name in lowercase.
+/// In a scenario's `controllers`, the controller of each of these kinds is named by the kind in lowercase.
 const WORKLOAD_KINDS: [&str; 6] = [
     "Deployment",
     "ReplicaSet",
@@ -20,11 +20,11 @@ const WORKLOAD_KINDS: [&str; 6] = [
     "ReplicationController",
 ];
 
-/// Misspelled names, and objects that wait for a controller that does not run.
-pub(super) fn run_doubts(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
+/// Warns about misspelled names, and about objects that wait for a controller that does not run.
+pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let mut run = ScenarioRun::new(scenario, RunOptions::default());
     run.advance(u64::MAX);
-    let (result, world, mut doubts) = (run.finish(), run.world(), misspelled_metadata(draft));
+    let (result, world, mut warnings) = (run.finish(), run.world(), misspelled_metadata(draft));
     let listed = scenario
         .objects
         .iter()
@@ -35,25 +35,25 @@ pub(super) fn run_doubts(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Less
     for refusal in result.refused.iter().filter(|refusal| refusal.code == 404) {
         let name = &refusal.reference;
         if let Some(field) = draft.action_on(name).filter(|_| !known.contains(name)) {
-            doubts.push(LessonError::new(field, |lang| {
+            warnings.push(LessonError::new(field, |lang| {
                 tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
             }));
         }
     }
-    doubts.extend(misspelled_finalizer(scenario, world));
-    doubts.extend(
+    warnings.extend(misspelled_finalizer(scenario, world));
+    warnings.extend(
         world
             .api()
             .objects()
             .find_map(|object| waits_for_controller(draft, world, object)),
     );
-    doubts
+    warnings
 }
 
-/// What can explain an event that never happens. Many lessons leave a workload's controller off on purpose, so that
-/// alone is no warning.
+/// The warnings that may explain why an event never happens. If there are none, it reports a workload whose
+/// controller is off. That is not a warning otherwise, because many lessons do it on purpose.
 pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
-    let (mut causes, cluster) = (run_doubts(draft, scenario), &scenario.cluster);
+    let (mut causes, cluster) = (run_warnings(draft, scenario), &scenario.cluster);
     let idle = scenario.objects.iter().find_map(|object| {
         let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
         if !WORKLOAD_KINDS.contains(&kind) {
@@ -88,18 +88,18 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
 
 fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
     let known: Vec<_> = METADATA_FIELDS.split_whitespace().map(str::to_owned).collect();
-    let mut doubts = Vec::new();
+    let mut warnings = Vec::new();
     for (index, object) in draft.objects().iter().enumerate() {
         for (name, _) in object["metadata"].as_object().into_iter().flatten() {
             if !known.contains(name) && nearest_name(name, &known).is_some() {
                 let field = draft.origin(&format!("objects[{index}].metadata.{name}"));
-                doubts.push(LessonError::new(field, |lang| {
+                warnings.push(LessonError::new(field, |lang| {
                     tr!(lang, lesson_warning_metadata, name = name) + &suggestion(name, &known, lang)
                 }));
             }
         }
     }
-    doubts
+    warnings
 }
 
 /// An entry of `finalizers` that no object has, while a similar finalizer blocks a deletion.
@@ -150,7 +150,7 @@ fn waits_for_controller(draft: &ScenarioDraft, world: &World, object: &Object) -
     }))
 }
 
-/// Without `controllers`, a warning points to the top of the file.
+/// The field that a warning about controllers points to: `controllers`, or else `kubeloupe` at the top of the file.
 fn controllers_field(draft: &ScenarioDraft) -> &'static str {
     if draft.has("controllers") {
         "controllers"

@@ -9,7 +9,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::scenario::{Scenario, parse_duration};
 use serde_json::{Value, json};
 
-/// A scenario that remembers where its overrides were written, so that errors point to them.
+/// An editable scenario as JSON. It records where each override is in the lesson file, so that errors point there.
 #[derive(Clone)]
 pub(super) struct ScenarioDraft {
     pub options: StoryOptions,
@@ -49,8 +49,9 @@ impl ScenarioDraft {
         self.tree["until"] = time.to_string().into();
     }
 
-    /// Adds an action of the reader. If the run would have ended by then, `until` counts from the action.
-    pub(super) fn act(&mut self, origin: String, mut action: Value, at: Time) {
+    /// Adds an action of the reader. If the run would end before `at`, it is extended to end `until` after the
+    /// action.
+    pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
         action["at"] = at.to_string().into();
         self.add_action(origin, action);
         let until = match &self.tree["until"] {
@@ -87,7 +88,7 @@ impl ScenarioDraft {
         changed.map(|key| (key.clone(), self.tree[key].clone())).collect()
     }
 
-    /// The path in the file of the first action whose target has a subject's name.
+    /// The path in the file of the first action whose target has the same name as `subject` (`Kind namespace/name`).
     pub(super) fn action_on(&self, subject: &str) -> Option<String> {
         let targets = |action: &Value| {
             let mut verbs = action.as_object().into_iter().flatten();
