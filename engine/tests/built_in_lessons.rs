@@ -7,7 +7,7 @@ use std::fs;
 
 /// A lesson, words of one of its captions, and words that the picture beside that caption must have.
 #[rustfmt::skip]
-const DRAWN: &[(&str, &str, &str)] = &[
+const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("owners", "accepts that without checking", "Secret shop/tls, owner: a1f3"),
     ("adoption", "no longer matches", "Pod shop/web-a, app=debug"),
     ("references", "classifies each reference", "App shop/green owns ConfigMap shop/shared, blockOwnerDeletion, dangling"),
@@ -46,7 +46,7 @@ fn built_in_lessons_agree_with_the_simulation() {
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
-        let drawn = Vec::from_iter(DRAWN.iter().filter(|(id, ..)| name[3..] == **id));
+        let drawn = Vec::from_iter(EXPECTED_IN_PICTURES.iter().filter(|(id, ..)| name[3..] == **id));
         let [english, chinese] = ["en", "zh"].map(|tag| {
             // Drawing is slow, so it is left out where no picture is checked.
             let layouts = match tag == "en" && !drawn.is_empty() {
@@ -57,7 +57,7 @@ fn built_in_lessons_agree_with_the_simulation() {
             serde_json::from_str::<Value>(&file.unwrap()).unwrap()
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
-        check_teaching(&english["lesson"], &mut report);
+        check_structure(&english["lesson"], &mut report);
         for (_, caption, words) in drawn {
             let picture = picture_beside(&english, caption);
             if !picture.contains(words) {
@@ -67,10 +67,12 @@ fn built_in_lessons_agree_with_the_simulation() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
-    assert_eq!(pictures, DRAWN.len());
+    assert_eq!(pictures, EXPECTED_IN_PICTURES.len());
 }
 
-fn check_teaching(lesson: &Value, report: &mut dyn FnMut(String)) {
+/// Checks the rules for built-in lessons: an early choice, two predictions, explained wrong answers, and no JSON to
+/// type.
+fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     let scenes = || items(&lesson["scenes"]);
     if !scenes().take(2).any(|scene| scene["options"].is_array()) {
         report("the reader must act in the first two steps".into());

@@ -25,8 +25,8 @@ pub(crate) fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
     run
 }
 
-/// The first YAML block of the lesson guide that contains `text`.
-pub(crate) fn guide(text: &str) -> &'static str {
+/// The first YAML block of `docs/lessons.md` that contains `text`.
+pub(crate) fn docs_example(text: &str) -> &'static str {
     let blocks = include_str!("../../docs/lessons.md").split("```yaml\n").skip(1);
     let mut blocks = blocks.map(|rest| rest.split_once("```").unwrap().0);
     blocks.find(|block| block.contains(text)).unwrap()

@@ -1,4 +1,4 @@
-//! The deletion painter: its choice of objects, layout and motion.
+//! The deletion view's picture: its choice of objects, layout and animations.
 
 use crate::common::{example_story, finished};
 use kubeloupe_core::object::{Name, Time};
@@ -43,9 +43,9 @@ fn owner_with_pods(count: usize) -> Vec<Value> {
 }
 
 /// A run that was simulated to its end and rewound to its start.
-struct Workbench(Run<KeySteps>);
+struct TestRun(Run<KeySteps>);
 
-impl Workbench {
+impl TestRun {
     fn new(objects: &[Value], actions: Value) -> Self {
         let scenario = json!({"kubeloupe": "v1", "objects": objects, "actions": actions});
         let scenario = ScenarioFile::new("test.json", scenario.to_string())
@@ -53,7 +53,7 @@ impl Workbench {
             .unwrap();
         let mut run = finished(Run::from_scenario(scenario.into(), KeySteps::default()));
         run.seek(0).unwrap();
-        Workbench(run)
+        TestRun(run)
     }
 
     fn deleting_web(objects: &[Value], policy: &str) -> Self {
@@ -80,7 +80,7 @@ impl Workbench {
         picture.draw(self.step(), &Marks::default(), viewport, Lang::En)
     }
 
-    /// The clip of each key step.
+    /// The animation that leads to each step at which playback stops.
     fn clips(&mut self, viewport: Viewport) -> Vec<Clip> {
         let picture = self.picture(&[]).unwrap();
         let positions: Vec<usize> = (0..).map_while(|index| self.0.recorder.position(index)).collect();
@@ -94,7 +94,7 @@ impl Workbench {
     }
 }
 
-impl Playback for Workbench {
+impl Playback for TestRun {
     fn go_to(&mut self, position: usize) -> bool {
         self.0.seek(position).is_ok()
     }
@@ -161,9 +161,9 @@ fn assert_legible(drawing: &Drawing, min_font: f64) {
 }
 
 #[test]
-fn a_deletion_moves_from_cause_to_effect() {
+fn a_deletion_animation_shows_causes_before_effects() {
     let objects = [config_map("web", &[]), config_map("page", &["web"])];
-    let clips = Workbench::deleting_web(&objects, "Background").clips(DESKTOP);
+    let clips = TestRun::deleting_web(&objects, "Background").clips(DESKTOP);
     let drawings: Vec<Drawing> = clips.iter().flat_map(Clip::drawings).collect();
     let first_beats = [
         "Request from kubectl: DELETE ConfigMap x/web",
@@ -191,7 +191,7 @@ fn a_deletion_moves_from_cause_to_effect() {
 
 #[test]
 fn a_grace_period_counts_down_before_the_kubelet_removes_the_pod() {
-    let clips = Workbench::deleting_web(&owner_with_pods(1), "Background").clips(DESKTOP);
+    let clips = TestRun::deleting_web(&owner_with_pods(1), "Background").clips(DESKTOP);
     let mut seen = Vec::new();
     for drawing in clips.last().unwrap().drawings() {
         let texts = texts(&drawing).into_iter().map(|(text, _)| text.to_owned());
@@ -204,16 +204,16 @@ fn a_grace_period_counts_down_before_the_kubelet_removes_the_pod() {
 #[test]
 fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
     for (count, viewport) in [(2, DESKTOP), (2, PHONE), (30, DESKTOP), (30, PHONE)] {
-        let mut workbench = Workbench::deleting_web(&owner_with_pods(count), "Foreground");
-        let picture = workbench.picture(&[]).unwrap();
+        let mut run = TestRun::deleting_web(&owner_with_pods(count), "Foreground");
+        let picture = run.picture(&[]).unwrap();
         let corners = |drawing: &Drawing| {
             let objects = drawing.groups.iter().filter(|group| group.control_id().is_some());
             Vec::from_iter(objects.map(|group| (group.x, group.y)))
         };
-        let start = corners(&workbench.draw(&picture, viewport));
+        let start = corners(&run.draw(&picture, viewport));
         assert_eq!(start.len(), count + 1);
-        let length = workbench.0.length();
-        let clip = picture.animate(&mut workbench, 0, length, &Marks::default(), viewport, Lang::En);
+        let length = run.0.length();
+        let clip = picture.animate(&mut run, 0, length, &Marks::default(), viewport, Lang::En);
         assert!(
             clip.millis() <= 5_500 && clip.drawings().len() <= 60,
             "{}",
@@ -248,9 +248,9 @@ fn boxes_stay_in_place_while_the_user_draws() {
     ];
     let (mut picture, mut known) = (DeletionPicture::default(), BTreeMap::new());
     for objects in versions {
-        let workbench = Workbench::new(&objects, json!([]));
-        picture.select(workbench.0.world(), &[]).unwrap();
-        let drawing = workbench.draw(&picture, DESKTOP);
+        let run = TestRun::new(&objects, json!([]));
+        picture.select(run.0.world(), &[]).unwrap();
+        let drawing = run.draw(&picture, DESKTOP);
         assert_legible(&drawing, 13.0);
         for (uid, rect) in boxes(&drawing) {
             let place = (rect.x + rect.width / 2.0, rect.y);
@@ -261,19 +261,19 @@ fn boxes_stay_in_place_while_the_user_draws() {
 }
 
 #[test]
-fn roots_select_their_relatives_up_to_a_limit() {
+fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
     let mut objects = owner_with_pods(DeletionPicture::MAX_OBJECTS);
     objects.extend([
         config_map("a", &["absent"]),
         config_map("b", &["a"]),
         config_map("c", &["a"]),
     ]);
-    let workbench = Workbench::new(&objects, json!([]));
+    let run = TestRun::new(&objects, json!([]));
     let drawn = |roots: &[&str]| {
         let mut picture = DeletionPicture::default();
-        let roots = Vec::from_iter(roots.iter().map(|root| workbench.uid(root)));
-        picture.select(workbench.0.world(), &roots)?;
-        Ok(Vec::from_iter(boxes(&workbench.draw(&picture, DESKTOP)).into_keys()).join(" "))
+        let roots = Vec::from_iter(roots.iter().map(|root| run.uid(root)));
+        picture.select(run.0.world(), &roots)?;
+        Ok(Vec::from_iter(boxes(&run.draw(&picture, DESKTOP)).into_keys()).join(" "))
     };
     assert_eq!(drawn(&["b"]), Ok("a absent b c".into()));
     // Siblings are omitted if there are too many.
@@ -306,16 +306,16 @@ fn a_large_namespace_fits_beside_the_collector_with_its_volume() {
             json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "x", "name": "data"},
                 "spec": {"volumeName": "disk"}}),
         ]);
-        let workbench = Workbench::new(&objects, json!([]));
+        let run = TestRun::new(&objects, json!([]));
         let marks = Marks {
             forecast: Some(&|_| Some(Forecast::Deleted)),
-            destroys_data: Some(&|uid| uid == workbench.uid("disk")),
+            destroys_data: Some(&|uid| uid == run.uid("disk")),
             ..Marks::default()
         };
-        let drawing = workbench
+        let drawing = run
             .picture(&["x"])
             .unwrap()
-            .draw(workbench.step(), &marks, DESKTOP, Lang::En);
+            .draw(run.step(), &marks, DESKTOP, Lang::En);
         assert_legible(&drawing, 13.0);
         assert_eq!((boxes(&drawing).len(), drawing.height), (count + 3, 490.0));
         assert!(labels(&drawing).contains(&"PersistentVolume disk, will be deleted, data will be lost"));
@@ -328,9 +328,9 @@ fn a_large_namespace_fits_beside_the_collector_with_its_volume() {
 }
 
 #[test]
-fn the_collector_alone_shows_items_that_have_no_box() {
-    let mut workbench = Workbench::deleting_web(&owner_with_pods(3), "Background");
-    workbench.go_to(workbench.0.recorder.position(2).unwrap());
+fn the_collector_only_picture_shows_queue_items_of_undrawn_objects() {
+    let mut run = TestRun::deleting_web(&owner_with_pods(3), "Background");
+    run.go_to(run.0.recorder.position(2).unwrap());
     let queue = |collector_only| {
         let marks = Marks {
             collector_only,
@@ -340,7 +340,7 @@ fn the_collector_alone_shows_items_that_have_no_box() {
             width: 340.0,
             ..DESKTOP
         };
-        let drawing = DeletionPicture::default().draw(workbench.step(), &marks, viewport, Lang::En);
+        let drawing = DeletionPicture::default().draw(run.step(), &marks, viewport, Lang::En);
         assert_legible(&drawing, 13.0);
         let label = labels(&drawing)
             .into_iter()
@@ -351,7 +351,7 @@ fn the_collector_alone_shows_items_that_have_no_box() {
 }
 
 #[test]
-fn every_beat_of_the_examples_is_legible() {
+fn every_animation_frame_of_the_examples_is_legible() {
     let lesson = |width| Viewport {
         width,
         height: Some(600.0),
@@ -434,10 +434,10 @@ fn graphs_with_cycles_and_shared_owners_are_legible() {
             let owners = BTreeSet::from_iter((0..random(3)).map(|_| names[random(count)].as_str()));
             config_map(name, &Vec::from_iter(owners))
         });
-        let workbench = Workbench::new(&objects.collect::<Vec<_>>(), json!([]));
-        let picture = workbench.picture(&[]).unwrap();
+        let run = TestRun::new(&objects.collect::<Vec<_>>(), json!([]));
+        let picture = run.picture(&[]).unwrap();
         for viewport in [DESKTOP, PHONE, Width::Narrow.into(), Width::Wide.into()] {
-            let drawing = workbench.draw(&picture, viewport);
+            let drawing = run.draw(&picture, viewport);
             assert_legible(&drawing, 12.0);
             assert_eq!(boxes(&drawing).len(), count);
         }

@@ -135,7 +135,7 @@ fn key_steps_have_short_captions() {
 }
 
 #[test]
-fn the_closing_event_names_the_root_blocker() {
+fn the_end_event_names_the_root_blocker() {
     let end = closing(&blocked_cycle());
     assert_eq!((&*end.subject, &*end.detail), ("ConfigMap ns/d", "stuck"));
     assert!(end.caption(Lang::Zh).contains("example.com/hold"));

@@ -1,4 +1,4 @@
-//! Stories, the deletion view, frame files and stills.
+//! Figures: the drawings of the deletion view, frame files and SVG images.
 
 use crate::common::example_story;
 use kubeloupe_engine::examples::Example;

@@ -99,7 +99,7 @@ fn headings(table: &str) -> Vec<&str> {
 
 /// Cuts all but the `selected` columns out of a table, and keeps their padding. `AGE` is always cut, because it depends
 /// on the time of recording.
-fn project(table: &str, selected: &[&str]) -> Vec<String> {
+fn select_columns(table: &str, selected: &[&str]) -> Vec<String> {
     let (mut kept, mut rest) = (Vec::new(), table.lines().next().unwrap());
     for heading in headings(table) {
         let next = rest[heading.len()..].trim_start();
@@ -137,14 +137,13 @@ fn is_subset(ours: &Value, real: &Value) -> bool {
     }
 }
 
-fn agrees(command: &str, ours: &str, real: &str) -> bool {
+fn outputs_match(command: &str, ours: &str, real: &str) -> bool {
     if ours.starts_with("NAME") {
         let [ours, real] = [ours, real].map(|text| Vec::from_iter(text.split("\n\n")));
         ours.len() == real.len()
-            && ours
-                .iter()
-                .zip(real)
-                .all(|(ours, real)| project(ours, &headings(ours)) == project(real, &headings(ours)))
+            && ours.iter().zip(real).all(|(ours, real)| {
+                select_columns(ours, &headings(ours)) == select_columns(real, &headings(ours))
+            })
     } else if ours.starts_with('{') && !command.contains("jobs") {
         is_subset(&ours.parse().unwrap(), &real.parse().unwrap())
     } else {
@@ -165,7 +164,7 @@ fn output_and_exit_codes_match_real_kubectl() {
             failed,
             ..
         } = shell.run(command);
-        if failed != error.is_some() || !agrees(command, &output, error.unwrap_or(real)) {
+        if failed != error.is_some() || !outputs_match(command, &output, error.unwrap_or(real)) {
             differences.push(format!(
                 "$ {command}\n{real}\n-- simulated (failed: {failed}, {notes:?}):\n{output}"
             ));

@@ -1,6 +1,6 @@
-//! Challenges as the player sees them: moves, the clock, messages and undo.
+//! Challenges, through the JSON that the lesson player receives: moves, the clock, messages and undo.
 
-use crate::common::guide;
+use crate::common::docs_example;
 use crate::lesson_scenes::{compile, items, job_lesson, plain, script};
 use kubeloupe_engine::lesson::Exercise;
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ lesson:
         - wait
     wrong: [{ do: [kubectl delete cm db, wait 30s], why: Nobody removes the other finalizer. }]
 "#;
-const CLEAR: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
+const REMOVE_FINALIZERS: &str = r#"kubectl patch cm db --type=merge -p '{"metadata":{"finalizers":null}}'"#;
 
 fn start(text: &str) -> Exercise {
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
@@ -67,7 +67,7 @@ fn time_passes_only_when_the_reader_waits() {
     let mut exercise = start(BACKUP);
     let turn = play(&mut exercise, &["kubectl delete cm db"]);
     assert!(turn["seconds"] == 1.0 && message(&turn).starts_with("neutral"));
-    let turn = play(&mut exercise, &[CLEAR]);
+    let turn = play(&mut exercise, &[REMOVE_FINALIZERS]);
     assert_eq!(
         (&*message(&turn), &turn["goals"][1]["failed"]),
         ("wrong: Too early.", &json!(true))
@@ -79,7 +79,7 @@ fn time_passes_only_when_the_reader_waits() {
         times.is_sorted() && times[0] >= 1.0 && times.last() == Some(&11.0),
         "{times:?}"
     );
-    let turn = play(&mut exercise, &["wait", CLEAR]);
+    let turn = play(&mut exercise, &["wait", REMOVE_FINALIZERS]);
     assert_eq!(
         (&*message(&turn), &turn["solved"]),
         ("right: Done.", &json!(true))
@@ -89,7 +89,7 @@ fn time_passes_only_when_the_reader_waits() {
 }
 
 #[test]
-fn a_wrong_solution_gives_its_reason_only_after_the_same_wait() {
+fn a_wrong_solution_is_explained_only_after_the_reader_has_waited_as_long() {
     let mut exercise = start(BACKUP);
     assert!(
         message(&play(
@@ -174,7 +174,7 @@ lesson:
     hint: b
     kubectl: false
     goals: [{{ say: c, happens: evicted Pod */zone-a-01-*, before: tainted Node zone-a-02 }}]\n{}",
-        guide("name: stop").replace("node-", "zone-a-0")
+        docs_example("name: stop").replace("node-", "zone-a-0")
     );
     let mut exercise = start(&text);
     let turn = play(&mut exercise, &["kubectl delete pods --all"]);

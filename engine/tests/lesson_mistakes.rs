@@ -1,6 +1,6 @@
-//! What an author learns about a mistake, and the strings that a translation can replace.
+//! The errors and warnings for mistakes in a lesson file, and the interface texts that a lesson can replace.
 
-use crate::common::{guide, source};
+use crate::common::{docs_example, source};
 use crate::lesson_scenes::{compile, items, job_lesson, script, warnings};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
@@ -15,7 +15,7 @@ fn error(text: &str) -> String {
 
 #[test]
 fn a_missing_event_names_its_possible_causes() {
-    let (job, database) = (guide("$schema"), guide("Deleting a Database"));
+    let (job, database) = (docs_example("$schema"), docs_example("Deleting a Database"));
     let texts = [
         job.replace(
             "name: report, propagationPolicy",
@@ -47,7 +47,7 @@ fn misspelled_and_unquoted_fields_get_a_remedy() {
         job_lesson("  steps: [{ say: First, then second. }]"),
         job_lesson("  steps: [{ say: a, b }]"),
         job_lesson("  steps: [{ ask: a, count: removed, choises: [0, 1], why: b }]"),
-        guide("$schema").replace("keeps: [Pod shop/report-a]", "keeps: [Pod shop/report]"),
+        docs_example("$schema").replace("keeps: [Pod shop/report-a]", "keeps: [Pod shop/report]"),
     ];
     expect![[r#"
         a.yaml:13: lesson.steps[0].then second: Unknown field `then second.`. If it is part of a text that contains a comma, put the text in quotes.
@@ -57,7 +57,7 @@ fn misspelled_and_unquoted_fields_get_a_remedy() {
 }
 
 #[test]
-fn a_run_without_taint_eviction_says_so() {
+fn caption_and_warning_report_that_taint_eviction_is_off() {
     for (controller, is_off) in [("kubelet", true), ("tainteviction", false)] {
         let text = format!(
             "kubeloupe: v1\ncontrollers: [nodelifecycle, {controller}]
@@ -96,7 +96,7 @@ fn unknown_strings_and_placeholders_get_a_warning() {
 }
 
 #[test]
-fn the_engine_knows_the_player_s_strings() {
+fn engine_and_player_have_the_same_string_keys() {
     let player = include_str!("../../web/npm/src/lesson/strings.ts");
     let messages = include_str!("../../locales/en/npm/player.ftl");
     let own = player.lines().filter_map(|line| {
@@ -136,7 +136,10 @@ fn generated_text_names_the_string_that_replaces_it() {
         json!([[null, 350.0], ["never", null], [null, null]])
     );
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
-    let mut exercise = script(guide("$schema")).exercise("de", layout).unwrap().unwrap();
+    let mut exercise = script(docs_example("$schema"))
+        .exercise("de", layout)
+        .unwrap()
+        .unwrap();
     let turn: Value = serde_json::from_str(&exercise.view(None)).unwrap();
     let on_pod = items(&turn["moves"]).filter(|one| one["on"] == "Pod shop/report-a");
     let keys = on_pod.map(|one| one.get("group").unwrap_or(&one["label"])["spans"][0]["key"].clone());

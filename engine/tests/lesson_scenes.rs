@@ -1,6 +1,6 @@
 //! Compiled lessons: choices, goals, languages, figures and warnings.
 
-use crate::common::{guide, source};
+use crate::common::{docs_example, source};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::figure::{Story, StoryOptions, Theme, Width};
@@ -35,11 +35,11 @@ pub(crate) fn items(list: &Value) -> impl DoubleEndedIterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
-/// The guide's Job, Secret and Pod with another `lesson` section.
+/// The Job, Secret and Pod of the example in `docs/lessons.md`, with another `lesson` section.
 pub(crate) fn job_lesson(section: &str) -> String {
     format!(
         "{}lesson:\n{section}",
-        guide("$schema").split_once("actions:").unwrap().0
+        docs_example("$schema").split_once("actions:").unwrap().0
     )
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn warnings(text: &str) -> String {
 
 #[test]
 fn each_option_has_its_own_run_and_goals() {
-    let file = compile(&job_lesson(guide("How do you delete it?")), "en");
+    let file = compile(&job_lesson(docs_example("How do you delete it?")), "en");
     let scenes = &file["lesson"]["scenes"];
     assert_eq!(scenes[0]["options"][0]["command"], "kubectl delete job report");
     assert_eq!(
@@ -105,7 +105,7 @@ fn each_option_has_its_own_run_and_goals() {
     assert!(
         goal(1)["failed"] == true && goal(1)["position"].as_u64() > Some(0) && goal(2)["position"].is_null()
     );
-    // A viewer that knows only frames gets the main line.
+    // A viewer that supports only frames gets the top-level steps.
     assert_eq!(file["frames"][1]["caption"], "The Pod remains without an owner.");
     assert_eq!(items(&file["narrow"]["frames"]).count(), 2);
 }
@@ -129,7 +129,7 @@ fn side_branches_return_to_their_choice_or_continue() {
 }
 
 #[test]
-fn a_question_before_a_choice_is_about_its_main_option() {
+fn a_question_before_options_is_answered_from_the_option_without_steps() {
     let section = "  steps:
     - { at: 5s, say: a }
     - ask: b
@@ -181,7 +181,7 @@ fn layout_does_not_change_when_the_main_option_creates_an_object() {
 
 #[test]
 fn operator_example_starts_with_its_pods_and_claims_created() {
-    let text = guide("kind: Database");
+    let text = docs_example("kind: Database");
     assert!(text.lines().count() <= 35);
     assert_eq!(warnings(text), "");
     let file = compile(text, "en");
@@ -211,8 +211,11 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
 }
 
 #[test]
-fn settled_pods_protect_their_claims() {
-    let text = guide("Deleting a Database").split_once("lesson:").unwrap().0;
+fn pods_created_by_settle_protect_their_claims() {
+    let text = docs_example("Deleting a Database")
+        .split_once("lesson:")
+        .unwrap()
+        .0;
     let removals = |text: &str, at: u32| {
         let text = format!(
             "{text}actions: [{{ at: {at}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
@@ -237,7 +240,7 @@ fn settled_pods_protect_their_claims() {
 }
 
 #[test]
-fn a_settled_replica_set_gives_its_next_pod_a_new_name() {
+fn a_replica_set_gives_its_next_pod_a_new_name_after_settle() {
     let text = "kubeloupe: v1\ncontrollers: ['*']\nsettle: true
 objects:
   - apiVersion: apps/v1
@@ -265,7 +268,7 @@ fn a_lesson_without_steps_has_generated_frames() {
     let file = compile(
         &format!(
             "{}lesson: {{}}",
-            guide("$schema").split_once("lesson:").unwrap().0
+            docs_example("$schema").split_once("lesson:").unwrap().0
         ),
         "zh",
     );
@@ -350,7 +353,7 @@ lesson:
         15: lesson.steps[1].options[0].on: `Pod shop/wbe` matches nothing in any run of this lesson. Did you mean `Pod shop/web`?
         11: lesson.hide[0]: `Pods` matches nothing in any run of this lesson. Did you mean `Pod`?
     "#]].assert_eq(&warnings(&text));
-    assert_eq!(warnings(guide("$schema")), "");
+    assert_eq!(warnings(docs_example("$schema")), "");
 }
 
 #[test]
@@ -373,7 +376,7 @@ fn invalid_choices_are_reported_with_line_and_field() {
         choice(&format!("{{ label: x, steps: [{}] }}", "{ say: a },".repeat(99))),
         job_lesson("  steps: [{ at: 9s, say: a }, { at: 3s, say: b }]"),
         job_lesson("  steps: [{ at: deleted Job shop/report, say: a }]"),
-        guide("$schema").replace("at: removed Pod shop/report-a", "at: removed Pod shop/reprot-a"),
+        docs_example("$schema").replace("at: removed Pod shop/report-a", "at: removed Pod shop/reprot-a"),
         job_lesson("  lang: German"),
         job_lesson("  title: Note: this"),
         "kubeloupe:\u{a0}v1\nlesson: {}".to_owned(),
@@ -400,8 +403,8 @@ fn invalid_choices_are_reported_with_line_and_field() {
 }
 
 #[test]
-fn an_option_s_expectations_are_checked() {
-    let text = job_lesson(&guide("How do you delete it?").replace("fate: orphaned", "fate: deleted"));
+fn expectations_of_an_option_are_checked() {
+    let text = job_lesson(&docs_example("How do you delete it?").replace("fate: orphaned", "fate: deleted"));
     let failed = script(&text).failed_expectations(En).unwrap();
     assert_eq!(
         (failed.len(), &*failed[0].field),

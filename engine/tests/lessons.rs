@@ -1,6 +1,6 @@
-//! The lesson format, as variations on the guide's example.
+//! The lesson format, tested with variations of the example in `docs/lessons.md`.
 
-use crate::common::{guide, source};
+use crate::common::{docs_example, source};
 use expect_test::expect;
 use kubeloupe_engine::ScenarioFile;
 use kubeloupe_engine::lesson::{Lesson, Player, check, is_lesson, list_events};
@@ -11,7 +11,7 @@ fn read(text: &str) -> Lesson {
 }
 
 fn example() -> &'static str {
-    guide("$schema")
+    docs_example("$schema")
 }
 
 fn edited(from: &str, to: &str) -> String {
@@ -30,7 +30,7 @@ fn failures(text: &str) -> Vec<String> {
 
 #[test]
 fn variants_follow_the_same_steps() {
-    let text = format!("{}{}", example(), guide("variants:"));
+    let text = format!("{}{}", example(), docs_example("variants:"));
     assert_eq!(failures(&text), [""; 0]);
     let lesson = read(&text);
     for (variant, &event) in lesson.variants.iter().zip(&lesson.steps[1].events) {

@@ -87,7 +87,7 @@ fn each_zone_shows_its_state_queue_and_rate() {
 }
 
 #[test]
-fn a_node_passes_the_gate_before_its_tile_shows_the_taint() {
+fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
     let (story, mut clip) = (example_story("three-zones"), Clip::default());
     let (from, to) = (find(&story, "tainted", 1), find(&story, "tainted", 2));
     story.animate(&mut clip, from, to, WORKBENCH, Lang::En);

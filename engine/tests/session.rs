@@ -1,4 +1,5 @@
-//! Runs and sessions agree with the scenario runner, however they are sliced, rewound or combined.
+//! Runs and sessions agree with the scenario runner, however many steps they take at a time, and however they are
+//! rewound or combined.
 
 use crate::common::{finished, source};
 use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
@@ -80,7 +81,7 @@ fn the_timeline_is_ordered_by_time_and_independent_of_slicing() {
 }
 
 #[test]
-fn deviations_reproduce_a_branch() {
+fn deviations_list_the_step_that_started_a_branch() {
     let restart = Action::Fault(Fault::RestartControllers);
     let mut run = finished(Run::from_scenario(deletion("5s"), ()));
     let position = run.action_positions()[0];

@@ -1,4 +1,5 @@
-//! Serializes the views that expose one of the core's encodings, with a decoded key beside the encoded one.
+//! Adds a plain JSON key beside a value that encodes something else, such as `controller: "pvc-protection"` beside
+//! `finalizer: "controller:pvc-protection"`. The core uses such encodings because its released enums cannot grow.
 //!
 //! The views' variants are released and cannot gain fields, so the decoded keys exist only in the serialized form.
 

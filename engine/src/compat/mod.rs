@@ -1,4 +1,4 @@
-//! Keeps released programs working.
+//! Former names and encodings that keep code written for earlier releases working.
 
 mod encoded_views;
 pub(crate) mod renamed;

@@ -10,7 +10,7 @@ use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Which events of a series are important. Simultaneous events count as one.
+/// Which events of a series are important, so that playback stops at them. Simultaneous events count as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Importance {
     /// The event starts a phase.
@@ -149,7 +149,7 @@ impl Timeline {
             if entry.importance == Importance::Phase && phase.replace(entry.time) != Some(entry.time) {
                 series.clear();
             }
-            let (start, subjects, shown) = series.entry((entry.name, &entry.detail)).or_insert((
+            let (start, subjects, last_important) = series.entry((entry.name, &entry.detail)).or_insert((
                 entry.time,
                 BTreeSet::new(),
                 None::<usize>,
@@ -158,7 +158,7 @@ impl Timeline {
             let is_first = entry.time == *start;
             let important =
                 entry.importance != Importance::Never && (is_first || entry.importance != Importance::First);
-            if important && let Some(previous) = shown.replace(index) {
+            if important && let Some(previous) = last_important.replace(index) {
                 results[previous].1 = entry.importance == Importance::FirstAndLast
                     && !is_first
                     && self.0[previous].time == *start;

@@ -9,7 +9,7 @@ use kubeloupe_formats::text::{Lang, describe_error};
 pub enum FigureError {
     /// The file is invalid.
     Load(LoadError),
-    /// The scenario has nothing that this view draws.
+    /// The scenario has no objects that this view can draw.
     NothingToShow(Lens),
     /// There are more objects than this limit.
     TooManyObjects(usize),
@@ -17,7 +17,7 @@ pub enum FigureError {
     TooManyEdges(usize),
     /// The run has more steps than this limit.
     TooManySteps(u32),
-    /// There are more key frames than this limit.
+    /// There are more frames (one for each important event) than this limit.
     TooManyFrames(usize),
     /// These two objects have the same UID.
     SharedUid(String, String),

@@ -1,3 +1,6 @@
+//! The JSON file that stores a figure's drawings, so that a page can show them without the simulator. It has one
+//! frame for each important event.
+
 use super::{FigureError, Story, Width};
 use crate::picture::{Beat, Clip, Drawing, Group};
 use crate::scenario_file::ScenarioFile;
@@ -5,7 +8,8 @@ use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
 const MAX_FRAMES: usize = 120;
-/// About 80 kB with gzip. The frames of a larger file are blended directly.
+/// About 80 kB with gzip. A larger file is written without animations, and the player interpolates between its
+/// frames.
 const MAX_ANIMATED_BYTES: usize = 1_200_000;
 
 /// The key frames of a scenario in one language.
@@ -62,7 +66,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// Draws the key frames, and returns the motion to each of them if it is wanted. Both share the sheet's groups.
+    /// Draws the key frames, and, if `animated` is set, returns the animation that leads to each. The animations
+    /// refer to the sheet's `groups`.
     fn new(story: &Story, width: Width, lang: Lang, animated: bool) -> (Self, Vec<Vec<Beat>>) {
         let (indexes, mut clip) = (story.key_frames(), Clip::default());
         let mut sheet = Sheet::default();
@@ -81,7 +86,7 @@ impl Sheet {
     }
 }
 
-/// A frame file with motion. A viewer that knows only the frames ignores it.
+/// A frame file with animations. Viewers that do not support `motion` ignore that field.
 #[derive(Serialize)]
 struct AnimatedFile {
     #[serde(flatten)]
@@ -89,7 +94,7 @@ struct AnimatedFile {
     motion: Motion,
 }
 
-/// For each sheet, the beats that lead to each frame after the first.
+/// For each width, the intermediate drawings that lead to each frame after the first.
 #[derive(Serialize)]
 struct Motion {
     narrow: Vec<Vec<Beat>>,

@@ -1,7 +1,7 @@
-//! Figures: small pictures of a scenario, one for each key event.
+//! Figures: small pictures of a scenario, one for each key event, such as an object's removal.
 //!
-//! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the key frames, so that a page can show
-//! them without the simulator.
+//! A [`Story`] plays a scenario and draws its events. A [`FrameFile`] stores the drawings of the important events
+//! (the key frames), so that a page can show them without the simulator.
 
 mod deletion;
 mod error;

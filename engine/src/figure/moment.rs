@@ -1,4 +1,4 @@
-//! Draws a story at an event or at any time between its events.
+//! Draws a [`Story`], a finished run, at an event or at any time between its events.
 
 use super::{Story, Viewport};
 use crate::events::KeyEvent;
@@ -37,7 +37,8 @@ impl Story {
         Moment::of_event(self.events().len() - 1)
     }
 
-    /// The event of a moment. Between events, it is an `end` without a caption, because nothing is in progress.
+    /// The event at a moment. For a time between events, it returns an `end` event without a caption, which is drawn
+    /// with nothing in progress.
     pub(crate) fn event_at(&self, moment: Moment) -> KeyEvent {
         let Some(time) = moment.time else {
             return self.events()[moment.event].clone();
@@ -53,13 +54,13 @@ impl Story {
             .draw(moment.event, &self.event_at(moment), viewport, lang)
     }
 
-    /// Appends the drawing of a moment to `clip` as one `Beat`.
+    /// Appends the drawing of a moment to `clip`, without intermediate drawings.
     pub(crate) fn show_moment(&self, clip: &mut Clip, moment: Moment, viewport: Viewport, lang: Lang) {
         let (drawing, event) = (self.draw_moment(moment, viewport, lang), self.event_at(moment));
         clip.push(drawing, Transition::CHANGE, event.position, event.time);
     }
 
-    /// Appends the animation between two moments to `clip`, which then has at least one `Beat`.
+    /// Appends the animation between two moments to `clip`, which then has at least one drawing.
     pub(crate) fn animate_moments(
         &self,
         clip: &mut Clip,

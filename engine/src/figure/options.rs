@@ -21,14 +21,14 @@ impl Width {
     }
 }
 
-/// The space that a painter fills, in CSS pixels.
+/// The space that a drawing fills, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Viewport {
     /// The drawing has exactly this width.
     pub width: f64,
     /// The drawing grows to this height, and exceeds it only if its content needs more. Without a height, it is compact.
     pub height: Option<f64>,
-    /// Whether the drawing has the workbench's controls, such as "Fail zone".
+    /// Whether the drawing has the app's buttons, such as "Fail zone".
     pub interactive: bool,
 }
 
@@ -48,7 +48,7 @@ impl From<Width> for Viewport {
     }
 }
 
-/// Selects the view of a story and its optional parts.
+/// Selects the view that draws a [`Story`](super::Story), and its optional parts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoryOptions {
     pub lens: Lens,
@@ -77,7 +77,7 @@ impl Default for StoryOptions {
 /// A lesson's adjustments to its pictures.
 #[derive(Clone, Default)]
 pub(crate) struct Appearance {
-    /// The kinds and subjects that the deletion view omits.
+    /// The kinds and objects (`Kind namespace/name`) that the deletion view omits.
     pub hide: Vec<String>,
     pub show: Vec<Detail>,
 }
@@ -87,7 +87,7 @@ impl Appearance {
         self.hide.iter().any(|entry| Self::matches(entry, subject))
     }
 
-    /// Whether an entry of `hide` names a subject or its kind.
+    /// Whether an entry of `hide` matches the object `subject` or its kind.
     pub(crate) fn matches(entry: &str, subject: &str) -> bool {
         subject
             .split_once(' ')

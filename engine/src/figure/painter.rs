@@ -1,4 +1,4 @@
-//! The interface between a story and a view.
+//! The interface between a [`Story`](super::Story), which plays a scenario, and the view that draws it.
 
 use super::{Appearance, FigureError, StoryOptions, Viewport};
 use crate::events::{EventLog, KeyEvent};
@@ -15,7 +15,7 @@ pub(super) trait Painter {
     /// Draws one event. The drawing's size must not depend on the event.
     fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing;
 
-    /// Appends the motion from the event `from` to the later event `to`. It must end with the drawing of `to`.
+    /// Appends the animation from the event `from` to the later event `to`. It must end with the drawing of `to`.
     fn animate(
         &self,
         clip: &mut Clip,
@@ -71,7 +71,7 @@ impl FinishedRun<'_> {
         Ok(())
     }
 
-    /// Sets a view's own events, and the captions of `start` and `end`.
+    /// Replaces the events with a view's own, between a `start` and an `end` event with the given captions.
     pub(super) fn replace_events(
         &mut self,
         start: impl Fn(Lang) -> String,

@@ -1,4 +1,4 @@
-//! One frame as a standalone SVG file.
+//! Renders one frame as a standalone SVG file, a *still*.
 
 use super::{FrameFile, Width};
 use crate::picture::{Group, Ink, Line, Pen, Rect, escape_xml, svg_file, wrap};

@@ -18,10 +18,9 @@ const MAX_OBJECTS: usize = 5_000;
 /// allow for hidden Leases and Namespaces.
 const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
-/// The number of steps between checks of the limits.
-const SLICE: u32 = 50;
+const STEPS_PER_LIMIT_CHECK: u32 = 50;
 
-/// A scenario that was played to its end in one view.
+/// A scenario that was simulated to its end, with its key events. It draws them in one of the four views.
 #[derive(Clone)]
 pub struct Story {
     file: Rc<ScenarioFile>,
@@ -30,7 +29,7 @@ pub struct Story {
     end: World,
     events: Vec<KeyEvent>,
     pub(super) painter: Rc<dyn Painter>,
-    /// The time at each position.
+    /// The virtual time after each number of steps.
     pub(super) times: Rc<[Time]>,
 }
 
@@ -61,7 +60,7 @@ impl Story {
         }
         check_size(scenario.objects.len(), options.lens)?;
         let mut run = Run::from_scenario(scenario.clone(), EventLog::default());
-        while !run.advance(SLICE)? {
+        while !run.advance(STEPS_PER_LIMIT_CHECK)? {
             check_size(run.world().api().objects().count(), options.lens)?;
             if run.length() > MAX_STEPS as usize {
                 return Err(FigureError::TooManySteps(MAX_STEPS));
@@ -116,7 +115,7 @@ impl Story {
         self.painter.draw(index, &self.events[index], viewport, lang)
     }
 
-    /// Appends the motion from the event `from` to the later event `to`.
+    /// Appends the animation from the event `from` to the later event `to`.
     pub fn animate(&self, clip: &mut Clip, from: usize, to: usize, viewport: Viewport, lang: Lang) {
         let to = to.min(self.events.len() - 1);
         self.painter

@@ -1,4 +1,4 @@
-//! The commands that correspond to requests.
+//! Builds the kubectl command that corresponds to an API request.
 
 use super::manifest::taints_json;
 use super::select;

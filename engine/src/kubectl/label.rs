@@ -83,7 +83,8 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
     Ok(())
 }
 
-/// Real kubectl checks label values itself, by the API server's rule.
+/// Rewords the API server's error for an invalid label value as kubectl's own, because real kubectl validates values
+/// before it sends a request.
 fn as_client_error(error: Error, changes: &[Change<'_>]) -> Error {
     let Error::Kubectl(message) = &error else {
         return error;

@@ -54,7 +54,7 @@ fn apply(client: &mut Client<'_>, object: &Object, form: &str, mut patch: Value)
         // The API server refuses the content type, whatever the body is.
         return client.send("patch", object, json!({ "type": form }));
     }
-    check_shape(client, form, &patch)?;
+    check_body_type(client, form, &patch)?;
     let before = manifest(client.context, object);
     if form == "strategic"
         && let Some(metadata) = patch.get_mut("metadata")
@@ -89,7 +89,7 @@ fn apply(client: &mut Client<'_>, object: &Object, form: &str, mut patch: Value)
     Ok(())
 }
 
-fn check_shape(client: &Client<'_>, form: &str, patch: &Value) -> Result {
+fn check_body_type(client: &Client<'_>, form: &str, patch: &Value) -> Result {
     if items(patch)
         .iter()
         .filter(|operation| operation["op"] == "copy")
@@ -151,7 +151,7 @@ fn spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
     }
 }
 
-/// Common patches of such an object, for completion.
+/// Common patches for this object, for completion.
 pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &'static str> {
     METADATA
         .iter()

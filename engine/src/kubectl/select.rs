@@ -13,7 +13,7 @@ use kubeloupe_formats::reference::qualified;
 
 /// The most objects that one command changes. Each change becomes a scenario action, which a shared link must include.
 const MAX_CHANGED: usize = 200;
-/// The category `all`, in the order of discovery.
+/// The resources of `kubectl get all`, in the order in which API discovery lists them.
 const ALL: [&str; 10] = [
     "po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "jobs",
 ];

@@ -1,4 +1,5 @@
-//! Strategic merge of the two patchable lists that are merged instead of replaced.
+//! Strategic merge of `finalizers` and `ownerReferences`, the two patchable lists that are merged instead of
+//! replaced.
 
 use super::manifest::items;
 use serde_json::Value;

@@ -15,7 +15,7 @@ use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
 type PodCaption = fn(Lang, &str, usize) -> String;
 
-/// The default records every event, as lessons and figures need.
+/// Collects the events of the nodes view. The default records every event, as lessons and figures need.
 #[derive(Default)]
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
@@ -27,7 +27,7 @@ pub(crate) struct NodeEvents {
     batches: Option<Vec<PodBatch>>,
 }
 
-/// The Pods that one kind of event has happened to since the last fault.
+/// Counts the Pods that had the event `name` since the last fault.
 struct PodBatch {
     name: &'static str,
     count: usize,
@@ -40,7 +40,8 @@ pub(super) fn node_subject(step: &RecordedStep<'_>, node: Name) -> String {
 }
 
 impl NodeEvents {
-    /// The events that the workbench shows. `batches_pods` keeps their number small in a large cluster.
+    /// Records only the events that the interactive app shows. `batches_pods` keeps their number small in a large
+    /// cluster.
     pub(super) fn condensed(batches_pods: bool) -> Self {
         NodeEvents {
             is_condensed: true,
@@ -79,7 +80,7 @@ impl NodeEvents {
         }
         for effect in step.effects {
             match effect {
-                Effect::Nodes { effect, .. } => self.decision(step, *effect),
+                Effect::Nodes { effect, .. } => self.record_node_effect(step, *effect),
                 Effect::Written {
                     before: Some(before),
                     after,
@@ -120,7 +121,7 @@ impl NodeEvents {
         batches.push(PodBatch { name, count, pending });
     }
 
-    fn decision(&mut self, step: &RecordedStep<'_>, effect: NodeEffect) {
+    fn record_node_effect(&mut self, step: &RecordedStep<'_>, effect: NodeEffect) {
         let (timeline, names) = (&mut self.timeline, &step.world.cluster().names);
         let lifecycle = step.world.nodes().and_then(|nodes| nodes.lifecycle());
         match effect {

@@ -8,14 +8,14 @@ use kubeloupe_core::Map;
 use kubeloupe_core::nodes::{Kubelet, NodeFault, Nodes, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
 
-/// In a cluster with more nodes, the first heartbeat is not a key frame.
+/// In a cluster with more nodes, playback does not stop at the first heartbeat.
 const MAX_NODES_FOR_HEARTBEAT: usize = 4;
 /// After this many renewal intervals, every Lease in a stalled cache is visibly out of date.
 const INTERVALS_UNTIL_BEHIND: i64 = 3;
 
 #[derive(Default)]
 pub(super) struct FaultEvents {
-    /// The last known state of each kubelet, to detect faults that change nothing. Those have no event.
+    /// The last known state of each kubelet, to detect faults that change nothing. Such faults produce no event.
     kubelets: Map<Name, Kubelet>,
     /// When each kubelet is due next, and whether it renewed its Lease the last time.
     heartbeats: Map<Name, (Time, Option<bool>)>,

@@ -21,17 +21,18 @@ pub struct NodeHistory {
     /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a
     /// large cluster.
     pub(crate) leases: Vec<[Track<Time>; 2]>,
-    /// A quiescent run skips to its end. For each node that still renews its Lease, this is the first skipped renewal.
+    /// Once a run is idle, its clock jumps to the end without simulating heartbeats. For each node that still renews
+    /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
     pub(super) renew_interval: Duration,
     /// Empty in a large cluster.
     pub(crate) pods: Vec<PodHistory>,
     pub(crate) cache: Track<CacheSample>,
-    /// The union of the bits `1 << mark` of all marks that occur.
+    /// A bit set of the [`Mark`](super::Mark)s that occur in the run.
     pub(crate) marks: u16,
     /// The moment of every sample.
     pub(crate) moments: Vec<Moment>,
-    /// The samples at which anything but a Lease changed, with the bits of [`layer`] that say what.
+    /// The samples at which anything but a Lease changed, each with the [`layer`] bits of what changed.
     pub(crate) changes: Vec<(Moment, u8)>,
 }
 
@@ -100,7 +101,7 @@ pub(crate) struct PodHistory {
     pub name: String,
     /// The UID of its controller.
     pub owner: Option<Name>,
-    /// Its node, and its place among that node's Pods. `None` if it is never scheduled.
+    /// The index of its node, and its slot in that node's box. `None` if it is never scheduled.
     pub place: Option<(usize, usize)>,
     /// Whether it was created during the run.
     pub is_new: bool,
@@ -155,7 +156,8 @@ impl NodeHistory {
         self.renewal(node, &self.leases.get(node)?[0], self.moment_at(time))
     }
 
-    /// The last renewal of one copy of a node's Lease. A copy that is up to date when the run skips to its end stays so.
+    /// The last renewal of a node's Lease, in the API server or in the cache. If it was up to date when the clock
+    /// jumped to the end of the run, the skipped renewals are extrapolated.
     pub(crate) fn renewal(&self, node: usize, copy: &Track<Time>, moment: Moment) -> Option<Time> {
         let (sampled, interval) = (*copy.at(moment.position)?, self.renew_interval);
         Some(match self.skipped_renewals[node] {

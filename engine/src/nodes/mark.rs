@@ -1,4 +1,4 @@
-//! A node's state as bit flags, and the mark that represents it in a drawing.
+//! A node's state as bit flags, and its *mark*: the one state that a drawing shows for it.
 
 use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, ObjectKey};
 use kubeloupe_core::sim::World;

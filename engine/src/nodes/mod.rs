@@ -17,8 +17,8 @@ pub(crate) use events::NodeEvents;
 pub use history::{NodeCounts, NodeHistory, ZoneSample};
 pub use mark::{Mark, NodeStateFlags};
 pub use recorder::NodeRecorder;
+pub(crate) use report::KEY_STEP_WINDOW;
 pub use report::NodeReport;
-pub(crate) use report::SAME_STEP;
 pub use roster::{Roster, RosterNode, RosterZone};
 
 use kubeloupe_core::apiserver::Change;

@@ -1,4 +1,4 @@
-//! Samples the Pods of a small cluster.
+//! Records the state of each Pod over time, in clusters that are small enough to draw their Pods.
 
 use super::NodeHistory;
 use super::history::{PodHistory, PodSample, Track};
@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::ready_since;
 pub(super) struct PodTracker {
     /// Indexes into the history's Pods, by UID.
     indexes: Map<Name, usize>,
-    /// For each node, the index of the Pod that last occupied each place in the node's tile.
+    /// For each node, the index of the Pod that last occupied each slot in the node's box.
     places: Vec<Vec<usize>>,
     max_pods: usize,
 }
@@ -83,7 +83,7 @@ impl PodTracker {
         Some(is_changed)
     }
 
-    /// Gives a Pod the first free place on its node.
+    /// Gives a Pod the first free slot in its node's box.
     fn take_place(&mut self, node: usize, pod: usize, pods: &[PodHistory]) -> usize {
         let places = &mut self.places[node];
         let is_free = |&old: &usize| pods[old].samples.last() == Some(&PodSample::Removed);

@@ -15,8 +15,8 @@ use std::rc::Rc;
 const MAX_LEASES: usize = 200;
 /// In a cluster with more Pods, they are only counted.
 const MAX_PODS: usize = 2_000;
-/// The number of queued nodes that are sampled by name.
-const QUEUE_HEAD: usize = 12;
+/// A sample lists this many nodes from the head of a zone's taint queue, and only counts the rest.
+const MAX_QUEUED_NODES: usize = 12;
 
 /// Records the key events of a run, and takes a sample whenever the clock moves.
 pub struct NodeRecorder {
@@ -253,17 +253,19 @@ impl NodeRecorder {
             let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
             let head = heap.first().and_then(|entry| history.roster.find(entry.value));
             // Sort a long queue only if its length or head has changed. Sorting it at every sample would be slow.
-            if (heap.len(), head.as_ref()) != (zone.queued, zone.queue.first()) || heap.len() <= QUEUE_HEAD {
+            if (heap.len(), head.as_ref()) != (zone.queued, zone.queue.first())
+                || heap.len() <= MAX_QUEUED_NODES
+            {
                 let entries = queue.map(|queue| queue.queue().in_order()).unwrap_or_default();
                 let nodes = entries
                     .iter()
                     .filter_map(|entry| history.roster.find(entry.value));
-                (zone.queued, zone.queue) = (heap.len(), nodes.take(QUEUE_HEAD).collect());
+                (zone.queued, zone.queue) = (heap.len(), nodes.take(MAX_QUEUED_NODES).collect());
             }
             if let Some(old) = history.zones[index].last() {
                 let is_admission = zone.tainted > old.tainted;
-                let is_swapped = !is_admission && zone.limiter != old.limiter;
-                layers |= (layer::ZONES * u8::from(zone.state != old.state || is_swapped))
+                let is_limiter_replaced = !is_admission && zone.limiter != old.limiter;
+                layers |= (layer::ZONES * u8::from(zone.state != old.state || is_limiter_replaced))
                     | (layer::QUEUES * u8::from((zone.queued, &zone.queue) != (old.queued, &old.queue)))
                     | (layer::ADMISSION * u8::from(is_admission))
                     | (layer::PODS * u8::from(zone.evicted != old.evicted));
@@ -283,7 +285,8 @@ impl NodeRecorder {
         }
     }
 
-    /// Like the controller, this counts a renewal when `renewTime` advances, and dates it by its own clock.
+    /// Like the controller, this counts a renewal when `renewTime` advances, and records the time at which it
+    /// observed that.
     fn sample_leases(&mut self, world: &World, informer: InformerId) {
         let cache = world.informers().get(informer);
         for (index, latest) in self.renew_times.iter_mut().enumerate() {
@@ -304,7 +307,7 @@ impl NodeRecorder {
                 };
                 if renew_time > *latest || track.last().is_none() {
                     *latest = renew_time;
-                    // A Lease of the initial state keeps its age.
+                    // For a Lease of the initial state, use its own `renewTime`.
                     let initial = renew_time.filter(|_| self.moment.time == Time::START);
                     track.set(self.moment.position, initial.unwrap_or(self.moment.time));
                 }

@@ -1,4 +1,4 @@
-//! A run as the workbench plays it: its history, its key steps and their captions.
+//! A run as the app's nodes view plays it: its history, its key steps (at which playback stops) and their captions.
 
 use super::{NodeHistory, NodeRecorder};
 use crate::events::KeyEvent;
@@ -11,9 +11,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// An event that follows another within this time belongs to the same key step.
-pub(crate) const SAME_STEP: Duration = Duration::from_millis(50);
-/// After each fault, this many taints are key steps of their own.
-const SINGLE_TAINTS: usize = 3;
+pub(crate) const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
+/// After each fault, playback stops at each taint, up to this many.
+const MAX_TAINT_STEPS: usize = 3;
 /// A caption gets a second event only if it stays within this many bytes.
 const MAX_CAPTION_BYTES: usize = 230;
 /// The priority of events for a key step's caption, highest first. Unlisted events take precedence over these.
@@ -34,7 +34,7 @@ pub struct NodeReport {
     pub is_complete: bool,
     /// The key steps, as ranges of `log`.
     steps: Vec<Range<usize>>,
-    /// When evictions stopped just before a node would have been tainted.
+    /// The times at which evictions stopped just before a node would have been tainted.
     avoided_taints: Vec<Time>,
 }
 
@@ -49,7 +49,7 @@ impl NodeHistory {
 }
 
 impl NodeReport {
-    /// The report of a run that continues. `None` before its first sample.
+    /// The report of a run that has not ended. `None` before its first sample.
     pub fn so_far(run: &Run<NodeRecorder>) -> Option<Self> {
         Self::new(&run.recorder, run.world(), false)
     }
@@ -74,7 +74,7 @@ impl NodeReport {
                 }
                 "tainted" => {
                     taints += 1;
-                    event.important |= taints <= SINGLE_TAINTS;
+                    event.important |= taints <= MAX_TAINT_STEPS;
                 }
                 "zoneState" => {
                     event.important |= zone_states.insert(format!("{} {}", event.subject, event.detail))
@@ -83,7 +83,7 @@ impl NodeReport {
             }
         }
         let (mut steps, mut start) = (Vec::new(), 0);
-        for events in log.chunk_by(|earlier, later| later.time - earlier.time <= SAME_STEP) {
+        for events in log.chunk_by(|earlier, later| later.time - earlier.time <= KEY_STEP_WINDOW) {
             if events.iter().any(|event| event.important) {
                 steps.push(start..start + events.len());
             }
@@ -111,7 +111,7 @@ impl NodeReport {
             return tr!(lang, node_event_start).to_owned();
         };
         let step = self.steps.iter().find(|step| step.contains(&(past - 1)));
-        match step.filter(|_| time - last.time <= SAME_STEP) {
+        match step.filter(|_| time - last.time <= KEY_STEP_WINDOW) {
             Some(step) => self.step_caption(&self.log[step.start..past], time, lang),
             None if self.is_complete && time >= self.history.end() => {
                 let totals = || self.history.totals();

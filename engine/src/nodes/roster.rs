@@ -10,8 +10,8 @@ use kubeloupe_formats::scenario::Scenario;
 use kubeloupe_formats::text::Lang;
 use std::ops::Range;
 
-/// Every node that exists at the start or that an action creates, ordered by zone and name. Links refer to zones and
-/// nodes by these indexes. A node that is relabelled stays in its first zone.
+/// Every node that exists at the start or that an action creates, ordered by zone and name. Shared links refer to
+/// zones and nodes by these indexes. A node that is relabelled stays in its first zone.
 #[derive(Debug, Default)]
 pub struct Roster {
     pub zones: Vec<RosterZone>,

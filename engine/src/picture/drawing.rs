@@ -179,7 +179,8 @@ impl Group {
         self
     }
 
-    /// Bends the way to this place into a quadratic curve. The control point is in the drawing's coordinates.
+    /// Makes the group move to its position along a quadratic curve. The control point is in the drawing's
+    /// coordinates.
     pub fn via(&mut self, point: Point) -> &mut Self {
         self.via = Some([round(point.x), round(point.y)]);
         self

@@ -1,4 +1,4 @@
-//! Geometry, graph layouts and drawing, shared by the workbench and by figures.
+//! Geometry, graph layouts and drawing, shared by the interactive app and by figures.
 //!
 //! Drawing code writes to a [`Pen`]. A [`Group`] is a pen that records [`Shape`]s, which become SVG elements, an SVG
 //! file or JSON. The app also has a pen for a canvas.

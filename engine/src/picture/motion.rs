@@ -1,4 +1,5 @@
-//! Motion as data: a sequence of drawings, which the player blends by the keys of their groups.
+//! Animations as data: a sequence of drawings. The npm package's player interpolates between the groups that have the
+//! same key in consecutive drawings.
 
 use super::{Drawing, Group};
 use kubeloupe_core::object::{Duration, Time};
@@ -100,7 +101,7 @@ impl Clip {
         self.beats.iter().map(|beat| beat.millis).sum()
     }
 
-    /// Changes the groups of all drawings.
+    /// The groups of all drawings, for editing.
     pub fn groups_mut(&mut self) -> &mut [Group] {
         &mut self.groups
     }
@@ -109,7 +110,7 @@ impl Clip {
         !self.beats.is_empty()
     }
 
-    /// Removes the beats. Their indexes stay valid, because the groups remain.
+    /// Removes and returns the beats. Their group indexes stay valid, because the groups remain.
     pub(crate) fn take_beats(&mut self) -> Vec<Beat> {
         std::mem::take(&mut self.beats)
     }

@@ -91,7 +91,7 @@ impl NodeStyle {
         self.rows.len() as f64 * ROW_HEIGHT
     }
 
-    /// How far the tag extends above the box.
+    /// How far the badge (`tag`) extends above the box.
     pub fn tag_height(&self) -> f64 {
         if self.tag.is_some() { 11.0 } else { 0.0 }
     }

@@ -30,7 +30,7 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             routed[index] = self_loop(upper);
             continue;
         }
-        // Boxes side by side keep the given line.
+        // An edge between boxes in the same row keeps the points from `bends`.
         if upper.y + upper.height >= lower.y {
             continue;
         }

@@ -54,7 +54,7 @@ pub struct ReferenceStatus<'a> {
     pub owner: Name,
     /// Whether an object has that UID.
     pub owner_exists: bool,
-    /// The latest classification by a worker.
+    /// The latest classification by a garbage collector worker.
     pub state: EdgeState,
     /// Whether this step changed the classification.
     pub just_classified: bool,

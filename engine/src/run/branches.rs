@@ -93,7 +93,7 @@ impl<R: Recorder> Run<R> {
         let data = self.current_data_mut();
         if data.times.len() > length + 1 {
             data.times.truncate(length + 1);
-            data.cursors.truncate(length + 1);
+            data.progress_at.truncate(length + 1);
             data.extended_at.take_if(|at| *at > length);
             data.complete = false;
             self.recorder.truncate(self.history.branch(), length);
@@ -105,7 +105,7 @@ impl<R: Recorder> Run<R> {
         let from = &self.branch_data[parent.0];
         self.branch_data.push(BranchData {
             times: from.times[..=length].to_vec(),
-            cursors: from.cursors[..=length].to_vec(),
+            progress_at: from.progress_at[..=length].to_vec(),
             extended_at: from.extended_at.filter(|&at| at <= length),
             ..BranchData::default()
         });

@@ -20,7 +20,7 @@ use std::sync::Arc;
 /// call [`seek`](Run::seek) after advancing and before reading [`world`](Run::world).
 #[derive(Clone, Debug)]
 pub struct Run<R> {
-    /// The view's data.
+    /// Collects data from each new step.
     pub recorder: R,
     /// Chooses among the possible steps.
     pub schedule: Schedule,
@@ -44,7 +44,7 @@ struct BranchData {
     /// The time at each position.
     times: Vec<Time>,
     /// The scenario's progress at each position.
-    cursors: Vec<ScenarioProgress>,
+    progress_at: Vec<ScenarioProgress>,
     /// The position at which the user acted after the scenario's end. From there on, the run continues until it is
     /// quiescent.
     extended_at: Option<usize>,
@@ -69,7 +69,7 @@ impl<R: Recorder> Run<R> {
             max_steps: u64::MAX,
             branch_data: vec![BranchData {
                 times: vec![world.now()],
-                cursors: vec![ScenarioProgress::default()],
+                progress_at: vec![ScenarioProgress::default()],
                 ..BranchData::default()
             }],
             history: History::with_limits(world, limits),
@@ -98,12 +98,12 @@ impl<R: Recorder> Run<R> {
         Run::new(scenario.world(scenario.seed), recorder).playing(scenario)
     }
 
-    /// Takes the actions, schedule and end from `scenario`. The world must know the scenario's names.
+    /// Takes the actions, schedule and end from `scenario`. The world must have interned the scenario's names.
     #[must_use]
     pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
         self.max_steps = scenario.max_steps;
-        self.branch_data[0].cursors[0].started =
+        self.branch_data[0].progress_at[0].started =
             self.keeps_history && self.world().next_startup_action().is_none();
         self.scenario = Some(scenario);
         self
@@ -112,7 +112,7 @@ impl<R: Recorder> Run<R> {
     /// Makes `actions` the first steps, whatever the schedule.
     pub fn starting_with(mut self, actions: &[Action]) -> Result<Self, HistoryError> {
         for action in actions {
-            self.apply(action, self.cursor(), None)?;
+            self.apply(action, self.progress(), None)?;
         }
         (self.initial_requests, self.frontier) = (actions.len(), actions.len());
         Ok(self)
@@ -124,13 +124,13 @@ impl<R: Recorder> Run<R> {
             self.history.seek(self.frontier)?;
         }
         for _ in 0..steps {
-            let (action, cursor) = self.scheduled();
+            let (action, progress) = self.scheduled();
             if let Some(action) = &action {
-                self.apply(action, cursor, Some(self.schedule))?;
+                self.apply(action, progress, Some(self.schedule))?;
                 self.frontier += 1;
             }
             let position = self.history.position();
-            self.current_data_mut().cursors[position] = cursor;
+            self.current_data_mut().progress_at[position] = progress;
             if action.is_none() {
                 // With a manual schedule, the user can always choose another step.
                 self.current_data_mut().complete = self.schedule != Schedule::Manual;
@@ -143,28 +143,28 @@ impl<R: Recorder> Run<R> {
     /// Moves the position forward by one known or new step, unless that would pass `until`. Returns whether it moved.
     pub fn step(&mut self, until: Until) -> Result<bool, HistoryError> {
         self.history.seek(self.position)?;
-        let mut cursor = self.cursor();
+        let mut progress = self.progress();
         let is_late = |time: Time| matches!(until, Until::Time(end) if time > end);
         let action = match self.history.action(self.position) {
             Some(Action::Advance) if self.world().next_due().is_some_and(is_late) => None,
             Some(Action::Fault(Fault::Sleep(time))) if is_late(*time) => None,
             Some(known) => Some(known.clone()),
-            None if cursor.ended && matches!(until, Until::Time(end) if end <= self.world().now()) => None,
+            None if progress.ended && matches!(until, Until::Time(end) if end <= self.world().now()) => None,
             None => {
-                cursor.ended = false;
-                self.next_action(until, &mut cursor)
+                progress.ended = false;
+                self.next_action(until, &mut progress)
             }
         };
         let Some(action) = action else { return Ok(false) };
-        self.apply_and_move(&action, cursor).map(|()| true)
+        self.apply_and_move(&action, progress).map(|()| true)
     }
 
     /// Takes a step that the user chose at the position. If it differs from the known step, it starts a branch.
     ///
-    /// Choosing the scenario's due action counts as performing it.
+    /// If it is the scenario's own action that is due now, the scenario does not perform it again.
     pub fn act(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
-        let before = self.cursor();
+        let before = self.progress();
         let due = self
             .scenario
             .as_ref()
@@ -201,7 +201,7 @@ impl<R: Recorder> Run<R> {
             action,
             ScenarioProgress {
                 ended: false,
-                ..self.cursor()
+                ..self.progress()
             },
         )
     }
@@ -211,7 +211,7 @@ impl<R: Recorder> Run<R> {
         self.truncate()?;
         self.scenario = Some(scenario);
         let position = self.position;
-        self.current_data_mut().cursors[position].ended = false;
+        self.current_data_mut().progress_at[position].ended = false;
         self.current_data_mut().complete = false;
         Ok(())
     }
@@ -234,7 +234,8 @@ impl<R: Recorder> Run<R> {
         Ok(())
     }
 
-    /// The world at the position, to intern the names of a request. Only a run without history may change its state.
+    /// The world at the position, mutable so that the names in a new request can be interned. Only a run without
+    /// history may change its state.
     pub fn world_mut(&mut self) -> Result<&mut World, HistoryError> {
         self.history.seek(self.position)?;
         Ok(self.history.world_mut())
@@ -282,7 +283,7 @@ impl<R: Recorder> Run<R> {
 
     /// How many of the scenario's actions were performed up to `position`.
     pub fn actions_done(&self, position: usize) -> usize {
-        self.current_data().cursors[position.min(self.length())].acted
+        self.current_data().progress_at[position.min(self.length())].acted
     }
 
     pub(crate) fn recorder_and_world(&mut self) -> (&mut R, &World) {
@@ -297,42 +298,42 @@ impl<R: Recorder> Run<R> {
         &mut self.branch_data[self.history.branch().0]
     }
 
-    fn cursor(&self) -> ScenarioProgress {
-        self.current_data().cursors[self.history.position()]
+    fn progress(&self) -> ScenarioProgress {
+        self.current_data().progress_at[self.history.position()]
     }
 
     /// The step that `advance` takes from the current world, and the scenario's progress after it.
     fn scheduled(&self) -> (Option<Action>, ScenarioProgress) {
-        let mut cursor = self.cursor();
+        let mut progress = self.progress();
         let position = if self.keeps_history {
             self.history.position()
         } else {
             self.frontier
         };
-        if cursor.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
-            return (None, cursor);
+        if progress.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
+            return (None, progress);
         }
         let is_extended = self.current_data().extended_at.is_some_and(|at| position > at);
         let scenario = self.scenario.as_ref().filter(|_| !is_extended);
         let action = self.next_action(
             scenario.map_or(Until::Quiescent, |scenario| scenario.until),
-            &mut cursor,
+            &mut progress,
         );
-        (action, cursor)
+        (action, progress)
     }
 
-    fn next_action(&self, until: Until, cursor: &mut ScenarioProgress) -> Option<Action> {
+    fn next_action(&self, until: Until, progress: &mut ScenarioProgress) -> Option<Action> {
         Some(match &self.scenario {
             None => self.world().next(self.schedule)?,
-            Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, cursor) {
+            Some(scenario) => match next_step(scenario, until, self.world(), self.schedule, progress) {
                 NextStep::Own(action) | NextStep::Asked(action) => action,
                 NextStep::End { sleep, .. } => sleep?,
             },
         })
     }
 
-    fn apply_and_move(&mut self, action: &Action, cursor: ScenarioProgress) -> Result<(), HistoryError> {
-        self.apply(action, cursor, None)?;
+    fn apply_and_move(&mut self, action: &Action, progress: ScenarioProgress) -> Result<(), HistoryError> {
+        self.apply(action, progress, None)?;
         self.update_position();
         self.frontier = self.position.max(self.initial_requests);
         Ok(())
@@ -348,7 +349,7 @@ impl<R: Recorder> Run<R> {
     fn apply(
         &mut self,
         action: &Action,
-        cursor: ScenarioProgress,
+        progress: ScenarioProgress,
         by: Option<Schedule>,
     ) -> Result<(), HistoryError> {
         let (parent, before) = (self.history.branch(), self.history.position());
@@ -367,7 +368,7 @@ impl<R: Recorder> Run<R> {
             }
             let now = self.world().now();
             self.current_data_mut().times.push(now);
-            self.current_data_mut().cursors.push(cursor);
+            self.current_data_mut().progress_at.push(progress);
         } else if needs_effects {
             self.effects = self
                 .history

@@ -22,7 +22,7 @@ impl<R: Recorder> Run<R> {
         self.initial_requests > 0
     }
 
-    /// The next position at which the clock has moved, or the end.
+    /// The next position at which the virtual time is later than now, or the end.
     pub fn next_due(&self) -> usize {
         let now = self.times()[self.position.min(self.length())];
         self.times()
@@ -34,13 +34,14 @@ impl<R: Recorder> Run<R> {
     pub fn action_positions(&self) -> Vec<usize> {
         let after = |number| {
             self.current_data()
-                .cursors
-                .partition_point(|cursor| cursor.acted <= number)
+                .progress_at
+                .partition_point(|progress| progress.acted <= number)
         };
         (0..self.actions_done(self.length())).map(after).collect()
     }
 
-    /// If the next step is a whole sync, the action that starts it and stops before its first request.
+    /// If the next step is a controller's whole sync of one item, the action that starts it and stops before its
+    /// first request.
     pub fn step_into(&self) -> Option<Action> {
         match self.action(self.position)? {
             Action::Attempt(worker) => Some(Action::Take(*worker)),
@@ -76,13 +77,13 @@ impl<R: Recorder> Run<R> {
         {
             return vec![request.clone()];
         }
-        let cursor = self
+        let progress = self
             .current_data()
-            .cursors
+            .progress_at
             .get(self.position)
-            .filter(|cursor| !cursor.ended);
-        let scripted = cursor
-            .and_then(|cursor| self.scenario.as_ref()?.actions.get(cursor.acted))
+            .filter(|progress| !progress.ended);
+        let scripted = progress
+            .and_then(|progress| self.scenario.as_ref()?.actions.get(progress.acted))
             .map(|timed| {
                 if timed.at <= self.world().now() {
                     bind_action(self.world(), &timed.action)

@@ -9,19 +9,19 @@ use kubeloupe_core::object::{Facts, Name, Object, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
 use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadWhat, controller_of};
 
-/// Adds the events of a step whose syncs are already recorded.
+/// Adds the events of a step. The step must already be recorded in `syncs`.
 pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
     if let Action::Fault(injected) = step.action {
-        fault(timeline, step, injected);
+        add_fault_event(timeline, step, injected);
     }
     for effect in step.effects {
         match effect {
             Effect::Workload(effect) if effect.by == Actor::ReplicaSetController => {
-                decision(timeline, step, effect, syncs);
-                observation(timeline, step, effect);
+                add_sync_events(timeline, step, effect, syncs);
+                add_observation_events(timeline, step, effect);
             }
-            Effect::Dropped { object, .. } => loss(timeline, step, object),
-            _ => written(timeline, step, effect),
+            Effect::Dropped { object, .. } => add_lost_event(timeline, step, object),
+            _ => add_write_events(timeline, step, effect),
         }
     }
     if step
@@ -32,7 +32,7 @@ pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &R
             .iter()
             .rfind(|sync| sync.last_request() == Some(step.position))
     {
-        batches(timeline, step, sync);
+        add_batch_events(timeline, step, sync);
     }
 }
 
@@ -40,7 +40,7 @@ fn set_subject(step: &RecordedStep<'_>, key: Name) -> String {
     format!("ReplicaSet {}", step.world.cluster().names.text(key))
 }
 
-fn fault(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
+fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
     let (id, kind) = match *fault {
         Fault::Lag { kind, .. } => ("lagEvents", Some(kind)),
         Fault::LoseEvents { kind, .. } => ("loseEvents", Some(kind)),
@@ -65,7 +65,7 @@ fn fault(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fault) {
     });
 }
 
-fn loss(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
+fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
     // An informer reports any event for an uncached object as an add.
     let mut cached = step.world.workloads().cache().pods.iter();
     let is_creation = step.world.config().expectations
@@ -84,12 +84,18 @@ fn loss(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
     });
 }
 
-fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect, syncs: &[SyncRecord]) {
+fn add_sync_events(
+    timeline: &mut Timeline,
+    step: &RecordedStep<'_>,
+    effect: &WorkloadEffect,
+    syncs: &[SyncRecord],
+) {
     let mut own = syncs.iter().rev().filter(|sync| sync.key == effect.key);
     let Some(sync) = own.next() else { return };
     let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
     let uses_expectations = step.world.config().expectations;
-    // Retries after a rejected request stay in one phase, as do the repeated deletions of a controller without expectations.
+    // A retry after a rejected request does not start a new phase (see `Timeline`), so that playback does not stop at
+    // each one. Neither do the repeated deletions of a controller without expectations.
     let is_repeated = own.find(|earlier| earlier.scales()).is_some_and(|earlier| {
         earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
     });
@@ -166,7 +172,7 @@ fn decision(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadE
     }
 }
 
-fn observation(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
+fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
     let (change, left) = match effect.what {
         WorkloadWhat::CreationObserved { left: Some(left) } => ("creation", left.add),
         WorkloadWhat::DeletionObserved {
@@ -207,7 +213,7 @@ fn observation(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Worklo
     }
 }
 
-fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
+fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
     let Effect::Written {
         change,
         before,
@@ -270,7 +276,7 @@ fn written(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &Effect) {
 }
 
 /// Reports the slow start batches that this step completed.
-fn batches(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) {
+fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) {
     let (subject, earlier) = (
         set_subject(step, sync.key),
         sync.results(RequestKind::Create, step.position - 1).count(),

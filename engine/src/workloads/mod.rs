@@ -6,17 +6,17 @@ mod recording;
 mod run_view;
 mod scene;
 
-pub(crate) use playback::thin_out;
+pub(crate) use playback::select_waypoints;
 pub use playback::{caption, key_positions, outcome, timeline_position, waypoints};
 pub use recording::{Batch, Recording, RequestKind, Sample, SyncRecord, queue_key};
 pub use run_view::{PodState, PodView, RunView, SetView};
-pub(crate) use scene::{Decision, PodCopy, PodEvent, RECENT, Requests};
+pub(crate) use scene::{Decision, PodCopy, PodEvent, Requests, SYNC_HIGHLIGHT_TIME};
 pub use scene::{Scene, ScenePod};
 
 use kubeloupe_core::workloads::Verdict;
 use kubeloupe_formats::text::Lang;
 
-/// The titles of [`PodView::lanes`].
+/// The titles of [`PodView::lanes`]: the API server, the watch and the cache.
 pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
     [
         tr!(lang, ex_lane_api),

@@ -9,7 +9,7 @@ use kubeloupe_core::workloads::Verdict;
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-/// The start, the end and the key events of every run.
+/// The positions at which playback stops: the start, the end and the important events of every run.
 pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
     let mut positions = BTreeSet::from([0, session.length()]);
     for (index, run) in session.runs().iter().enumerate() {
@@ -19,14 +19,14 @@ pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
     positions
 }
 
-/// The positions through which the motion from `from` to `to` passes. The last one is `to`.
+/// The positions through which the animation from `from` to `to` passes. The last one is `to`.
 pub fn waypoints(session: &Session<Recording>, from: usize, to: usize) -> Vec<usize> {
     let mut positions = BTreeSet::new();
     for (index, run) in session.runs().iter().enumerate() {
         let own = run.recorder.waypoints.iter();
         positions.extend(own.filter_map(|&own| timeline_position(session, index, own)));
     }
-    thin_out(positions.into_iter(), from, to)
+    select_waypoints(positions.into_iter(), from, to)
 }
 
 /// Converts the position `own` of the run at `index` to a position on the session's timeline.
@@ -61,7 +61,7 @@ pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lan
     }
 }
 
-/// Sums up the runs, which must have ended.
+/// Summarizes the runs, which must have ended.
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
     let created = |recording: &Recording| recording.timeline.count("created");
     let recording = &session.primary().recorder;
@@ -94,14 +94,14 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
 }
 
 /// A few evenly spread positions between `from` and `to`, followed by `to`.
-pub(crate) fn thin_out(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
+pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
     const MAX_WAYPOINTS: usize = 6;
     let between: Vec<_> = positions.filter(|&at| from < at && at < to).collect();
     let stride = between.len().div_ceil(MAX_WAYPOINTS).max(1);
     between.into_iter().step_by(stride).chain([to]).collect()
 }
 
-/// What the focused ReplicaSet is waiting for.
+/// A sentence that says what the first ReplicaSet in `scene` is waiting for.
 fn status(scene: &Scene, lang: Lang) -> String {
     let Some(set) = scene.sets.first() else {
         return tr!(lang, ex_status_absent).into();

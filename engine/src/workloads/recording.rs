@@ -12,18 +12,19 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A longer pause between two steps is idle time.
-const IDLE: Duration = Duration::from_millis(200);
+const MIN_IDLE: Duration = Duration::from_millis(200);
 
 /// The ReplicaSet controller's work in one run.
 #[derive(Default)]
 pub struct Recording {
     /// The key events.
     pub timeline: Timeline,
-    /// The `namespace/name` of the sampled ReplicaSet. If empty, the first one to have replicas is chosen.
+    /// The `namespace/name` of the *focused* ReplicaSet, whose counts are sampled. If empty, the first one to have
+    /// replicas is chosen.
     pub focus: String,
     /// The `namespace/name` of every ReplicaSet seen so far.
     pub replica_sets: BTreeSet<String>,
-    /// The counts of the sampled ReplicaSet at each position.
+    /// The counts of the focused ReplicaSet at each position.
     pub samples: Vec<Sample>,
     /// The ReplicaSet controller's effects, with their positions.
     pub effects: Vec<(usize, Time, WorkloadEffect)>,
@@ -33,7 +34,8 @@ pub struct Recording {
     pub(super) created: Map<Name, (usize, usize)>,
     /// The position, UID and resource version of each lost watch event.
     pub(super) lost: Vec<(usize, Name, u64)>,
-    /// The positions that motion should pass through, in order: before idle time, and around each sync that scales.
+    /// The positions that an animation should pass through, in order: before idle time, and around each sync that
+    /// scales.
     pub(crate) waypoints: Vec<usize>,
     /// The time after the last step.
     time: Time,
@@ -187,7 +189,7 @@ impl Recording {
         recording
     }
 
-    /// The sampled ReplicaSet, or the first one while none has replicas.
+    /// The focused ReplicaSet, or the first one while none has replicas.
     pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
         let names = &world.cluster().names;
         let focus = self.focus.split_once('/');
@@ -198,7 +200,7 @@ impl Recording {
 
     fn add_waypoints(&mut self, position: usize, time: Time) {
         let sync = self.syncs.last().filter(|sync| sync.scales());
-        let was_idle = time - std::mem::replace(&mut self.time, time) >= IDLE;
+        let was_idle = time - std::mem::replace(&mut self.time, time) >= MIN_IDLE;
         if (was_idle || sync.is_some_and(|sync| sync.start == position))
             && self.waypoints.last() != Some(&(position - 1))
         {

@@ -20,11 +20,11 @@ use kubeloupe_formats::text::Lang;
 pub struct RunView {
     /// The virtual time.
     pub time: Time,
-    /// The run's own position.
+    /// The number of steps that this run has taken.
     pub position: usize,
     /// The effects of the last step.
     pub effects: Vec<Effect>,
-    /// The focused ReplicaSet, and at most one that shares its owner or selects its Pods.
+    /// The ReplicaSet in [`Recording::focus`], and at most one that shares its owner or selects its Pods.
     pub sets: Vec<SetView>,
     /// Their Pods and the namespace's unowned Pods, oldest first.
     pub pods: Vec<PodView>,
@@ -87,7 +87,7 @@ pub enum PodState {
     Modified,
     /// A DELETED event.
     Removed,
-    /// Not in this lane.
+    /// The Pod is not stored, has no pending event, or is not cached.
     #[default]
     Absent,
 }
@@ -141,7 +141,7 @@ impl PodState {
 }
 
 impl RunView {
-    /// `time` is that of the common timeline. An idle run's own clock can be behind it.
+    /// `time` is the time on the timeline that compared runs share. An idle run's own clock can be behind it.
     pub fn new(run: &Run<Recording>, time: Time) -> Self {
         RunView {
             effects: run.effects().to_vec(),

@@ -11,14 +11,14 @@ use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
 use std::collections::BTreeSet;
 
-/// How long after the start of a sync it is highlighted, and its requests stay in the picture.
-pub(crate) const RECENT: Duration = Duration::from_millis(200);
+/// For this long after its start, a sync is highlighted and its requests are drawn.
+pub(crate) const SYNC_HIGHLIGHT_TIME: Duration = Duration::from_millis(200);
 
-/// One run at one moment. Motion passes through scenes that mix the fields of two positions.
+/// One run at one moment. An animation uses intermediate scenes that mix the fields of two steps.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
     pub time: Time,
-    /// The focused ReplicaSet, and at most one that shares its owner or selects its Pods.
+    /// The ReplicaSet in [`Recording::focus`], and at most one that shares its owner or selects its Pods.
     pub sets: Vec<SetView>,
     /// Their Pods and the namespace's unowned Pods, oldest first.
     pub pods: Vec<ScenePod>,
@@ -114,7 +114,7 @@ pub(crate) struct Requests {
 }
 
 impl Scene {
-    /// `time` is that of the common timeline. An idle run's own clock can be behind it.
+    /// `time` is the time on the timeline that compared runs share. An idle run's own clock can be behind it.
     pub fn new(run: &Run<Recording>, time: Time) -> Self {
         Scene::of(run.world(), &run.recorder, run.position(), time)
     }
@@ -154,7 +154,7 @@ impl Scene {
             scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, set));
             if let Some(sync) = syncs.find(|sync| sync.scales()) {
                 let is_last = scene.sync.is_some_and(|last| last.start == sync.start);
-                let is_recent = time - sync.time < RECENT || !sync.has_ended(position);
+                let is_recent = time - sync.time < SYNC_HIGHLIGHT_TIME || !sync.has_ended(position);
                 scene.requests = Requests::new(sync, position, is_last && is_recent);
             }
         } else {

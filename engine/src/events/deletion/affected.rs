@@ -9,7 +9,7 @@ use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use std::sync::Arc;
 
-/// Several times the number of objects that a picture can show.
+/// This is several times the number of objects that a picture can show.
 const MAX_RECORDS: usize = 1_000;
 
 /// An object with the relations that it has from `position` (a number of steps) onwards.

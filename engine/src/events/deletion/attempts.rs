@@ -1,4 +1,5 @@
-//! What a garbage collector worker does during one attempt, which can span several steps.
+//! What a garbage collector worker does during one attempt (`attemptToDeleteItem` or `attemptToOrphanWorker`), which
+//! can span several steps.
 
 use crate::recorder::RecordedStep;
 use kubeloupe_core::apiserver::{Policy, Verb};
@@ -107,7 +108,7 @@ impl Check {
     }
 }
 
-/// The checks of all steps that leave their attempt unfinished, each with its position.
+/// The checks of the steps after which a worker's attempt is still unfinished, each with its step number.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Check)>);
 

@@ -1,3 +1,5 @@
+//! The captions that describe deletion events.
+
 use super::event::{Consequence, Event, Kind, short_name};
 use kubeloupe_core::apiserver::Policy;
 use kubeloupe_core::object::{Name, Names};
@@ -6,7 +8,7 @@ use kubeloupe_formats::text::Lang;
 
 pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 
-/// Describes an event, followed by its consequence if it has one.
+/// A sentence that describes an event, and a second one for its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
     let first = sentence(event, names, lang);
     let kind = match event.subject.kind {

@@ -1,9 +1,12 @@
+//! The compact form of deletion events, from which names and captions are derived.
+
 use crate::events::EdgeState;
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Object};
 use kubeloupe_core::sim::{Actor, ClassReason, QueueName, QueueReason};
 
+/// The names by which lessons refer to deletion events.
 pub(crate) const NAMES: &[&str] = &[
     "request",
     "refused",
@@ -30,7 +33,7 @@ pub(crate) const NAMES: &[&str] = &[
     "fault",
 ];
 
-/// An event without text, which is cheap to create and store.
+/// A deletion event without its caption, which is cheap to create and store.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Event {
     pub(super) kind: Kind,

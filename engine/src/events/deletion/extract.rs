@@ -41,7 +41,7 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
                 let before = before.as_deref().unwrap_or(after);
                 match change {
                     Change::Added => events.push(Event::new(Kind::Created, subject)),
-                    Change::Modified => modified(subject, before, after, *by, &mut events),
+                    Change::Modified => add_modification_events(subject, before, after, *by, &mut events),
                     Change::Deleted => {
                         events.extend(finalizers(before).map(|name| {
                             Event::new(Kind::FinalizerRemoved(name, *by), subject).then(Consequence::Gone)
@@ -132,7 +132,7 @@ fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
                 event.consequence = if *change == Change::Deleted {
                     Consequence::Gone
                 } else {
-                    held_by(after)
+                    removal_blocker(after)
                 };
             }
             _ => {}
@@ -141,18 +141,26 @@ fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
     Some(event)
 }
 
-fn modified(subject: Identity, before: &Object, after: &Object, by: Actor, events: &mut Vec<Event>) {
+fn add_modification_events(
+    subject: Identity,
+    before: &Object,
+    after: &Object,
+    by: Actor,
+    events: &mut Vec<Event>,
+) {
     let event = |kind| Event::new(kind, subject);
-    // Report `Terminating` only if the removal is delayed. One request marks and removes a Pod without a grace period.
-    if !before.meta.is_deleting() && held_by(after) != Consequence::None {
-        events.push(event(Kind::Terminating(by)).then(held_by(after)));
+    // Report `Terminating` only if the removal is delayed. A Pod without a grace period gets its deletion timestamp
+    // and is removed in the same request.
+    if !before.meta.is_deleting() && removal_blocker(after) != Consequence::None {
+        events.push(event(Kind::Terminating(by)).then(removal_blocker(after)));
     }
     if !finalizers(before).eq(finalizers(after)) {
         let [old, new] = [before, after].map(|object| finalizers(object).collect::<Set<_>>());
         let added = finalizers(after).filter(|name| !old.contains(name));
         events.extend(added.map(|name| event(Kind::FinalizerAdded(name))));
         let removed = finalizers(before).filter(|name| !new.contains(name));
-        events.extend(removed.map(|name| event(Kind::FinalizerRemoved(name, by)).then(held_by(after))));
+        events
+            .extend(removed.map(|name| event(Kind::FinalizerRemoved(name, by)).then(removal_blocker(after))));
     }
     let (old, new) = (&before.meta.owner_references, &after.meta.owner_references);
     if old != new {
@@ -182,7 +190,7 @@ pub(crate) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
 }
 
 /// Returns what delays the removal of a terminating object: its grace period or its first finalizer.
-fn held_by(object: &Object) -> Consequence {
+fn removal_blocker(object: &Object) -> Consequence {
     match object.meta.deletion_grace_period_s {
         _ if !object.meta.is_deleting() => Consequence::None,
         Some(seconds @ 1..) => Consequence::GracePeriod(seconds),

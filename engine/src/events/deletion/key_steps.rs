@@ -1,7 +1,7 @@
 use super::affected::AffectedObjects;
 use super::attempts::AttemptLog;
 use super::event::{Consequence, Event, Kind, full_name};
-use super::{caption, closing, extract};
+use super::{caption, end_event, extract};
 use crate::events::{EdgeState, EdgeStates, KeyEvent};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::Map;
@@ -11,30 +11,31 @@ use kubeloupe_core::sim::{Action, Actor, BranchId, QueueName, QueueReason, World
 use kubeloupe_formats::text::Lang;
 use std::sync::Arc;
 
-/// Finds the key steps of one branch: those with an important deletion event. It formats captions only on request.
+/// Finds the key steps of one branch of a run: those with an important deletion event, at which playback stops. It
+/// formats captions only on request.
 #[derive(Clone, Debug, Default)]
 pub struct KeySteps {
     /// See [`Self::without_background`].
-    skips_background: bool,
+    skips_earlier_work: bool,
     /// The position and the important event of each key step.
     steps: Vec<(usize, Event)>,
     edges: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it first did.
     involved: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
-    shown: Map<(Name, Kind), usize>,
+    reported: Map<(Name, Kind), usize>,
     /// What the `end` event counts: the position, the change and the object's UID.
-    changes: Vec<(usize, closing::Change, Name)>,
+    changes: Vec<(usize, end_event::Change, Name)>,
     pub(crate) affected: AffectedObjects,
     pub(crate) attempts: AttemptLog,
 }
 
 impl KeySteps {
-    /// For a run that starts in a settled cluster. Skips the retries and deletions that were already in progress,
-    /// unless the user's actions affect them.
+    /// For a run that starts in a cluster whose controllers have already caught up. It skips the retries and
+    /// deletions that were already in progress, unless the user's actions affect them.
     pub fn without_background() -> Self {
         KeySteps {
-            skips_background: true,
+            skips_earlier_work: true,
             ..KeySteps::default()
         }
     }
@@ -60,7 +61,8 @@ impl KeySteps {
         &self.edges
     }
 
-    /// Whether the run has affected this UID at or before `position`. The initial list and unrelated retries do not count.
+    /// Whether the run has affected this UID at or before `position`. The informers' initial list and unrelated
+    /// retries do not count.
     pub(crate) fn involves(&self, uid: Name, position: usize) -> bool {
         self.involved.get(&uid).is_some_and(|&since| since <= position)
     }
@@ -68,7 +70,7 @@ impl KeySteps {
     /// Whether the run destroys the data of the volume with this UID.
     pub(crate) fn destroys_volume(&self, uid: Name) -> bool {
         let mut changes = self.changes.iter();
-        changes.any(|change| change.2 == uid && matches!(change.1, closing::Change::VolumeDeleted))
+        changes.any(|change| change.2 == uid && matches!(change.1, end_event::Change::VolumeDeleted))
     }
 
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
@@ -78,9 +80,9 @@ impl KeySteps {
             self.involved
                 .get(&uid)
                 .copied()
-                .or((!self.skips_background).then_some(usize::MAX))
+                .or((!self.skips_earlier_work).then_some(usize::MAX))
         };
-        closing::closing(
+        end_event::end_event(
             world,
             position,
             changes.map(|&(_, change, uid)| (change, uid)),
@@ -113,7 +115,7 @@ impl KeySteps {
     fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
         let mut events = extract::events(step);
         events.retain(|event| !self.is_routine(event, step.world));
-        let is_related = !self.skips_background || events.iter().any(|event| self.is_related(event));
+        let is_related = !self.skips_earlier_work || events.iter().any(|event| self.is_related(event));
         let mut best: Option<(u8, usize)> = None;
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
@@ -121,7 +123,7 @@ impl KeySteps {
                 Kind::Classified(state, _) => {
                     Arc::make_mut(&mut self.edges).set(step.position, uid, event.other.uid, state)
                 }
-                _ => repeat_key(event).is_none_or(|key| !self.shown.contains_key(&key)),
+                _ => repeat_key(event).is_none_or(|key| !self.reported.contains_key(&key)),
             };
             // Skip unrelated steps, and unaffected objects that are kept. The informers' initial list can queue an
             // object whose owners all exist.
@@ -132,7 +134,7 @@ impl KeySteps {
                 self.involved.entry(uid).or_insert(step.position);
             }
             self.changes
-                .extend(closing::Change::of(event.kind).map(|change| (step.position, change, uid)));
+                .extend(end_event::Change::of(event.kind).map(|change| (step.position, change, uid)));
             if is_new
                 && let Some(rank) = self.rank(event, step)
                 && best.is_none_or(|best| rank < best.0)
@@ -143,7 +145,7 @@ impl KeySteps {
         if let Some((_, index)) = best {
             let main = events[index];
             events[index].similar_count = events.iter().filter(|event| is_similar(event, &main)).count();
-            self.shown
+            self.reported
                 .extend(repeat_key(&main).map(|key| (key, step.position)));
             self.steps.push((step.position, events[index]));
         }
@@ -161,7 +163,7 @@ impl KeySteps {
             // A worker's GET can also return NotFound for a non-virtual node. Report the removal only if the virtual
             // delete event was a key step.
             Kind::VirtualNode("removed") => {
-                return !self.shown.contains_key(&(
+                return !self.reported.contains_key(&(
                     event.subject.uid,
                     Kind::Queued(QueueName::GraphChanges, QueueReason::Gone),
                 ));
@@ -175,8 +177,8 @@ impl KeySteps {
         is_sync && !self.involved.contains_key(&event.subject.uid)
     }
 
-    /// Whether the event follows from the user's actions. A settled cluster starts no work of its own: it only retries,
-    /// and its kubelets and garbage collector finish earlier deletions.
+    /// Whether the event follows from the user's actions. A cluster whose controllers have caught up starts no work
+    /// of its own: it only retries, and its kubelets and garbage collector finish earlier deletions.
     fn is_related(&self, event: &Event) -> bool {
         self.involved.contains_key(&event.subject.uid)
             || match event.kind {
@@ -244,7 +246,7 @@ impl Recorder for KeySteps {
         self.steps.truncate(self.count(length));
         Arc::make_mut(&mut self.edges).truncate(length);
         self.involved.retain(|_, position| *position <= length);
-        self.shown.retain(|_, position| *position <= length);
+        self.reported.retain(|_, position| *position <= length);
         self.changes.retain(|change| change.0 <= length);
         self.affected.truncate(length);
         self.attempts.truncate(length);

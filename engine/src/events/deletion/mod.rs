@@ -1,11 +1,11 @@
-//! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `closing`
+//! Deletion events. `extract` finds them in a step, `key_steps` picks the important ones, and `caption` and `end_event`
 //! describe them. `attempts` and `affected` store data from across the run, which the picture needs to draw a single
 //! step.
 
 mod affected;
 mod attempts;
 mod caption;
-mod closing;
+mod end_event;
 mod event;
 mod extract;
 mod key_steps;

@@ -5,7 +5,7 @@ use super::extract::finalizers;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 
-/// The controller's name in a scenario's `controllers`.
+/// Returns the controller's name as it is written in a scenario's `controllers`.
 pub(crate) fn switched_off_controller(world: &World, object: &Object) -> Option<&'static str> {
     let (config, names) = (world.config(), &world.cluster().names);
     if !object.meta.is_deleting() {

@@ -9,10 +9,11 @@ use kubeloupe_core::gc::{GraphChangeKind, Identity};
 use kubeloupe_core::object::{Name, ObjectKey, Time};
 use kubeloupe_core::sim::{ActionKind, Actor, Call, Effect, Item, QueueName, World};
 
-/// How many items of a queue are examined. This bounds the work for a drawing in a large cluster.
+/// The maximum number of items that are examined in each queue. This bounds the work for a drawing in a large
+/// cluster.
 const SCAN_LIMIT: usize = 1_000;
 
-/// A queue, or the absent-owner cache.
+/// A part of the garbage collector that is drawn as a row of items: a queue, or the absent-owner cache.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Lane {
     Changes,
@@ -59,7 +60,7 @@ fn short_name(world: &World, kind: Name, name: Name) -> String {
     format!("{}/{}", short_kind(names.text(kind)), names.text(name))
 }
 
-/// The items of each lane, next first.
+/// The items of each [`Lane`], starting with the next one to be processed.
 pub(super) fn read_queues(
     world: &World,
     shows_item: &dyn Fn(Name) -> bool,
@@ -103,7 +104,7 @@ pub(super) fn read_queues(
 pub(super) struct Attempt {
     pub item: QueueItem,
     pub lane: Lane,
-    /// Each check, with the name of the object that it is about.
+    /// What the worker has done so far (requests, classifications and decisions), each with the name of its object.
     pub checks: Vec<(Check, String)>,
     /// The number of checks from earlier steps, or `None` if this step took the item.
     pub resumed_at: Option<usize>,
@@ -111,7 +112,7 @@ pub(super) struct Attempt {
 }
 
 impl Attempt {
-    /// Whether this step belongs to the attempt.
+    /// Whether the current step started the attempt or added a check to it.
     pub(super) fn has_progressed(&self) -> bool {
         self.resumed_at != Some(self.checks.len())
     }
@@ -127,14 +128,15 @@ pub(super) struct Request {
     pub omits_policy: bool,
     pub verb: &'static str,
     pub code: u16,
-    /// The request's object, as an index into the model's entities.
+    /// The request's object, as an index into [`Model::entities`].
     pub target: usize,
 }
 
+/// What the controllers and the user do in one step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Activity {
     /// The event that the graph builder processes.
-    pub building: Option<QueueItem>,
+    pub graph_change: Option<QueueItem>,
     pub attempt: Option<Attempt>,
     pub requests: Vec<Request>,
     /// Whether the latest requests are drawn as still travelling to their objects.
@@ -155,7 +157,7 @@ impl Activity {
                     item: Item::GraphChange { change, identity },
                     ..
                 } if shows_item(identity.uid) => {
-                    activity.building = Some(QueueItem {
+                    activity.graph_change = Some(QueueItem {
                         change: Some(change),
                         ..QueueItem::new(step.world, identity)
                     });
@@ -170,7 +172,7 @@ impl Activity {
             .filter(|attempt| attempt.has_progressed());
         let item = attempt
             .map(|attempt| &attempt.item)
-            .or(activity.building.as_ref())
+            .or(activity.graph_change.as_ref())
             .map(|item| item.uid);
         activity.focus = activity.requests.iter().map(|request| request.target).collect();
         if activity.focus.is_empty() {
@@ -179,8 +181,8 @@ impl Activity {
         activity
     }
 
-    /// Keeps only an attempt that is still in progress.
-    pub(super) fn settled(&self) -> Self {
+    /// What remains after the step: only an attempt that is still in progress.
+    pub(super) fn between_steps(&self) -> Self {
         let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
         Activity {
             attempt: attempt.map(|attempt| Attempt {
@@ -289,10 +291,11 @@ fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Att
             is_finished: world.gc().item_of(worker).is_none(),
         })
     };
-    let own = step
+    let current = step
         .action
         .and_then(|action| Check::of_step(action, step.effects));
-    own.and_then(|(worker, checks)| assemble(worker, checks))
+    current
+        .and_then(|(worker, checks)| assemble(worker, checks))
         .or_else(|| {
             let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan].into_iter();
             let nodes = queues

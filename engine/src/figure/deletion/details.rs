@@ -1,4 +1,5 @@
-//! The rows that only figures and lessons draw: the fields that an author asks for, and faults and warnings.
+//! The extra text rows in an object's box that only figures and lessons draw: the fields in a lesson's `show`, faults
+//! and warnings.
 
 use super::Step;
 use super::model::{Model, Relation};
@@ -24,13 +25,14 @@ pub(crate) enum Detail {
     Status,
 }
 
-/// Adds rows to the states of one run, which it must see in order.
+/// Adds rows to the states of one run. They must be passed to it in order.
 pub(super) struct Annotator<'a> {
     details: &'a [Detail],
     /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.
     warned: Vec<Name>,
-    /// The entity and the node of each Pod whose kubelet is down.
-    unconfirmed: Vec<(usize, Name)>,
+    /// The Pods whose kubelet is down, so that nothing confirms that they stopped. Each is an index into
+    /// [`Model::entities`], with the name of the Pod's node.
+    pods_on_down_nodes: Vec<(usize, Name)>,
 }
 
 impl<'a> Annotator<'a> {
@@ -38,7 +40,7 @@ impl<'a> Annotator<'a> {
         Annotator {
             details,
             warned: Vec::new(),
-            unconfirmed: Vec::new(),
+            pods_on_down_nodes: Vec::new(),
         }
     }
 
@@ -58,7 +60,7 @@ impl<'a> Annotator<'a> {
                     .of_kind(nodes.kinds().node)
                     .any(|node| node.meta.name == name)
             };
-            self.unconfirmed
+            self.pods_on_down_nodes
                 .retain(|&(_, node)| world.is_silent(node) || !is_stored(node));
         }
         for (index, (entity, shown)) in model.entities.iter().zip(&mut state.objects).enumerate() {
@@ -76,7 +78,7 @@ impl<'a> Annotator<'a> {
             if let Some(object) = object.filter(|_| shown.presence == Presence::Stored) {
                 self.add_fields(world, object, shown);
                 self.add_node_state(index, world, object, shown);
-            } else if self.unconfirmed.iter().any(|&(pod, _)| pod == index) {
+            } else if self.pods_on_down_nodes.iter().any(|&(pod, _)| pod == index) {
                 shown.rows.push(Row::Warning("unconfirmed"));
             }
             let monitor = world.informers().get(InformerId {
@@ -169,8 +171,8 @@ impl<'a> Annotator<'a> {
                 shown.rows.insert(0, Row::Warning("silent"))
             }
             Facts::Pod(pod) => {
-                if world.is_silent(pod.node) && !self.unconfirmed.contains(&(index, pod.node)) {
-                    self.unconfirmed.push((index, pod.node));
+                if world.is_silent(pod.node) && !self.pods_on_down_nodes.contains(&(index, pod.node)) {
+                    self.pods_on_down_nodes.push((index, pod.node));
                 }
                 let mut timers = nodes
                     .eviction()

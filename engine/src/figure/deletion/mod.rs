@@ -1,8 +1,8 @@
 //! The deletion view: the ownership graph, and the garbage collector beside it.
 //!
 //! `select` and `model` choose the objects, and `layout` places them. `state` reads one step of the simulation, which
-//! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a live
-//! run, and `story` for a finished one, to whose states `details` adds rows.
+//! `draw` turns into a drawing. `motion` derives the states between two steps. [`DeletionPicture`] does this for a
+//! live run, and `story` for a finished one. `details` adds the text that only figures and lessons show.
 
 mod activity;
 mod details;
@@ -30,10 +30,10 @@ use layout::{CollectorParts, LayoutCache};
 use model::Model;
 use state::State;
 
-/// A clip reads this many steps at each end of its range, and skips those between.
+/// An animation reads this many steps at each end of its range, and skips those between.
 const STEPS_AT_EACH_END: usize = 120;
 
-/// The simulation at one position.
+/// The simulation at one position, which is the number of steps taken.
 #[derive(Clone, Copy)]
 pub struct Step<'a> {
     pub world: &'a World,
@@ -41,10 +41,10 @@ pub struct Step<'a> {
     pub action: Option<&'a Action>,
     /// The effects of that action.
     pub effects: &'a [Effect],
-    /// The key steps of the current branch, or `None` before playback.
+    /// The steps at which playback stops, and what the run has affected, or `None` before playback.
     pub key_steps: Option<&'a KeySteps>,
     pub position: usize,
-    /// The times in a clip are relative to this time.
+    /// The times in an animation are relative to this time.
     pub origin: Time,
 }
 
@@ -74,7 +74,7 @@ impl<'a> Step<'a> {
     }
 }
 
-/// A run that a picture can move through.
+/// A run in which [`DeletionPicture::animate`] can seek.
 pub trait Playback {
     /// Seeks to a position. Returns whether that succeeded.
     fn go_to(&mut self, position: usize) -> bool;
@@ -95,13 +95,13 @@ pub enum Forecast {
     Replaced,
 }
 
-/// What the workbench adds to the state of the simulation. Objects are identified by UID.
+/// What the app draws in addition to the simulation's state, such as the forecast. Objects are identified by UID.
 #[derive(Clone, Copy, Default)]
 pub struct Marks<'a> {
     pub forecast: Option<&'a dyn Fn(Name) -> Option<Forecast>>,
     /// Whether the deletion destroys the data of a volume.
     pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
-    /// A list of tiles shows the edges of this object.
+    /// The selected object. The list layout for large graphs, which omits most edges, shows those of this object.
     pub selected: Option<Name>,
     /// Draws only the garbage collector, with the items of the whole cluster.
     pub collector_only: bool,
@@ -111,7 +111,7 @@ pub struct Marks<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TooManyObjects;
 
-/// The objects that the workbench draws, and their places.
+/// The interactive ownership graph in the app: the objects that it draws, and their layout.
 #[derive(Clone, Debug, Default)]
 pub struct DeletionPicture {
     /// The objects before playback, unless there are too many.
@@ -128,17 +128,17 @@ impl DeletionPicture {
     /// This scans the cluster. Boxes that were drawn before keep their places. After an error, the picture is empty.
     pub fn select(&mut self, world: &World, roots: &[Name]) -> Result<(), TooManyObjects> {
         self.selected = select::select(world, roots, Self::MAX_OBJECTS);
-        self.show(self.selected.clone())
+        self.set_model(self.selected.clone())
     }
 
-    /// Adds the objects and references that a run affects, instead of those of any earlier run. After an error, the
-    /// picture is empty.
+    /// Adds the objects and references that a run affects, and drops those that an earlier run added. After an error,
+    /// the picture is empty.
     pub fn include_run(&mut self, world: &World, key_steps: &KeySteps) -> Result<(), TooManyObjects> {
         let model = self.selected.as_ref();
-        self.show(model.and_then(|model| model.with_run(world, key_steps, Self::MAX_OBJECTS)))
+        self.set_model(model.and_then(|model| model.with_run(world, key_steps, Self::MAX_OBJECTS)))
     }
 
-    fn show(&mut self, model: Option<Model>) -> Result<(), TooManyObjects> {
+    fn set_model(&mut self, model: Option<Model>) -> Result<(), TooManyObjects> {
         let result = if model.is_some() {
             Ok(())
         } else {

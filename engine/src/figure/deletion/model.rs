@@ -1,6 +1,6 @@
-//! The boxes and edges of a whole run. They do not depend on the position, so the layout is stable.
+//! The boxes and edges of a whole run. They are the same at every step, so the layout is stable.
 
-use super::select::is_background;
+use super::select::is_omitted_by_default;
 use crate::events::{KeySteps, ObjectRecord, finalizers};
 use crate::picture::text_width;
 use crate::text::short_uid;
@@ -13,20 +13,20 @@ use kubeloupe_formats::reference::ObjectRef;
 /// The width of a countdown or a status at a font size of 1.
 const STATUS_WIDTH: f64 = 8.6;
 
-/// An object that exists at some position, or an owner that appears only in references.
+/// An object that exists at some step of the run, or an owner that appears only in references.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct Entity {
     pub uid: Name,
-    /// The key of its group, and the id of its control.
+    /// Identifies its box in a drawing, for animations and clicks.
     pub id: String,
     pub reference: ObjectRef,
     /// `None` for an absent owner.
     pub key: Option<ObjectKey>,
-    /// The position from which it is drawn.
+    /// The simulation step from which it is drawn.
     pub since: usize,
     pub is_namespace: bool,
     pub is_volume: bool,
-    /// The namespace and UID, where the name is not enough.
+    /// The text rows with its namespace and UID, where the name alone is ambiguous.
     pub notes: Vec<String>,
     /// The number of rows below the name for which the layout leaves room.
     pub row_count: usize,
@@ -49,7 +49,7 @@ pub(super) struct Edge {
     pub from: usize,
     pub to: usize,
     pub relation: Relation,
-    /// The position from which it is drawn.
+    /// The simulation step from which it is drawn.
     pub since: usize,
 }
 
@@ -57,8 +57,8 @@ pub(super) struct Edge {
 pub(super) struct Model {
     pub entities: Vec<Entity>,
     pub edges: Vec<Edge>,
-    /// Whether any reference lacks `blockOwnerDeletion`, and whether any has it.
-    pub has_reference: [bool; 2],
+    /// Whether there is a reference without `blockOwnerDeletion` (index 0), and one with it (index 1).
+    pub has_reference_by_blocking: [bool; 2],
     records: Vec<ObjectRecord>,
     by_uid: Map<Name, usize>,
 }
@@ -103,7 +103,7 @@ impl Model {
     pub(super) fn with_run(&self, world: &World, key_steps: &KeySteps, limit: usize) -> Option<Self> {
         let is_drawn = |record: &&ObjectRecord| {
             let is_deleted_namespace = record.position == 0 && record.object.meta.namespace == Name::EMPTY;
-            is_deleted_namespace || !is_background(world, &record.object)
+            is_deleted_namespace || !is_omitted_by_default(world, &record.object)
         };
         let affected = key_steps.affected.records()?.filter(is_drawn);
         Model::new(
@@ -113,7 +113,7 @@ impl Model {
         )
     }
 
-    /// Omits the objects whose subject is hidden, and the references to them.
+    /// Omits the objects for whose `Kind namespace/name` `is_hidden` returns true, and the references to them.
     pub(super) fn without(
         &self,
         world: &World,
@@ -204,7 +204,7 @@ impl Model {
                 ..Entity::default()
             });
             self.add_edge(owner, Relation::Owns, dependent, since);
-            self.has_reference[usize::from(reference.blocks())] = true;
+            self.has_reference_by_blocking[usize::from(reference.blocks())] = true;
             // Reserve a row for `foregroundDeletion`, which any owner can get.
             let owner = &mut self.entities[owner];
             owner.row_count = owner.row_count.max(1);

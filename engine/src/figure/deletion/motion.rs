@@ -11,19 +11,19 @@ use crate::picture::{Clip, Transition};
 use kubeloupe_core::object::{Duration, Time};
 
 /// An item or a request crosses the picture.
-const TRAVEL: u32 = 700;
+const TRAVEL_MS: u32 = 700;
 /// An item moves within the collector.
-const MOVE: u32 = 450;
+const MOVE_MS: u32 = 450;
 /// A check appears, or an object changes.
-const CHANGE: u32 = 350;
+const CHANGE_MS: u32 = 350;
 /// The previous step's requests and highlights fade out.
-const CLEAR: u32 = 180;
-/// The longest time for a clip, and for the idle time in it.
-const BUDGET: u32 = 5_500;
-const IDLE_BUDGET: u32 = 3_300;
+const FADE_OUT_MS: u32 = 180;
+/// The maximum length of the whole animation, and of the idle time in it.
+const MAX_CLIP_MS: u32 = 5_500;
+const MAX_IDLE_MS: u32 = 3_300;
 /// Beats are dropped rather than played at more than twice their speed.
 const MAX_SPEED_UP: u32 = 2;
-/// The most steps that a clip shows without their beats.
+/// The maximum number of *brief* steps, which are shown as one beat each instead of being split.
 const MAX_BRIEF_STEPS: usize = 14;
 /// Shorter idle time is not shown.
 const MIN_IDLE: Duration = Duration::from_millis(500);
@@ -41,21 +41,21 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     } else {
         0
     };
-    let mut script = Script::of(scene, first, later, brief);
-    while script.millis(false) > MAX_SPEED_UP * (BUDGET - script.millis(true).min(IDLE_BUDGET) / 2)
+    let mut plan = Plan::of(scene, first, later, brief);
+    while plan.millis(false) > MAX_SPEED_UP * (MAX_CLIP_MS - plan.millis(true).min(MAX_IDLE_MS) / 2)
         && brief + 1 < later.len()
     {
         brief = (brief + later.len()) / 2;
-        script = Script::of(scene, first, later, brief);
+        plan = Plan::of(scene, first, later, brief);
     }
-    let (action, idle) = (script.millis(false), script.millis(true));
+    let (action, idle) = (plan.millis(false), plan.millis(true));
     let scaled = |millis: u32, total: u32, budget: u32| millis * budget / total.max(budget);
-    let total = action + idle.min(IDLE_BUDGET);
-    for (state, transition) in script.beats {
+    let total = action + idle.min(MAX_IDLE_MS);
+    for (state, transition) in plan.beats {
         let transition = match transition {
-            Transition::Change(millis) => Transition::Change(scaled(millis, total, BUDGET)),
+            Transition::Change(millis) => Transition::Change(scaled(millis, total, MAX_CLIP_MS)),
             Transition::Elapse(millis) => {
-                Transition::Elapse(scaled(scaled(millis, idle, IDLE_BUDGET), total, BUDGET))
+                Transition::Elapse(scaled(scaled(millis, idle, MAX_IDLE_MS), total, MAX_CLIP_MS))
             }
         };
         clip.push(
@@ -67,8 +67,8 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     }
 }
 
-/// The first and last states, and those between that change the picture. Of several steps in a row that only deliver
-/// events, or only run the graph builder, the last stands for all.
+/// The first and last states, and those between that change the picture. Of consecutive steps that only deliver
+/// events, or only run the graph builder, just the last is kept.
 fn visible_steps(states: &[State]) -> Vec<&State> {
     let mut steps: Vec<&State> = Vec::new();
     let mut last_kind = None;
@@ -83,8 +83,8 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
             continue;
         }
         let only_queues = state.objects == previous.objects && state.activity.requests.is_empty();
-        let kind =
-            (only_queues && state.activity.attempt.is_none()).then_some(state.activity.building.is_some());
+        let kind = (only_queues && state.activity.attempt.is_none())
+            .then_some(state.activity.graph_change.is_some());
         if kind.is_some() && kind == last_kind && state.time - previous.time < MIN_IDLE {
             steps.pop();
         }
@@ -95,17 +95,17 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
 }
 
 /// Collects the beats of one clip.
-struct Script<'a> {
+struct Plan<'a> {
     scene: &'a Scene<'a>,
     /// The state of the latest beat.
     shown: State,
     beats: Vec<(State, Transition)>,
 }
 
-impl<'a> Script<'a> {
-    /// The first `brief` steps get one beat each, or share one if there are many.
+impl<'a> Plan<'a> {
+    /// The first `brief` steps get one beat each. If there are too many of them, some are skipped.
     fn of(scene: &'a Scene<'a>, first: &State, steps: &[&State], brief: usize) -> Self {
-        let mut script = Script {
+        let mut plan = Plan {
             scene,
             shown: first.clone(),
             beats: Vec::new(),
@@ -113,19 +113,18 @@ impl<'a> Script<'a> {
         let stride = brief.div_ceil(MAX_BRIEF_STEPS).max(1);
         for (index, &step) in steps.iter().enumerate() {
             if index >= brief {
-                script.wait_for(step);
-                script.add_step(step);
-            } else if (brief - 1 - index).is_multiple_of(stride) || step.time - script.shown.time >= MIN_IDLE
-            {
-                script.wait_for(step);
-                script.show(step.clone(), MOVE);
+                plan.wait_for(step);
+                plan.add_step(step);
+            } else if (brief - 1 - index).is_multiple_of(stride) || step.time - plan.shown.time >= MIN_IDLE {
+                plan.wait_for(step);
+                plan.show(step.clone(), MOVE_MS);
             }
         }
         let last = steps.last().copied().unwrap_or(first);
-        if script.beats.last().is_none_or(|(state, _)| state != last) {
-            script.beats.push((last.clone(), Transition::Change(CLEAR)));
+        if plan.beats.last().is_none_or(|(state, _)| state != last) {
+            plan.beats.push((last.clone(), Transition::Change(FADE_OUT_MS)));
         }
-        script
+        plan
     }
 
     /// The total duration of the beats in which virtual time elapses or, if `idle` is false, of all other beats.
@@ -147,33 +146,34 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// Lets the virtual time before a step pass.
+    /// Adds the beats in which virtual time elapses before `step`.
     fn wait_for(&mut self, step: &State) {
         let idle = step.time - self.shown.time;
         if idle < MIN_IDLE {
             return;
         }
-        self.show(self.shown.settled(), CLEAR);
+        self.show(self.shown.between_steps(), FADE_OUT_MS);
         let transition = match self.shown.has_countdown() {
             true => Transition::elapse(idle),
-            false => Transition::Elapse(TRAVEL),
+            false => Transition::Elapse(TRAVEL_MS),
         };
         self.shown.time = step.time;
         self.beats.push((self.shown.clone(), transition));
     }
 
     fn add_step(&mut self, step: &State) {
-        // Several key events can have the same position. Its step was already animated, so only show the new state.
+        // Several events can belong to one simulation step. That step was already animated, so only show the new
+        // state.
         if step.position == self.shown.position {
-            return self.show(step.clone(), CHANGE);
+            return self.show(step.clone(), CHANGE_MS);
         }
         let mut state = State {
             position: step.position,
             time: step.time,
-            ..self.shown.settled()
+            ..self.shown.between_steps()
         };
         let Activity {
-            building,
+            graph_change,
             attempt,
             requests,
             ..
@@ -181,19 +181,19 @@ impl<'a> Script<'a> {
         let attempt = attempt.as_ref().filter(|attempt| attempt.has_progressed());
         if let Some(attempt) = attempt {
             self.add_attempt(&mut state, step, attempt);
-        } else if let Some(event) = building {
+        } else if let Some(event) = graph_change {
             // The builder has taken its events, but has not queued anything yet.
             state.queues[0].clone_from(&step.queues[0]);
-            state.activity.building = Some(event.clone());
-            self.show(state, MOVE);
+            state.activity.graph_change = Some(event.clone());
+            self.show(state, MOVE_MS);
         } else if !requests.is_empty() {
             self.add_requests(&mut state, step, requests);
         }
         let has_new_event = step.queues[0].len() > self.shown.queues[0].len();
-        self.show(step.clone(), if has_new_event { TRAVEL } else { MOVE });
+        self.show(step.clone(), if has_new_event { TRAVEL_MS } else { MOVE_MS });
     }
 
-    /// The item moves into the worker, and the checks appear one by one.
+    /// The queue item moves into the worker's box, where its requests and decisions appear one by one.
     fn add_attempt(&mut self, state: &mut State, step: &State, attempt: &Attempt) {
         let (model, has_worker) = (self.scene.model, self.scene.layout.collector.parts.has_worker());
         let up_to = |count: usize| Attempt {
@@ -208,7 +208,7 @@ impl<'a> Script<'a> {
         state.activity.attempt = Some(up_to(count));
         state.activity.focus = Vec::from_iter(model.find(attempt.item.uid));
         if has_worker {
-            self.show(state.clone(), MOVE);
+            self.show(state.clone(), MOVE_MS);
         }
         // Similar requests, such as the patches that orphan dependents, travel together.
         let write = |check: &Check| match *check {
@@ -235,9 +235,9 @@ impl<'a> Script<'a> {
                 for (_, shown) in edges.filter(|(edge, _)| (Some(edge.from), Some(edge.to)) == ends) {
                     *shown = class.into();
                 }
-                self.show(state.clone(), MOVE);
+                self.show(state.clone(), MOVE_MS);
             } else if has_worker {
-                self.show(state.clone(), CHANGE);
+                self.show(state.clone(), CHANGE_MS);
             }
         }
     }
@@ -246,12 +246,12 @@ impl<'a> Script<'a> {
     fn add_requests(&mut self, state: &mut State, step: &State, requests: &[Request]) {
         state.activity.requests.extend(requests);
         state.activity.in_flight = true;
-        self.show(state.clone(), TRAVEL);
+        self.show(state.clone(), TRAVEL_MS);
         state.activity.in_flight = false;
         state.activity.focus.clone_from(&step.activity.focus);
         for request in requests {
             state.objects[request.target] = step.objects[request.target].clone();
         }
-        self.show(state.clone(), CHANGE);
+        self.show(state.clone(), CHANGE_MS);
     }
 }

@@ -8,13 +8,14 @@ use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// The roots and their related objects, or all objects if there are no roots. `None` if they exceed `limit`.
+/// The objects with the UIDs `roots` and those related to them, or all objects if `roots` is empty. `None` if they
+/// exceed `limit`.
 pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Model> {
     let mut objects: Vec<&Arc<Object>> = if roots.is_empty() {
         let objects = world
             .api()
             .objects()
-            .filter(|object| !is_background(world, object));
+            .filter(|object| !is_omitted_by_default(world, object));
         objects.take(limit + 1).collect()
     } else {
         let index = Index::new(world);
@@ -29,7 +30,7 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
         let background = world
             .api()
             .objects()
-            .filter(|object| is_background(world, object));
+            .filter(|object| is_omitted_by_default(world, object));
         objects.extend(background.filter(|object| owners.contains(&object.meta.uid)));
     }
     let records: Vec<_> = objects
@@ -40,7 +41,7 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
 }
 
 /// Whether an object is omitted by default: it is a Node's Lease, or a Namespace that is not being deleted.
-pub(super) fn is_background(world: &World, object: &Object) -> bool {
+pub(super) fn is_omitted_by_default(world: &World, object: &Object) -> bool {
     match object.facts {
         Facts::Namespace(_) => !object.meta.is_deleting(),
         _ => world.cluster().names.text(object.meta.namespace) == "kube-node-lease",
@@ -158,7 +159,7 @@ impl<'a> Index<'a> {
                 .iter()
                 .any(|name| name == cluster.names.text(root.meta.name))
         };
-        let belongs = |object: &&&Arc<Object>| match &object.facts {
+        let belongs_to_root = |object: &&&Arc<Object>| match &object.facts {
             _ if is_namespace => object.meta.namespace == root.meta.name,
             Facts::Pod(pod) if is_node => pod.node == root.meta.name,
             Facts::Pod(_) => is_claim && object.meta.namespace == root.meta.namespace && uses_root(object),
@@ -166,7 +167,7 @@ impl<'a> Index<'a> {
         };
         self.by_uid
             .values()
-            .filter(belongs)
+            .filter(belongs_to_root)
             .map(|object| object.meta.uid)
             .collect()
     }

@@ -31,13 +31,13 @@ pub(super) enum Row {
     DataLoss,
     /// A volume keeps its data without its claim.
     DataKept,
-    /// The variant of the message `deletion_warning`.
+    /// A key that selects the text in the Fluent message `deletion_warning`.
     Warning(&'static str),
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Countdown {
-    /// The variant of the message `deletion_countdown`.
+    /// A key that selects the text in the Fluent message `deletion_countdown`.
     pub purpose: &'static str,
     pub end: Time,
     /// The whole duration, if it is known.
@@ -67,9 +67,9 @@ pub(super) struct ObjectState {
 pub(super) struct State {
     pub position: usize,
     pub time: Time,
-    /// Indexed like the entities.
+    /// Indexed like [`Model::entities`].
     pub objects: Vec<ObjectState>,
-    /// The latest classification of each edge.
+    /// The garbage collector's latest classification of each edge: solid, dangling or waiting.
     pub classes: Vec<EdgeState>,
     /// Indexed by [`Lane`](super::activity::Lane).
     pub queues: [Vec<QueueItem>; 4],
@@ -116,9 +116,9 @@ impl State {
     }
 
     /// The state without its step's requests, highlights and finished attempt.
-    pub(super) fn settled(&self) -> Self {
+    pub(super) fn between_steps(&self) -> Self {
         State {
-            activity: self.activity.settled(),
+            activity: self.activity.between_steps(),
             ..self.clone()
         }
     }
@@ -133,7 +133,7 @@ impl State {
     /// Whether nothing but time has passed since `earlier`.
     pub(super) fn is_idle_since(&self, earlier: &State) -> bool {
         (&self.objects, &self.classes, &self.queues) == (&earlier.objects, &earlier.classes, &earlier.queues)
-            && self.activity == earlier.activity.settled()
+            && self.activity == earlier.activity.between_steps()
     }
 }
 
@@ -203,7 +203,7 @@ impl ObjectState {
         for finalizer in finalizers(object) {
             self.rows.push(Row::Finalizer(names.text(finalizer).to_owned()));
             self.rows
-                .extend(cleanup(world, object, finalizer).map(Row::Countdown));
+                .extend(cleanup_countdown(world, object, finalizer).map(Row::Countdown));
         }
         if meta.is_deleting() {
             self.status = Some("Terminating");
@@ -221,7 +221,7 @@ impl ObjectState {
     }
 }
 
-/// States what happens to the data of each volume whose claim was deleted.
+/// Adds a row to each volume whose claim was deleted, which says whether its data is kept.
 fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
     for volume in (0..objects.len()).filter(|&index| model.entities[index].is_volume) {
         let has_claim = |presence| {
@@ -238,7 +238,8 @@ fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
     }
 }
 
-/// The rest of a terminating object's grace period, or the time until a Namespace's next pass.
+/// The rest of a terminating object's grace period, or the time until the namespace controller's next sync of a
+/// Namespace.
 fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdown> {
     let meta = &object.meta;
     let (purpose, end, total) = if !meta.grace_period_is_zero() {
@@ -261,7 +262,7 @@ fn countdown(entity: &Entity, world: &World, object: &Object) -> Option<Countdow
 }
 
 /// The time left until an operator finishes its cleanup and removes `finalizer`.
-fn cleanup(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
+fn cleanup_countdown(world: &World, object: &Object, finalizer: Name) -> Option<Countdown> {
     let mut controllers = world.config().finalizer_controllers.iter();
     let &(_, total) = controllers.find(|(name, _)| *name == finalizer)?;
     let key = object.key();

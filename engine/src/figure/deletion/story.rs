@@ -1,4 +1,4 @@
-//! The painter for figures and lessons. It reads the states of a finished run once, and draws from them.
+//! Draws the deletion view in figures and lessons. It reads the states of a finished run once, and draws from them.
 
 use super::activity::Lane;
 use super::details::{Annotator, Detail};
@@ -128,7 +128,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     }
 }
 
-/// Adds the events that explain an eviction. They replace the generic event of a node fault.
+/// Adds the events that explain an eviction. They replace the generic `fault` event of the same step.
 fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
     const NAMES: [&str; 8] = [
         "nodeDown",
@@ -168,18 +168,18 @@ impl StoryPainter {
     }
 
     /// The number of states up to and including `position`.
-    fn count(&self, position: usize) -> usize {
+    fn states_up_to(&self, position: usize) -> usize {
         self.states.partition_point(|state| state.position <= position)
     }
 
-    /// The state at an event, with the focus on its subject.
+    /// The state at an event, with the event's object highlighted.
     fn state_at(&self, event: &KeyEvent) -> State {
-        let latest = &self.states[self.count(event.position) - 1];
+        let latest = &self.states[self.states_up_to(event.position) - 1];
         let is_current = latest.position == event.position && event.name != "end";
         let mut state = if is_current {
             latest.clone()
         } else {
-            latest.settled()
+            latest.between_steps()
         };
         (state.position, state.time) = (event.position, event.time);
         let mut entities = self.model.entities.iter();
@@ -216,7 +216,9 @@ impl Painter for StoryPainter {
     ) {
         let (from, to) = (&events[from], &events[to]);
         let mut states = vec![self.state_at(from)];
-        states.extend_from_slice(&self.states[self.count(from.position)..self.count(to.position)]);
+        states.extend_from_slice(
+            &self.states[self.states_up_to(from.position)..self.states_up_to(to.position)],
+        );
         if to.name != "end" && states.len() > 1 {
             states.pop_if(|last| last.position == to.position);
         }

@@ -1,4 +1,5 @@
-//! Draws how the digits of the sum become the characters of the hash.
+//! Draws how the decimal digits of the 32-bit FNV sum become the characters of the pod template hash (upstream:
+//! `SafeEncodeString`).
 
 use super::layout::{DIGITS, Layout};
 use super::shapes::{Style, card, label};
@@ -9,8 +10,8 @@ use kubeloupe_core::hash::safe_encode;
 const ALL_DIGITS: &str = "0123456789";
 
 impl Steps<'_> {
-    /// Draws each digit of the sum above its character. A tile's key includes its text, so that a changed tile is
-    /// animated as a new one.
+    /// Draws each digit of the sum above its character, each in a small box, a tile. A tile's key includes its text,
+    /// so that a changed tile is animated as a new one.
     pub(super) fn tiles(&self, drawing: &mut Drawing) {
         let (layout, lang) = (self.layout, self.lang);
         let sum = self.pipeline.sum.to_string();
@@ -40,7 +41,7 @@ impl Steps<'_> {
                 continue;
             }
             pen.describe("", format!("{heading}: {text}"));
-            // Add an invisible rectangle, because a group needs a shape to be described.
+            // Add an invisible rectangle, because the row's accessible description needs a shape to attach to.
             pen.rect(row, 0.0, None, None);
             for index in 0..text.len() {
                 let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
@@ -61,7 +62,7 @@ impl Steps<'_> {
         }
     }
 
-    /// Draws the character of each digit beside the tiles, if there is room.
+    /// Draws the table that maps each digit to its character, if there is room.
     pub(super) fn digit_table(&self, drawing: &mut Drawing) {
         let (layout, size) = (self.layout, self.layout.size);
         let right = layout.text.x + layout.text.width;

@@ -34,7 +34,7 @@ pub(super) struct ReplicaSet {
     pub(super) is_current: bool,
 }
 
-/// A template from the scenario's files. The world keeps only its digest.
+/// A template from the scenario's files. The simulated cluster stores only its digest.
 pub(super) struct KnownTemplate {
     pub(super) digest: u128,
     pub(super) template: Template,
@@ -52,7 +52,7 @@ pub(super) struct HashEvents {
     is_rolling: bool,
 }
 
-/// A position and the world at it.
+/// A number of steps, and the world after them.
 type WorldAt<'w> = (usize, &'w World);
 
 impl HashEvents {
@@ -83,7 +83,7 @@ impl HashEvents {
         }
     }
 
-    /// Compares the Deployment with its previous state.
+    /// Adds events for the changes to the Deployment since the previous call.
     pub(super) fn observe(&mut self, at @ (_, world): WorldAt<'_>) -> Option<()> {
         let first = || {
             world
@@ -98,7 +98,7 @@ impl HashEvents {
             return None;
         };
         self.frame.deployment = subject_of(world.cluster(), object);
-        self.frame.sets = self.sets(world, object, new);
+        self.frame.sets = self.replica_sets(world, object, new);
         let old = self.previous.replace(new.clone());
         let current = self.frame.sets.iter().find(|set| set.is_current).cloned();
         let (count, replicas) = (new.status.collision_count, new.spec.replicas);
@@ -214,7 +214,7 @@ impl HashEvents {
     }
 
     /// The Deployment's ReplicaSets, oldest first.
-    fn sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
+    fn replica_sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
         let names = &world.cluster().names;
         let label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
         let owned = world

@@ -6,7 +6,7 @@ use crate::picture::Rect;
 /// The most digits that a 32-bit sum has.
 pub(super) const DIGITS: usize = 10;
 /// From this width, headings have a column of their own.
-const MIN_WIDE: f64 = 540.0;
+const MIN_WIDTH_FOR_HEADING_COLUMN: f64 = 540.0;
 const MAX_ZOOM: f64 = 1.8;
 const MIN_SET_WIDTH: f64 = 200.0;
 
@@ -21,20 +21,22 @@ pub(super) struct Layout {
     /// The font size of digits and of the name.
     pub large_size: f64,
     pub line_height: f64,
-    /// The space between a card's border and its text.
+    /// The space between the border of a step's box and its text.
     pub padding: f64,
     pub pill_height: f64,
-    /// The distance between two steps.
+    /// The vertical distance between two steps of the hash computation.
     pub gap: f64,
     pub heading_x: f64,
-    /// The background of the pipeline.
+    /// The background behind all steps.
     pub panel: Rect,
     pub template: Rect,
     pub text: Rect,
-    /// The rows of tiles, which can end before the cards do.
+    /// The rows with one tile for each digit of the sum and each character of the hash. They can be narrower than the
+    /// other steps.
     pub sum: Rect,
     pub hash: Rect,
     pub name: Rect,
+    /// The box of each ReplicaSet.
     pub sets: Vec<Rect>,
 }
 
@@ -57,7 +59,7 @@ impl Layout {
     /// `zoom` is 0 for the compact layout. The `spare` height widens the gaps, and then the panel's margins.
     fn zoomed(viewport: Viewport, sets: Option<usize>, zoom: f64, spare: f64) -> Self {
         let grow = |base: f64, rate: f64| (base + rate * zoom).round();
-        let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDE);
+        let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDTH_FOR_HEADING_COLUMN);
         let margin = match (viewport.interactive, is_wide) {
             (false, _) => 1.0,
             (true, false) => 12.0,
@@ -91,12 +93,12 @@ impl Layout {
         let text = place(gap, card_width, text_rows * line_height + 2.0 * padding);
         // The tiles leave room for the table of digits, unless that would make them too small.
         let beside_table = (card_width - size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
-        let room = if beside_table >= size * 2.0 {
+        let max_tile_size = if beside_table >= size * 2.0 {
             beside_table
         } else {
             card_width / DIGITS as f64
         };
-        let tile = grow(24.0, 22.0).min(room.floor());
+        let tile = grow(24.0, 22.0).min(max_tile_size.floor());
         let row_width = match is_wide {
             true => card_width.min((tile + 4.0) * DIGITS as f64),
             false => card_width,
@@ -155,7 +157,7 @@ impl Layout {
         )
     }
 
-    /// Where the arrows between the steps run.
+    /// The x coordinate of the arrows between the steps.
     pub(super) fn arrow_x(&self) -> f64 {
         let first = Self::tile(self.sum, 0);
         first.x + if self.is_wide { first.width / 2.0 } else { 8.0 }

@@ -1,4 +1,4 @@
-//! Draws and animates the events of a hash story.
+//! Draws and animates the events of a scenario in the hash view.
 
 use super::events::Frame;
 use super::layout::Layout;
@@ -12,10 +12,10 @@ use crate::picture::{Clip, Drawing, Ink, Pen, Rect, Transition, fit};
 use crate::text::format_time;
 use kubeloupe_formats::text::Lang;
 
-/// The real time of the transition to one drawing, and the limit for a whole clip, in milliseconds.
-const BEAT_MS: u32 = 650;
+/// The real time of the transition to one drawing, and the limit for a whole animation, in milliseconds.
+const TRANSITION_MS: u32 = 650;
 const MAX_CLIP_MS: u32 = 4500;
-/// A clip animates at most this many of its last events.
+/// If an animation spans more events than this, only the last ones are shown.
 const MAX_ANIMATED_EVENTS: usize = 12;
 
 pub(super) struct HashPainter {
@@ -108,7 +108,7 @@ impl Painter for HashPainter {
             }
             beats.push((self.draw(index, event, viewport, lang), event));
         }
-        let transition = Transition::Change(BEAT_MS.min(MAX_CLIP_MS / beats.len() as u32));
+        let transition = Transition::Change(TRANSITION_MS.min(MAX_CLIP_MS / beats.len() as u32));
         for (drawing, event) in beats {
             clip.push(drawing, transition, event.position, event.time);
         }

@@ -27,9 +27,9 @@ pub struct HashPipeline {
     pub(super) bytes: usize,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,
-    /// The 32-bit sum.
+    /// The 32-bit FNV sum of the hashed text.
     pub sum: u32,
-    /// The name, or only the encoded sum.
+    /// The object's name, or only the hash if `kind` is `None`.
     pub name: String,
     /// The kind of the named object, if there is one.
     pub kind: Option<&'static str>,
@@ -40,7 +40,7 @@ pub struct HashPipeline {
 }
 
 impl HashPipeline {
-    /// The first two steps: a template, with its changes from `previous`, and the text that is hashed.
+    /// Fills in the first two steps: a template, with its changes from `previous`, and the text that is hashed.
     pub fn new(template: &Template, previous: Option<&Template>, text: &str) -> Self {
         let old: Option<BTreeSet<_>> =
             previous.map(|previous| scalars("", previous.value()).into_iter().collect());
@@ -99,7 +99,8 @@ fn scalars<'v>(key: &'v str, value: &'v Value) -> Vec<(&'v str, String)> {
     }
 }
 
-/// The byte range of a field such as `Image:(string)nginx`. Go's field names differ from the keys in case.
+/// The byte range of a field such as `Image:(string)nginx`. Case is ignored, because Go's field names are
+/// capitalized.
 fn find_field(text: &str, key: &str, value: &str) -> Option<(usize, usize)> {
     let key = key.to_ascii_lowercase();
     text.match_indices(value)

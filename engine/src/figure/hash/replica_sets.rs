@@ -1,4 +1,4 @@
-//! Draws the Deployment's ReplicaSets below the pipeline.
+//! Draws the Deployment's ReplicaSets below the steps of the hash computation.
 
 use super::events::{Frame, ReplicaSet};
 use super::layout::Layout;
@@ -10,7 +10,8 @@ use kubeloupe_formats::text::Lang;
 /// More replicas are shown only as a number.
 const MAX_PODS: i32 = 5;
 
-/// `is_searching` hides which ReplicaSet has the current template, while the controller has yet to find out.
+/// If `is_searching` is set, the controller has not found the ReplicaSet with the current template yet, so that one
+/// is not marked.
 pub(super) fn draw_replica_sets(
     drawing: &mut Drawing,
     frame: &Frame,

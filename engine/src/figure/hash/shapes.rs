@@ -1,4 +1,4 @@
-//! The cards, pills, arrows and monospaced text of the hash picture.
+//! The cards (rounded boxes), pills (labels with round ends), arrows and monospaced text of the hash picture.
 
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
@@ -72,7 +72,7 @@ pub(super) fn label(text: &str, x: f64, middle: f64, size: f64, ink: Ink) -> Lin
     Line::new(text, x, middle + size * 0.35, ink).size(size)
 }
 
-/// An arrow that leaves `from` and reaches `to` downwards.
+/// Draws a downward arrow from `from` to `to`.
 pub(super) fn arrow(pen: &mut Group, from: Point, to: Point, ink: Ink) {
     let base = Point::new(to.x, to.y - 6.0);
     let middle = (from.y + base.y) / 2.0;

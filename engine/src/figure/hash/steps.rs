@@ -1,4 +1,5 @@
-//! Draws the pipeline: the template, the hashed text, the sum, the hash and the name.
+//! Draws the steps of the hash computation (the pipeline): the template, the hashed text, the sum, the hash and the
+//! name.
 
 use super::HashPipeline;
 use super::layout::Layout;
@@ -7,7 +8,7 @@ use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, text_width};
 use kubeloupe_formats::text::Lang;
 use std::cmp::Ordering;
 
-/// The key of the name's card.
+/// The key of the box with the computed name. Animated requests start from it.
 pub(super) const NAME_KEY: &str = "name";
 pub(super) const RADIUS: f64 = 10.0;
 
@@ -165,7 +166,7 @@ impl Steps<'_> {
         );
     }
 
-    /// Draws the start of the text, and below it the part with the field in focus.
+    /// Draws the start of the text, and below it the part with the highlighted field.
     fn text(&self, drawing: &mut Drawing) {
         let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
         let pen = card(
@@ -185,16 +186,16 @@ impl Steps<'_> {
         let (left, mut rest) = (layout.padding + 4.0, pipeline.head.as_str());
         for row in 0..rows {
             let (mut x, middle) = (left, layout.padding + (row as f64 + 0.5) * layout.line_height);
-            let room = |x: f64| layout.text.width - left - x;
+            let remaining_width = |x: f64| layout.text.width - left - x;
             if let Some((field, after)) = pipeline.focus.as_ref().filter(|_| row == focus_row) {
-                let field = truncate_mono(field, size, room(x) - size);
+                let field = truncate_mono(field, size, remaining_width(x) - size);
                 pen.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
                 (x, rest) = (x + mono_width(&field, size), after.as_str());
             }
-            let (line, remainder) = split_mono(rest, size, room(x));
+            let (line, remainder) = split_mono(rest, size, remaining_width(x));
             let is_last = row + 1 == rows || row + 1 == focus_row;
             let line = if is_last {
-                truncate_mono(rest, size, room(x))
+                truncate_mono(rest, size, remaining_width(x))
             } else {
                 line.to_owned()
             };
@@ -224,15 +225,15 @@ impl Steps<'_> {
         let right = layout.name.width - left;
         let prefix = truncate_mono(prefix, size, right - left - mono_width(hash, size));
         // Both parts are anchored where they meet, so that they join in any font.
-        let joint = left + mono_width(&prefix, size);
+        let join_x = left + mono_width(&prefix, size);
         pen.text(
-            label(&prefix, joint, middle, size, Ink::Text)
+            label(&prefix, join_x, middle, size, Ink::Text)
                 .mono()
                 .bold()
                 .right(),
         );
-        pen.text(label(hash, joint, middle, size, ink).mono().bold());
-        if joint + mono_width(hash, size) + 12.0 + text_width(note, layout.size) <= right {
+        pen.text(label(hash, join_x, middle, size, ink).mono().bold());
+        if join_x + mono_width(hash, size) + 12.0 + text_width(note, layout.size) <= right {
             let ink = if style == Style::ERROR { ink } else { Ink::Kind };
             pen.text(label(note, right, middle, layout.size, ink).right());
         }
@@ -257,7 +258,7 @@ impl Steps<'_> {
             );
             self.pill_control(pen, "versions", version);
         }
-        let (count, about) = match pipeline.collision_count {
+        let (count, explanation) = match pipeline.collision_count {
             Some(count) if self.progress == Progress::Collided => {
                 (count.to_string(), tr!(lang, hash_figure_retry).into())
             }
@@ -276,21 +277,21 @@ impl Steps<'_> {
         } else {
             Style::PLAIN
         };
-        let pen = self.parameter(drawing, &count, self.layout.sum, &count, &about, style);
+        let pen = self.parameter(drawing, &count, self.layout.sum, &count, &explanation, style);
         if self.progress == Progress::Collided {
             pen.enter_from(NAME_KEY);
         }
         self.pill_control(pen, "collision", count);
     }
 
-    /// Adds a pill above `step`, and an explanation beside it if there is room.
+    /// Adds a rounded label above `step`, and an explanation beside it if there is room.
     fn parameter<'d>(
         &self,
         drawing: &'d mut Drawing,
         key: &str,
         step: Rect,
         text: &str,
-        about: &str,
+        explanation: &str,
         style: Style,
     ) -> &'d mut Group {
         let (layout, size) = (self.layout, self.layout.size);
@@ -304,12 +305,12 @@ impl Steps<'_> {
             right - width
         };
         let middle = step.y - layout.gap / 2.0;
-        if layout.is_wide && x + width + 10.0 + text_width(about, size) <= right {
+        if layout.is_wide && x + width + 10.0 + text_width(explanation, size) <= right {
             let pen = drawing.group(format!("about {key}"), x + width + 10.0, middle);
-            pen.text(label(about, 0.0, 0.0, size, Ink::Heading));
+            pen.text(label(explanation, 0.0, 0.0, size, Ink::Heading));
         }
         let rect = Rect::new(x, middle - layout.pill_height / 2.0, width, layout.pill_height);
-        // A pill that is a control has the colour of a link.
+        // A label that can be clicked has the colour of a link.
         let ink = if layout.interactive {
             Ink::Accent
         } else {
@@ -318,8 +319,8 @@ impl Steps<'_> {
         pill(drawing, key, rect, text, size, Style { ink, ..style })
     }
 
-    /// Adds a button on top of a card. The card itself is not the button, because its accessible name would have to
-    /// include all of the card's text.
+    /// Adds a button on top of a step's box. The box itself is not the button, because its accessible name would have
+    /// to include all of its text.
     pub(super) fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
         if self.layout.interactive {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);

@@ -1,4 +1,5 @@
-//! The row above the zones: the clock, and the path of Leases to the controller if its cache ever stalls.
+//! The row above the zones: the clock and, if the node lifecycle controller's Lease cache ever stalls, a diagram of
+//! the API server, that cache and the circuit breaker that pauses health checks.
 
 use super::scene::{BAD, GOOD, NEUTRAL, PAUSED, Scene};
 use crate::nodes::NodeHistory;
@@ -6,24 +7,24 @@ use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Stroke};
 use crate::text::format_time;
 use kubeloupe_core::object::Time;
 
-const ROW: f64 = 26.0;
+const ROW_HEIGHT: f64 = 26.0;
 /// In a narrower picture, the circuit breaker has its own row and the API server is omitted.
 const ONE_ROW_WIDTH: f64 = 760.0;
-const ARROW: f64 = 44.0;
+const ARROW_WIDTH: f64 = 44.0;
 
 pub(super) fn height(history: &NodeHistory, is_interactive: bool, width: f64) -> f64 {
     match (history.has_stale_cache(), is_interactive) {
-        (true, _) if width < ONE_ROW_WIDTH => 2.0 * ROW + 4.0,
-        (true, _) => ROW + 6.0,
+        (true, _) if width < ONE_ROW_WIDTH => 2.0 * ROW_HEIGHT + 4.0,
+        (true, _) => ROW_HEIGHT + 6.0,
         (false, true) => 4.0,
-        (false, false) => ROW,
+        (false, false) => ROW_HEIGHT,
     }
 }
 
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     let (layout, lang, history) = (scene.layout, scene.lang, scene.history);
     if !layout.is_interactive {
-        // Show whole seconds, so that the player can count them up while time elapses.
+        // Show whole seconds, so that the number can be animated while time elapses.
         let seconds = scene.frame.moment.time.0 / Time::from_secs(1).0;
         let time = match seconds {
             ..60 => format_time(lang, Time::from_secs(seconds)),
@@ -63,26 +64,30 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
     if is_one_row {
         x += scene.pill(pen, x, tr!(lang, node_api_server), NEUTRAL);
         arrow(pen, x, cache.is_stalled);
-        x += ARROW;
+        x += ARROW_WIDTH;
     }
     x += scene.pill(pen, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
     if is_one_row {
         arrow(pen, x, false);
     }
-    let (x, y) = if is_one_row { (x + ARROW, 0.0) } else { (0.0, ROW) };
+    let (x, y) = if is_one_row {
+        (x + ARROW_WIDTH, 0.0)
+    } else {
+        (0.0, ROW_HEIGHT)
+    };
     let pen = drawing.group("breaker", layout.margin + x, 2.0 + y);
     scene.pill(pen.describe("", breaker.clone()), 0.0, &breaker, colours);
 }
 
-/// An arrow from `x` to the next label, which is crossed out if nothing arrives.
+/// An arrow from `x` to the next label, crossed out if `is_broken` is set.
 fn arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
     let point = |right: f64, down: f64| Point::new(x + right, 11.0 + down);
     let line = |from: Point, to: Point| [PathSegment::Move(from), PathSegment::Line(to)];
-    let tip = point(ARROW - 5.0, 0.0);
+    let tip = point(ARROW_WIDTH - 5.0, 0.0);
     let shaft = [
         line(point(5.0, 0.0), tip),
-        line(point(ARROW - 10.0, -4.0), tip),
-        line(point(ARROW - 10.0, 4.0), tip),
+        line(point(ARROW_WIDTH - 10.0, -4.0), tip),
+        line(point(ARROW_WIDTH - 10.0, 4.0), tip),
     ];
     pen.path(shaft.as_flattened(), None, Some(Stroke::new(Ink::Kind, 1.5)));
     if is_broken {

@@ -1,17 +1,18 @@
 //! Places the zones in a viewport. The layout depends on the whole run, so nothing shifts while it plays.
 
 use super::legend::Legend;
-use super::scene::marks_of;
+use super::scene::occurring_marks;
 use super::tile_layout::{Detail, TileLayout};
 use super::{Viewport, header};
 use crate::nodes::NodeHistory;
 use crate::picture::{Point, Rect, Size};
 use kubeloupe_formats::text::Lang;
 
-/// The most tiles in one zone, and in all zones together. With more nodes, a zone shows a count for each state.
+/// The maximum number of nodes that get a box (a tile) each: in one zone, and in all zones together. With more nodes,
+/// a zone shows a count for each state.
 const MAX_TILES: (usize, usize) = (100, 400);
 /// The minimum height of the row that counts the nodes in one state.
-pub(super) const COUNT_ROW: f64 = 24.0;
+pub(super) const COUNT_ROW_HEIGHT: f64 = 24.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Density {
@@ -28,7 +29,7 @@ pub(super) struct Layout {
     /// The smallest font size.
     pub text: f64,
     pub is_interactive: bool,
-    /// Whether the drawing has no given height.
+    /// Whether the viewport has no fixed height, as in a static figure.
     pub is_figure: bool,
     pub density: Density,
     pub margin: f64,
@@ -50,13 +51,13 @@ impl Layout {
     pub(super) fn new(history: &NodeHistory, viewport: Viewport, lang: Lang) -> Self {
         // Try the levels of detail from high to low, each with its own legend. Less detail needs a longer legend, which
         // leaves less room for the tiles.
-        let suffices = |&(detail, ref layout): &(Detail, Layout)| {
+        let has_enough_detail = |&(detail, ref layout): &(Detail, Layout)| {
             layout.tiles.as_ref().is_none_or(|tiles| tiles.detail >= detail)
         };
         let layouts = [Detail::Named, Detail::Card].into_iter();
         layouts
             .map(|detail| (detail, Layout::with_legend(history, viewport, lang, detail)))
-            .find(suffices)
+            .find(has_enough_detail)
             .map_or_else(
                 || Layout::with_legend(history, viewport, lang, Detail::Small),
                 |found| found.1,
@@ -107,7 +108,7 @@ impl Layout {
         let available = viewport
             .height
             .map_or(0.0, |height| height - top - legend((true, true)).height - bottom);
-        let offered = ((available + gap) / rows as f64 - gap).floor();
+        let zone_max_height = ((available + gap) / rows as f64 - gap).floor();
 
         let arrange = |density: Density| {
             let (padding, above, below) = match density {
@@ -119,13 +120,18 @@ impl Layout {
             let tile = TileLayout::min_size(history, largest, body_width, viewport.height.is_none(), density);
             let needed = match has_tiles {
                 true => TileLayout::min_height(largest, body_width, tile),
-                false => marks_of(history).count() as f64 * COUNT_ROW,
+                false => occurring_marks(history).count() as f64 * COUNT_ROW_HEIGHT,
             };
-            let body = Rect::new(padding, above, body_width, needed.max(offered - above - below));
+            let body = Rect::new(
+                padding,
+                above,
+                body_width,
+                needed.max(zone_max_height - above - below),
+            );
             (body, tile, above + body.height + below)
         };
-        let fits = |density| arrange(density).2 <= offered;
-        let density = if zone_width >= 290.0 && offered >= 410.0 && fits(Density::Roomy) {
+        let fits = |density| arrange(density).2 <= zone_max_height;
+        let density = if zone_width >= 290.0 && zone_max_height >= 410.0 && fits(Density::Roomy) {
             Density::Roomy
         } else if columns == 1 && rows >= 3 && !fits(Density::Compact) {
             Density::Tight

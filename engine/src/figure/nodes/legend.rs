@@ -1,13 +1,13 @@
-//! The legend for the symbols in tiles that are too small for labels.
+//! The legend for the symbols in the nodes' boxes, if those are too small for labels.
 
-use super::scene::{bar, circle, mark_colours, marks_of};
+use super::scene::{bar, circle, mark_colours, occurring_marks};
 use super::tile_layout::Detail;
 use super::{pods, tile};
 use crate::nodes::{Mark, NodeHistory};
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
 use kubeloupe_formats::text::Lang;
 
-const ROW: f64 = 19.0;
+const ROW_HEIGHT: f64 = 19.0;
 
 pub(super) struct Legend {
     pub origin: Point,
@@ -48,7 +48,7 @@ impl Legend {
             (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
             (
                 has_leases && history.has_stale_cache(),
-                Symbol::Lease(tile::CACHED),
+                Symbol::Lease(tile::CACHED_LEASE_INK),
                 tr!(lang, node_legend_cached),
             ),
             (!pods.is_empty(), Symbol::Pod { is_new: false }, "Pod"),
@@ -58,7 +58,7 @@ impl Legend {
                 tr!(lang, node_legend_new_pod),
             ),
         ];
-        let marks = marks_of(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
+        let marks = occurring_marks(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
         let all = parts
             .into_iter()
             .chain(marks.map(|mark| (true, Symbol::Mark(mark), mark.label(lang))));
@@ -66,14 +66,18 @@ impl Legend {
         for (_, symbol, label) in all.filter(|entry| entry.0 && detail != Detail::Named) {
             let length = (symbol.width() + text_width(label, size)).ceil();
             if at.x + length > width - 2.0 {
-                at = Point::new(0.0, at.y + ROW);
+                at = Point::new(0.0, at.y + ROW_HEIGHT);
             }
             entries.push((at, symbol, label));
             at.x += length + 10.0;
         }
         Legend {
             origin: Point::default(),
-            height: if entries.is_empty() { 0.0 } else { at.y + ROW - 2.0 },
+            height: if entries.is_empty() {
+                0.0
+            } else {
+                at.y + ROW_HEIGHT - 2.0
+            },
             size,
             entries,
         }
@@ -86,7 +90,7 @@ impl Legend {
                 Symbol::Lease(ink) => bar(pen, Rect::new(x, y + 6.0, 24.0, 5.0), 0.5, (ink, Ink::Line)),
                 Symbol::Pod { is_new } => {
                     let (fill, ink) = if is_new {
-                        (pods::NEW, pods::NEW)
+                        (pods::NEW_POD_INK, pods::NEW_POD_INK)
                     } else {
                         (Ink::Panel, Ink::Kept)
                     };

@@ -2,13 +2,13 @@
 //! *gate*, which one queued node passes for each token.
 
 use super::layout::Density;
-use super::scene::{BOLD, Scene, WARNING, circle};
+use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, circle};
 use super::{pods, tile, zone};
 use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate, whole_seconds};
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_core::nodes::{Limiter, ZoneState};
 
-/// The queue's lane and the gate, in the drawing's coordinates.
+/// The rectangle of the queue and the circle of the gate, in the drawing's coordinates.
 struct Geometry {
     lane: Rect,
     gate: Point,
@@ -92,13 +92,14 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     pen.describe("", title.clone());
     pen.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
     if layout.is_roomy() {
-        let reason = reason(scene, &sample, rate, queued);
+        let reason = explain_rate(scene, &sample, rate, queued);
         pen.describe("", tr!(lang, nodes_described, name = title, marks = reason));
         pen.text(scene.text(&fit(&reason, layout.text * 0.94, width), 0.0, 20.0, Ink::Heading));
     }
     let evictions = describe_evictions(scene, zone);
-    let has_room =
-        |text: &String| text_width(&title, size * BOLD) + text_width(text, layout.text) <= width + 12.0;
+    let has_room = |text: &String| {
+        text_width(&title, size * BOLD_WIDTH_FACTOR) + text_width(text, layout.text) <= width + 12.0
+    };
     if let Some(text) = evictions.into_iter().flatten().find(has_room) {
         drawing
             .group(
@@ -111,7 +112,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     }
 }
 
-/// Draws the nodes in the queue, from its head at the gate to the left.
+/// Draws the nodes in the queue, from right to left, starting with its head next to the gate.
 pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, Geometry { lane, gate, .. }) = (scene.layout, Geometry::of(scene, zone));
     let (sample, roster) = (scene.zone(zone, scene.frame.queues), &scene.history.roster);
@@ -204,8 +205,8 @@ fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64)
     }
 }
 
-/// Why a zone has its rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
-fn reason(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> String {
+/// A sentence that explains the zone's eviction rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
+fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> String {
     let (flags, counts) = (scene.history.flags, sample.counts);
     let states = scene
         .history
@@ -235,7 +236,8 @@ fn reason(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> S
     )
 }
 
-/// Two texts with the number of evicted Pods. The first also counts their replacements that cannot be scheduled.
+/// A long and a short text with the number of evicted Pods. The long one also counts their replacements that cannot
+/// be scheduled.
 fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
     let (history, count) = (scene.history, scene.zone(zone, scene.frame.pods).evicted);
     let unscheduled = history

@@ -23,14 +23,14 @@ use kubeloupe_formats::text::Lang;
 use layout::Layout;
 use scene::{Frame, Scene};
 
-/// Draws the moments of one run in one viewport.
+/// Draws the zones of one run in one viewport, at any time of that run.
 pub struct ZonePicture<'a> {
     history: &'a NodeHistory,
     layout: Layout,
     lang: Lang,
 }
 
-/// A control of an interactive picture, with an index into the [`Roster`].
+/// A clickable part of an interactive picture, with an index into the [`Roster`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ZoneControl {
     Node(usize),
@@ -41,7 +41,7 @@ pub enum ZoneControl {
 }
 
 impl ZoneControl {
-    /// The id in a drawing.
+    /// The id that identifies this control in a drawing.
     pub fn id(self) -> String {
         let (name, index) = match self {
             ZoneControl::Node(index) => ("node", index),
@@ -77,7 +77,7 @@ impl<'a> ZonePicture<'a> {
         self.draw_frame(Frame::at(self.history.moment_at(time)))
     }
 
-    /// The motion from one time to a later one. `position` places a time on the caller's timeline.
+    /// The animation from one time to a later one. `position` converts a time to a position on the caller's timeline.
     pub fn animate(&self, from: Time, to: Time, position: &dyn Fn(Time) -> usize) -> Clip {
         let (mut clip, moments) = (
             Clip::default(),
@@ -107,7 +107,7 @@ impl<'a> ZonePicture<'a> {
         if let Some(tiles) = &layout.tiles {
             tile::draw_all(&scene, tiles, &mut drawing);
         }
-        // Queued nodes travel over everything else.
+        // Draw queued nodes last, because they move across the other parts.
         for index in 0..history.zones.len() {
             limiter::draw_queued_nodes(&scene, &mut drawing, index);
         }

@@ -1,19 +1,20 @@
-//! Plans the motion between two moments: time elapses, and then each change is shown from cause to effect. The plan
-//! consists of *beats*, each a drawing with its transition. A change affects one or more of the picture's [`layer`]s.
+//! Plans the animation between two moments: time elapses, and then each change is shown from cause to effect. The
+//! plan consists of *beats*, each a drawing with its transition. A change affects one or more of the picture's
+//! [`layer`]s: nodes, zones, queues and Pods.
 
 use super::ZonePicture;
 use super::scene::Frame;
 use crate::nodes::history::{Moment, layer};
-use crate::nodes::{NodeHistory, SAME_STEP};
+use crate::nodes::{KEY_STEP_WINDOW, NodeHistory};
 use crate::picture::{Clip, Drawing, Transition};
 use kubeloupe_core::object::{Duration, Time};
 
-/// A longer clip is played faster.
+/// A longer animation is sped up to this length.
 const MAX_MILLIS: u32 = 6_000;
 /// If there are more changes, only the last one is shown layer by layer.
-const MAX_STAGED: usize = 4;
+const MAX_LAYERED_CHANGES: usize = 4;
 /// Of the changes that are not shown layer by layer, at most this many get a beat.
-const MAX_JUMPS: usize = 8;
+const MAX_SINGLE_BEAT_CHANGES: usize = 8;
 /// Shorter intervals are skipped without animation.
 const MIN_ELAPSED: Duration = Duration::from_millis(300);
 /// The longest interval in which each Lease renewal is shown. In a longer one, they would only flicker.
@@ -24,7 +25,7 @@ struct Plan<'a> {
     beats: Vec<(Frame, Transition)>,
     frame: Frame,
     /// The least real time between two drawings while time elapses.
-    drawing_millis: u32,
+    min_drawing_millis: u32,
 }
 
 /// Appends the motion, which ends with the drawing of `to`.
@@ -38,14 +39,14 @@ pub(super) fn animate(
         history: picture.history,
         beats: Vec::new(),
         frame: Frame::at(from),
-        drawing_millis: drawing_millis(picture),
+        min_drawing_millis: min_drawing_millis(picture),
     };
     let changes = changes_between(picture.history, from, to);
-    let stride = changes.len().div_ceil(MAX_JUMPS);
+    let stride = changes.len().div_ceil(MAX_SINGLE_BEAT_CHANGES);
     for (index, &(moment, layers)) in changes.iter().enumerate() {
-        if changes.len() <= MAX_STAGED || index + 1 == changes.len() {
+        if changes.len() <= MAX_LAYERED_CHANGES || index + 1 == changes.len() {
             plan.elapse(moment);
-            plan.stage(moment, layers);
+            plan.show_layers(moment, layers);
         } else if (changes.len() - 2 - index).is_multiple_of(stride) {
             plan.elapse(moment);
             plan.push(Frame::at(moment), Transition::TRAVEL);
@@ -91,9 +92,9 @@ fn millis(transition: Transition) -> u32 {
     millis
 }
 
-/// The minimum real time between two drawings. Larger drawings get fewer beats. So do figures and lessons, whose clips
-/// are downloaded.
-fn drawing_millis(picture: &ZonePicture<'_>) -> u32 {
+/// The minimum real time between two drawings. Larger drawings get fewer beats. So do figures and lessons, whose
+/// animations are precomputed and downloaded.
+fn min_drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     let (history, layout) = (picture.history, &picture.layout);
     let cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;
     match (layout.is_figure, layout.is_interactive) {
@@ -103,7 +104,7 @@ fn drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     }
 }
 
-/// The changes after `from` and up to `to`. Each has the bits of its layers. Changes within [`SAME_STEP`] of each other
+/// The changes after `from` and up to `to`. Each has the bits of its layers. Changes within [`KEY_STEP_WINDOW`] of each other
 /// are merged.
 fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Moment, u8)> {
     let [start, end] = [from, to].map(|moment| {
@@ -112,7 +113,7 @@ fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Mome
             .partition_point(|change| change.0.position <= moment.position)
     });
     let bursts = history.changes[start..end.max(start)]
-        .chunk_by(|earlier, later| later.0.time - earlier.0.time <= SAME_STEP);
+        .chunk_by(|earlier, later| later.0.time - earlier.0.time <= KEY_STEP_WINDOW);
     let merged = bursts.map(|burst| {
         (
             burst[burst.len() - 1].0,
@@ -136,12 +137,12 @@ impl Plan<'_> {
             return;
         }
         let total = millis(Transition::elapse(duration));
-        let most = if duration > MAX_RENEWALS_SHOWN {
+        let max_count = if duration > MAX_RENEWALS_SHOWN {
             10
         } else {
             duration.0 / Duration::from_secs(1).0
         };
-        let count = i64::from(total / self.drawing_millis).min(most).max(1);
+        let count = i64::from(total / self.min_drawing_millis).min(max_count).max(1);
         for index in 1..=count {
             let mut moment = self.history.moment_at(Time(start.0 + duration.0 / count * index));
             if index == count || moment.position > end.position {
@@ -155,7 +156,7 @@ impl Plan<'_> {
     }
 
     /// Shows the layers of a change one after the other.
-    fn stage(&mut self, moment: Moment, layers: u8) {
+    fn show_layers(&mut self, moment: Moment, layers: u8) {
         let (position, is_admission) = (moment.position, layers & layer::ADMISSION != 0);
         let mut beat = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
             let mut frame = self.frame;
@@ -164,7 +165,8 @@ impl Plan<'_> {
                 self.push(frame, transition);
             }
         };
-        // A node enters the gate, takes the token and returns to its tile, which then shows the taint.
+        // A queued node enters the rate limiter's ring, takes the token and returns to its box, which then shows the
+        // taint.
         beat(is_admission, Transition::Change(450), |frame, position| {
             frame.admitting = position
         });

@@ -1,4 +1,5 @@
-//! The Pods of a node. A ring counts down a Pod's toleration, and a replacement travels from the Pod that it replaces.
+//! Draws the Pods of a node as circles. A ring shows the rest of a Pod's `tolerationSeconds`, and a new Pod moves in
+//! from the Pod that it replaces.
 
 use super::scene::{Scene, circle};
 use super::tile::Tile;
@@ -9,7 +10,7 @@ use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Stroke,
 use kubeloupe_core::object::Time;
 
 /// The colour of a Pod that was created during the run.
-pub(super) const NEW: Ink = Ink::Accent;
+pub(super) const NEW_POD_INK: Ink = Ink::Accent;
 
 /// The state of a Pod, if it is drawn.
 pub(super) fn sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
@@ -22,7 +23,7 @@ pub(super) fn sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
     sample.filter(|sample| *sample != PodSample::Removed)
 }
 
-/// The time until an eviction, in whole seconds so that the player can count it down.
+/// The time until an eviction, in whole seconds so that the number can be animated.
 pub(super) fn countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String {
     let seconds = whole_seconds(due - scene.frame.moment.time).to_string();
     match is_short {
@@ -41,7 +42,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
     if !grid.has_groups {
         let pen = drawing.group(format!("pods:{node}"), tile.origin.x, tile.origin.y);
         return pods.for_each(|(index, sample, centre)| {
-            ring(
+            draw_circle(
                 scene,
                 pen,
                 (centre, grid.radius),
@@ -61,7 +62,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
             pen.enter_from(format!("pod:{old}"));
         }
         if layout.detail != Detail::Named {
-            ring(scene, pen, (origin, grid.radius), (pod, sample), tile.colours.0);
+            draw_circle(scene, pen, (origin, grid.radius), (pod, sample), tile.colours.0);
             continue;
         }
         let (state, ink) = match sample {
@@ -80,7 +81,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
             format!("Pod {}/{}", pod.namespace, pod.name),
             format!("Pod {}: {state}", pod.name),
         );
-        ring(scene, pen, (origin, grid.radius), (pod, sample), ink);
+        draw_circle(scene, pen, (origin, grid.radius), (pod, sample), ink);
         let (size, name) = (layout.text, fit(&pod.name, layout.text, grid.cell.width - 4.0));
         pen.text(
             Line::new(&name, 0.0, grid.radius + 1.25 * size, Ink::Text)
@@ -95,7 +96,7 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
     }
 }
 
-fn ring(
+fn draw_circle(
     scene: &Scene<'_>,
     pen: &mut Group,
     (centre, radius): (Point, f64),
@@ -103,7 +104,7 @@ fn ring(
     ink: Ink,
 ) {
     let outline = if radius < 6.0 { 1.0 } else { 1.5 };
-    let fill = Some(if pod.is_new { NEW } else { Ink::Panel });
+    let fill = Some(if pod.is_new { NEW_POD_INK } else { Ink::Panel });
     match sample {
         PodSample::Tolerating { since, due } => {
             let (remaining, total) = ((due - scene.frame.moment.time).0, (due - since).0.max(1));
@@ -146,7 +147,7 @@ fn ring(
                 centre,
                 radius,
                 fill,
-                Some(Stroke::new(if pod.is_new { NEW } else { ink }, outline)),
+                Some(Stroke::new(if pod.is_new { NEW_POD_INK } else { ink }, outline)),
             );
         }
     }

@@ -13,14 +13,13 @@ pub(super) const PAUSED: Colours = (Ink::Waiting, Ink::WaitingBg);
 pub(super) const WARNING: Colours = (Ink::Stuck, Ink::StuckBg);
 pub(super) const BAD: Colours = (Ink::Deleted, Ink::DeletedBg);
 pub(super) const NEUTRAL: Colours = (Ink::Heading, Ink::Sunk);
-/// How much wider bold text is.
-pub(super) const BOLD: f64 = 1.12;
+pub(super) const BOLD_WIDTH_FACTOR: f64 = 1.12;
 
-/// The position in the run whose state each part of the picture shows. Motion advances them one by one, to show causes
-/// before their effects.
+/// For each part of the picture, the simulation step whose state it shows. An animation advances them one by one, to
+/// show causes before their effects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Frame {
-    /// The clock, and the position of the Leases.
+    /// The time on the clock, and the step whose Leases are shown.
     pub moment: Moment,
     pub nodes: usize,
     pub zones: usize,
@@ -60,7 +59,7 @@ impl Scene<'_> {
         self.history.zones[zone].at(position).cloned().unwrap_or_default()
     }
 
-    /// A line in the smallest size.
+    /// A line of text in the smallest font size.
     pub(super) fn text<'t>(&self, text: &'t str, x: f64, y: f64, ink: Ink) -> Line<'t> {
         Line::new(text, x, y, ink).size(self.layout.text)
     }
@@ -88,14 +87,14 @@ pub(super) fn mark_colours(mark: Mark) -> Colours {
     }
 }
 
-/// The marks that occur in a run.
-pub(super) fn marks_of(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
+/// The node states that occur at any time in a run.
+pub(super) fn occurring_marks(history: &NodeHistory) -> impl Iterator<Item = Mark> + use<> {
     let marks = history.marks;
     let occurs = move |mark: &Mark| *mark != Mark::Absent && marks & 1 << *mark as u16 != 0;
     Mark::ALL.into_iter().filter(occurs)
 }
 
-/// A track that is filled to `fraction`.
+/// Draws a progress bar that is filled to `fraction`.
 pub(super) fn bar(pen: &mut impl Pen, track: Rect, fraction: f64, (ink, background): Colours) {
     let width = track.width * fraction.clamp(0.0, 1.0);
     pen.rect(track, track.height / 2.0, Some(background), None);

@@ -1,4 +1,4 @@
-//! A node: its name, its state and the age of its Lease.
+//! Draws a node's box, its *tile*: its name, its state and the age of its Lease.
 
 use super::scene::{Colours, Scene, bar, mark_colours};
 use super::tile_layout::{Detail, TileLayout};
@@ -7,8 +7,7 @@ use crate::nodes::history::PodSample;
 use crate::nodes::{Mark, NodeStateFlags, whole_seconds};
 use crate::picture::{Drawing, Group, Ink, Line, Pen, Point, Rect, Stroke, fit};
 
-/// The colour of a cached Lease.
-pub(super) const CACHED: Ink = Ink::Orphaned;
+pub(super) const CACHED_LEASE_INK: Ink = Ink::Orphaned;
 
 /// A node in one drawing.
 pub(super) struct Tile {
@@ -134,7 +133,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     }
 }
 
-/// The most important fact about a node that its state does not show.
+/// The text at the bottom of a tile: the most important fact that the node's status does not show.
 fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String> {
     let (lang, flags) = (scene.lang, tile.flags);
     let samples = || {
@@ -173,7 +172,7 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: us
     );
     let rows = [
         (tr!(lang, node_tile_lease), tile.colours.0),
-        (tr!(lang, node_tile_cached), CACHED),
+        (tr!(lang, node_tile_cached), CACHED_LEASE_INK),
     ];
     for ((&track, renewals), (label, ink)) in layout.leases.iter().zip(&scene.history.leases[node]).zip(rows)
     {

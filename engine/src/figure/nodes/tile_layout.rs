@@ -1,7 +1,7 @@
-//! The size of the nodes' tiles, and what fits in one.
+//! The size of each node's box, its *tile*, and what fits in one.
 
 use super::layout::Density;
-use super::scene::BOLD;
+use super::scene::BOLD_WIDTH_FACTOR;
 use crate::nodes::{NodeHistory, RosterNode};
 use crate::picture::{Point, Rect, Size, fit, text_width};
 
@@ -11,9 +11,10 @@ const MAX_POD_GROUPS: usize = 240;
 const MIN_LEASE_HEIGHT: f64 = 22.0;
 /// Pods that would be smaller at the start are not drawn.
 const MIN_POD_RADIUS: f64 = 3.0;
-/// The least size of a Pod with its name and state.
-const NAMED_POD: (f64, f64) = (76.0, 60.0);
+/// The minimum width and height of a Pod with its name and state.
+const LABELLED_POD_SIZE: (f64, f64) = (76.0, 60.0);
 
+/// How much a tile shows, from least to most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Detail {
     /// A symbol shows the node's state.
@@ -59,8 +60,7 @@ fn lease_count(history: &NodeHistory) -> usize {
         + usize::from(!history.leases.is_empty() && history.has_stale_cache())
 }
 
-/// The largest number of Pods on one node.
-fn pod_places(history: &NodeHistory) -> usize {
+fn max_pods_per_node(history: &NodeHistory) -> usize {
     let places = history.pods.iter().filter_map(|pod| pod.place);
     places.map(|place| place.1 + 1).max().unwrap_or(0)
 }
@@ -80,7 +80,7 @@ fn gap_for(nodes: usize) -> f64 {
 }
 
 impl TileLayout {
-    /// The least width and height of a tile in a zone of `nodes` nodes.
+    /// The minimum width and height of a tile in a zone of `nodes` nodes.
     pub(super) fn min_size(
         history: &NodeHistory,
         nodes: usize,
@@ -88,11 +88,14 @@ impl TileLayout {
         is_figure: bool,
         density: Density,
     ) -> (f64, f64) {
-        let (leases, pods) = (lease_count(history) as f64, pod_places(history));
+        let (leases, pods) = (lease_count(history) as f64, max_pods_per_node(history));
         match (nodes, is_figure, density) {
             _ if history.roster.nodes.len() <= 4 && pods <= 6 && width >= 240.0 => {
                 let rows = pods.div_ceil(3) as f64;
-                (252.0_f64.min(width), 54.0 + 20.0 * leases + NAMED_POD.1 * rows)
+                (
+                    252.0_f64.min(width),
+                    54.0 + 20.0 * leases + LABELLED_POD_SIZE.1 * rows,
+                )
             }
             (..=12, true, Density::Tight) => (39.0, 35.0 + 5.0 * leases),
             (..=12, true, _) => (48.0, 43.0 + 5.0 * leases),
@@ -102,7 +105,7 @@ impl TileLayout {
         }
     }
 
-    /// The least height for the tiles of a zone.
+    /// The minimum height for the tiles of a zone.
     pub(super) fn min_height(nodes: usize, width: f64, (min_width, min_height): (f64, f64)) -> f64 {
         let gap = gap_for(nodes);
         let columns = (((width + gap) / (min_width + gap)) as usize).max(1);
@@ -129,10 +132,10 @@ impl TileLayout {
         } else {
             lease_count(history)
         };
-        let places = pod_places(history);
+        let places = max_pods_per_node(history);
 
-        let named_rows = places.div_ceil((((width - 20.0) / NAMED_POD.0) as usize).max(1));
-        let named_height = 54.0 + 20.0 * leases as f64 + NAMED_POD.1 * named_rows as f64;
+        let named_rows = places.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
+        let named_height = 54.0 + 20.0 * leases as f64 + LABELLED_POD_SIZE.1 * named_rows as f64;
         let detail = match () {
             () if width >= 240.0 && height >= named_height => Detail::Named,
             () if width >= 92.0 && height >= 76.0 => Detail::Card,
@@ -185,7 +188,12 @@ impl TileLayout {
         };
         let (labels, has_state_beside) = labels(
             history,
-            title.0 * if detail == Detail::Small { 1.0 } else { BOLD },
+            title.0
+                * if detail == Detail::Small {
+                    1.0
+                } else {
+                    BOLD_WIDTH_FACTOR
+                },
             inner,
             state_width,
         );
@@ -223,7 +231,7 @@ impl PodGrid {
     fn new(history: &NodeHistory, places: usize, area: Rect, label_size: Option<f64>) -> Option<Self> {
         let labels = label_size.map_or(0.0, |size| 2.5 * size);
         let score = |Size { width, height }| {
-            let is_too_narrow = label_size.is_some() && width < NAMED_POD.0;
+            let is_too_narrow = label_size.is_some() && width < LABELLED_POD_SIZE.0;
             width.min(height - labels) - if is_too_narrow { 1000.0 } else { 0.0 }
         };
         let (columns, cell) = best_grid(places, area, 0.0, &score);
@@ -231,7 +239,7 @@ impl PodGrid {
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
             / 2.0;
-        // Replacements can crowd a node. Pods that have room at the start then shrink instead of disappearing.
+        // New Pods can fill up a node. If the initial Pods fit, allow a smaller radius instead of omitting all Pods.
         let initial = history.pods.iter().filter(|pod| !pod.is_new);
         let initial = initial.filter_map(|pod| Some(pod.place?.1 + 1)).max();
         let has_room = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
@@ -269,10 +277,10 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
         .into_iter()
         .flat_map(|has_state| [0, 1, 2].map(|form| (has_state, form)))
     {
-        let room = width - if has_state { state_width } else { 0.0 };
+        let max_width = width - if has_state { state_width } else { 0.0 };
         if forms[form]
             .iter()
-            .all(|name| text_width(name, size) <= room + 2.0)
+            .all(|name| text_width(name, size) <= max_width + 2.0)
         {
             return (
                 forms[form].iter().map(|name| (*name).to_owned()).collect(),

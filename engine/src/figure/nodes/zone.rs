@@ -1,8 +1,11 @@
-//! A zone: its name and state, the share of its nodes that are not ready, and the counts by state that replace tiles in
-//! a large cluster.
+//! Draws a zone: its name and state, and the fraction of its nodes that are not ready. In a large cluster, it also
+//! draws the number of nodes in each state, instead of a box for each node.
 
-use super::layout::{COUNT_ROW, Density};
-use super::scene::{BAD, BOLD, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours, marks_of};
+use super::layout::{COUNT_ROW_HEIGHT, Density};
+use super::scene::{
+    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours,
+    occurring_marks,
+};
 use super::{ZoneControl, limiter};
 use crate::nodes::{Mark, zone_state};
 use crate::picture::{Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
@@ -39,14 +42,15 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .describe(name, tr!(lang, nodes_described, name = name, marks = label))
         .rect(frame, 12.0, None, Some(Stroke::new(border, 1.5)));
     draw_heading(scene, drawing, zone, label, colours);
-    draw_share(scene, drawing, zone, colours);
+    draw_unhealthy_fraction(scene, drawing, zone, colours);
     if layout.tiles.is_none() {
         draw_counts(scene, drawing, zone);
     }
     limiter::draw(scene, drawing, zone);
 }
 
-/// The key of the group from which a zone's nodes travel if they have no tiles.
+/// The key of the row that counts a zone's nodes in one state. If nodes have no boxes, queued nodes move between
+/// these rows.
 pub(super) fn count_key(zone: usize, mark: Mark) -> String {
     format!("count:{zone}:{}", mark.class())
 }
@@ -75,10 +79,10 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     };
     let title = fit(
         name,
-        size * BOLD,
+        size * BOLD_WIDTH_FACTOR,
         width - button - arrow - scene.pill_width(state) - 6.0,
     );
-    let title_width = text_width(&title, size * BOLD);
+    let title_width = text_width(&title, size * BOLD_WIDTH_FACTOR);
     let pen = drawing.group(format!("name:{zone}"), x, y);
     if layout.is_interactive {
         pen.control(ZoneControl::Zone(zone).id())
@@ -139,8 +143,8 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     }
 }
 
-/// The share of nodes that are not ready, with a tick at `--unhealthy-zone-threshold`.
-fn draw_share(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, colours: Colours) {
+/// Draws a bar for the fraction of nodes that are not ready, with a tick at `--unhealthy-zone-threshold`.
+fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, colours: Colours) {
     let (layout, origin, counts) = (
         scene.layout,
         scene.layout.origin(zone),
@@ -193,7 +197,7 @@ pub(super) fn threshold_percent(scene: &Scene<'_>) -> String {
     format!("{}%", (threshold * 1000.0).round() / 10.0)
 }
 
-/// One bar for each state that nodes have at any time.
+/// Draws one bar for each node state that occurs in the run.
 fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (history, body, origin) = (scene.history, scene.layout.body, scene.layout.origin(zone));
     let (nodes, mut counts) = (
@@ -203,10 +207,10 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     for node in nodes.clone() {
         counts[history.node(node, scene.frame.nodes).mark() as usize] += 1;
     }
-    let pitch = (body.height / marks_of(history).count().max(1) as f64)
-        .min(3.0 * COUNT_ROW)
+    let pitch = (body.height / occurring_marks(history).count().max(1) as f64)
+        .min(3.0 * COUNT_ROW_HEIGHT)
         .floor();
-    for (row, mark) in marks_of(history).enumerate() {
+    for (row, mark) in occurring_marks(history).enumerate() {
         let (count, ink) = (counts[mark as usize], mark_colours(mark).0);
         let label = match mark {
             Mark::Draining => tr!(scene.lang, node_count_draining),

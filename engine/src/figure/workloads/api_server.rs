@@ -5,7 +5,7 @@ use super::layout::{bottom, middle, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::SetView;
 
-const BUTTON: f64 = 28.0;
+const BUTTON_SIZE: f64 = 28.0;
 
 pub(super) fn panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
@@ -95,10 +95,10 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
     let Rect { x, width, height, .. } = layout.set;
     let (y, counts) = (layout.set.y + index as f64 * (height + 4.0), set.counts);
     let replicas = tr!(lang, ex_figure_replicas, count = counts.desired);
-    let stepper = 2.0 * BUTTON + 48.0;
-    let room = match (layout.is_wide, interactive) {
+    let scale_control_width = 2.0 * BUTTON_SIZE + 48.0;
+    let name_width = match (layout.is_wide, interactive) {
         (false, _) => width - 14.0,
-        (true, true) => width - stepper - 24.0,
+        (true, true) => width - scale_control_width - 24.0,
         (true, false) => width - text_width(&replicas, layout.text) - 28.0,
     };
     let name = format!("set:{index}");
@@ -130,7 +130,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
             layout.small,
             Ink::Kind,
         ));
-        let name = fit(&set.name, size + 3.0, room);
+        let name = fit(&set.name, size + 3.0, name_width);
         pen.text(centred_on(&name, indent, height / 2.0 + 9.0, size + 2.0, Ink::Text).bold());
     } else {
         let y = height
@@ -141,7 +141,7 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
             } else {
                 0.3
             };
-        let name = fit(&format!("rs/{}", set.name), size + 1.0, room);
+        let name = fit(&format!("rs/{}", set.name), size + 1.0, name_width);
         pen.text(centred_on(&name, indent, y, size, Ink::Text).bold());
     }
     if !interactive {
@@ -151,8 +151,8 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
         });
     }
     let (centre, row) = match layout.is_wide {
-        true => (width - 8.0 - stepper / 2.0, height / 2.0),
-        false => (width / 2.0, height - 4.0 - BUTTON / 2.0),
+        true => (width - 8.0 - scale_control_width / 2.0, height / 2.0),
+        false => (width / 2.0, height - 4.0 - BUTTON_SIZE / 2.0),
     };
     pen.text(
         centred_on(
@@ -167,13 +167,13 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
     );
     for (change, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
         let (name, count) = (format!("{name}:{index}"), counts.desired + change);
-        let left = x + centre + change as f64 * (stepper - BUTTON) / 2.0;
+        let left = x + centre + change as f64 * (scale_control_width - BUTTON_SIZE) / 2.0;
         let pen = canvas.control(&name, Some(&name), left, y + row);
         pen.describe(
             "",
             tr!(lang, ex_figure_scale, name = set.name, count = count.max(0)),
         );
-        let area = Rect::new(-BUTTON / 2.0, -BUTTON / 2.0, BUTTON, BUTTON);
+        let area = Rect::new(-BUTTON_SIZE / 2.0, -BUTTON_SIZE / 2.0, BUTTON_SIZE, BUTTON_SIZE);
         pen.rect(
             area,
             8.0,

@@ -1,4 +1,4 @@
-//! Adds the groups of one run to a drawing, and draws the shapes that its parts share.
+//! Drawing helpers for the expectations picture, which shows one run or compares two.
 
 use super::layout::Layout;
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, text_width};
@@ -26,7 +26,7 @@ impl Canvas<'_> {
         self.drawing.group(key, x, y)
     }
 
-    /// A group that is the control `id` in the workbench.
+    /// Adds a group that, in an interactive picture, is a button with this `id`.
     pub(super) fn control(&mut self, name: &str, id: Option<&str>, x: f64, y: f64) -> &mut Group {
         let id = id.filter(|_| self.interactive).map(|id| self.key(id));
         let group = self.group(name, x, y);
@@ -36,7 +36,7 @@ impl Canvas<'_> {
         }
     }
 
-    /// A box, with the group's origin in its corner.
+    /// Adds a group with a rounded box. The group's origin is the box's top left corner.
     pub(super) fn card(&mut self, name: &str, rect: Rect, fill: Ink, outline: Option<Stroke>) -> &mut Group {
         let group = self.group(name, rect.x, rect.y);
         let inner = Rect::new(0.0, 0.0, rect.width, rect.height).expanded(-0.5);
@@ -49,7 +49,8 @@ impl Canvas<'_> {
         (1.12 * text_width(text, self.layout.text)).round() + if self.interactive { 36.0 } else { 4.0 }
     }
 
-    /// The title of a part, centred on `y`. In the workbench, it is the button that opens the part's menu.
+    /// Draws a panel's title, centred on `y`. In an interactive picture, it is the button that opens the panel's
+    /// menu.
     pub(super) fn title(&mut self, id: &str, text: &str, x: f64, y: f64) {
         let (size, width, interactive) = (self.layout.text, self.title_width(text), self.interactive);
         let pen = self.control(&format!("title:{id}"), Some(id), x, y);
@@ -68,7 +69,7 @@ impl Canvas<'_> {
         pen.text(centred_on(text, indent, 0.0, size, Ink::Text).bold());
     }
 
-    /// An arrow along one axis.
+    /// Draws a horizontal or vertical arrow.
     pub(super) fn arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
         let length = (to.x - from.x).abs() + (to.y - from.y).abs();
         let direction = ((to.x - from.x) / length, (to.y - from.y) / length);
@@ -104,7 +105,7 @@ pub(super) fn pill(pen: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink,
     pen.text(centred_on(text, x, y, size, ink).bold().centred());
 }
 
-/// Whole seconds, which the player can count down. Less than one second is exact.
+/// Formats the time left in whole seconds, so that the number can be animated. Less than a second is not rounded.
 pub(super) fn countdown(lang: Lang, left: Duration) -> String {
     const SECOND: i64 = 1_000_000_000;
     if (1..SECOND).contains(&left.0) {

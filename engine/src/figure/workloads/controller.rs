@@ -3,10 +3,11 @@
 use super::canvas::{Canvas, centred_on, countdown, pill, pill_width};
 use super::layout::{bottom, middle, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
-use crate::workloads::{Decision, RECENT, verdict_label};
+use crate::workloads::{Decision, SYNC_HIGHLIGHT_TIME, verdict_label};
 use kubeloupe_core::workloads::{EXPECTATIONS_TIMEOUT, Verdict};
 
-/// The rows of the sync's card: the title, the check, the count, the decision, the batches and their totals.
+/// The rows of the sync's box: the title, the expectations check, the Pod count, the decision, the batches and their
+/// totals.
 const SYNC_ROWS: f64 = 6.0;
 
 pub(super) fn panel(canvas: &mut Canvas<'_>) {
@@ -76,7 +77,7 @@ pub(super) fn observations(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// The left end of a counter's number.
+/// The left end of a number in the expectations box: creations (0), deletions (1) or the expiry (2).
 fn counter_place(canvas: &Canvas<'_>, index: usize) -> Point {
     let (area, layout) = (canvas.layout.expectations, canvas.layout);
     let pitch = (area.width - 2.0 * layout.padding) * 0.3;
@@ -87,7 +88,7 @@ fn counter_place(canvas: &Canvas<'_>, index: usize) -> Point {
 }
 
 /// A title, with the ReplicaSet's name if there are two.
-fn named(canvas: &Canvas<'_>, title: &str, width: f64) -> String {
+fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> String {
     match canvas.scene.sets.len() {
         2.. => fit(
             &format!("{title}: {}", canvas.scene.counters.name),
@@ -117,7 +118,7 @@ fn expectations(canvas: &mut Canvas<'_>) {
         (0.22 * area.height).clamp(13.5, 22.0),
     );
     let badge = pill_width(&verdict, small);
-    let title = named(
+    let title = title_with_replica_set(
         canvas,
         tr!(lang, ex_figure_expectations),
         area.width - badge - 20.0,
@@ -189,9 +190,11 @@ fn sync_row(area: Rect, row: usize) -> (f64, f64) {
 fn sync(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size, indent) = (layout.sync, layout.text, layout.padding);
-    let is_current =
-        scene.sync.is_some_and(|sync| scene.time - sync.time < RECENT) || scene.requests.latest.is_some();
-    let title = named(canvas, tr!(lang, ex_figure_sync), 0.58 * area.width);
+    let is_current = scene
+        .sync
+        .is_some_and(|sync| scene.time - sync.time < SYNC_HIGHLIGHT_TIME)
+        || scene.requests.latest.is_some();
+    let title = title_with_replica_set(canvas, tr!(lang, ex_figure_sync), 0.58 * area.width);
     let pen = canvas.card("sync", area, Ink::Panel, None);
     let (pitch, y) = sync_row(area, 0);
     pen.text(centred_on(&title, indent, y - area.y, size, Ink::Text).bold());
@@ -277,7 +280,7 @@ fn sync(canvas: &mut Canvas<'_>) {
 fn batches(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (area, size) = (layout.sync, layout.small);
-    let (left, room, (pitch, y)) = (
+    let (left, max_width, (pitch, y)) = (
         area.x + layout.padding,
         area.width - 2.0 * layout.padding,
         sync_row(area, 4),
@@ -303,13 +306,13 @@ fn batches(canvas: &mut Canvas<'_>) {
             .sum::<f64>()
     };
     let mut x = text_width(title, size) + 6.0;
-    let margin = if x + length(14.0) <= room { 14.0 } else { 7.0 };
-    if x + length(margin) <= room {
+    let margin = if x + length(14.0) <= max_width { 14.0 } else { 7.0 };
+    if x + length(margin) <= max_width {
         canvas
             .group("batches", left, y + 1.0)
             .text(centred_on(title, 0.0, 0.0, size, Ink::Kind));
     } else {
-        x = (room - length(margin)).min(0.0);
+        x = (max_width - length(margin)).min(0.0);
     }
     for (index, batch) in requests.batches.iter().enumerate() {
         let (text, width) = (batch.size.to_string(), digits(batch.size) + margin);

@@ -1,4 +1,4 @@
-//! Where the parts of one run are.
+//! The layout of the expectations picture for one run.
 //!
 //! The parts form a loop. Requests go up from the sync to the API server. Each Pod has a column, in which its watch
 //! events come down to the cache. The cache lowers the expectations, which the next sync checks.
@@ -6,10 +6,10 @@
 use crate::figure::Viewport;
 use crate::picture::Rect;
 
-/// A narrower run has the sync below the expectations instead of beside them.
-const WIDE: f64 = 560.0;
-/// More spare height than this would only pull the parts apart.
-const MAX_SPARE: f64 = 280.0;
+/// A narrower picture has the sync below the expectations instead of beside them.
+const MIN_WIDE_WIDTH: f64 = 560.0;
+/// Any further height is left unused, because it would only widen the gaps.
+const MAX_EXTRA_HEIGHT: f64 = 280.0;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Layout {
@@ -39,7 +39,7 @@ impl Layout {
     /// Fills `area`, or exceeds its height if the parts need more. There is room for `sets` ReplicaSets.
     pub(super) fn new(area: Rect, viewport: Viewport, sets: usize) -> Self {
         let Rect { x, y, width, .. } = area;
-        let (is_wide, is_compact) = (width >= WIDE, viewport.height.is_none());
+        let (is_wide, is_compact) = (width >= MIN_WIDE_WIDTH, viewport.height.is_none());
         let (text, small) = match (is_compact, is_wide) {
             (true, false) => (12.0, 12.0),
             (true, true) => (13.0, 12.0),
@@ -71,7 +71,7 @@ impl Layout {
         } else {
             header + stacked + 2.0 * gap
         } + padding;
-        let spare = (area.height - api_height - track - controller).clamp(0.0, MAX_SPARE);
+        let spare = (area.height - api_height - track - controller).clamp(0.0, MAX_EXTRA_HEIGHT);
 
         let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare).round());
         let top = bottom(api_server) + (track + 0.45 * spare).round();
@@ -129,7 +129,7 @@ impl Layout {
         }
     }
 
-    /// The `y` at which the Pods' columns end. In a narrow run, the watch's title is below them.
+    /// The `y` at which the Pods' columns end. In a narrow picture, the watch's title is below them.
     pub(super) fn track_end(&self) -> f64 {
         bottom(self.watch) - if self.is_wide { 4.0 } else { self.header - 4.0 }
     }

@@ -20,28 +20,28 @@ use kubeloupe_formats::text::Lang;
 use layout::{Layout, bottom};
 
 /// In a narrower viewport, compared runs are stacked.
-const SIDE_BY_SIDE: f64 = 740.0;
+const MIN_SIDE_BY_SIDE_WIDTH: f64 = 740.0;
 const GAP: f64 = 24.0;
 
 /// Draws a run, or a run with expectations beside one without.
 ///
-/// In the workbench, a control's id is the index of its run, a colon, and one of `api-server`, `controller`, `watch`,
-/// `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and `set:SET`,
-/// `fewer:SET` or `more:SET` (an index into [`Scene::sets`]).
+/// In an interactive picture, a button's id is the index of its run, a colon, and one of `api-server`, `controller`,
+/// `watch`, `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and
+/// `set:SET`, `fewer:SET` or `more:SET` (an index into [`Scene::sets`]).
 ///
 /// [`ScenePod::index`]: crate::workloads::ScenePod::index
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct ExpectationsPicture {
     pub viewport: Viewport,
     pub lang: Lang,
-    /// Room is kept for at least this many ReplicaSets.
+    /// The layout reserves space for at least this many ReplicaSets.
     pub sets: usize,
 }
 
 impl ExpectationsPicture {
     /// Whether compared runs are drawn one below the other, at equal heights.
     pub fn is_stacked(viewport: Viewport) -> bool {
-        viewport.width < SIDE_BY_SIDE
+        viewport.width < MIN_SIDE_BY_SIDE_WIDTH
     }
 
     /// Draws one scene for each run.

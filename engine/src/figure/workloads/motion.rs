@@ -1,6 +1,6 @@
-//! The motion between scenes, from cause to effect: time passes, events arrive and lower the counters, a sync decides,
-//! and its requests change the Pods, which sends new events. Each of these stages is a *beat* of the clip, which
-//! compared runs play together.
+//! The animation between two states (scenes), from cause to effect: time passes, events arrive and lower the
+//! counters, a sync decides, and its requests change the Pods, which sends new events. Each of these stages is a
+//! *beat* of the clip, and two runs that are compared play each beat together.
 
 use super::ExpectationsPicture;
 use crate::picture::{Clip, Transition};
@@ -11,13 +11,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer clip is sped up to this length.
 const MAX_MILLIS: u32 = 5_500;
-/// Less time than this passes without a beat of its own, unless an event arrives.
-const NOTICEABLE: Duration = Duration::from_millis(200);
+/// A shorter interval gets no beat, unless a watch event arrives in it.
+const MIN_ELAPSED: Duration = Duration::from_millis(200);
 
 struct Motion<'a> {
     scenes: Vec<Scene>,
-    /// The next waypoint: a position to pass through, and the scene of each run there.
-    goal: &'a (usize, Vec<Scene>),
+    /// The next waypoint: a simulation step to pass through, and the scene of each run there.
+    target: &'a (usize, Vec<Scene>),
     beats: Vec<(Vec<Scene>, Transition, usize)>,
 }
 
@@ -28,12 +28,12 @@ impl ExpectationsPicture {
         let Some(last) = waypoints.last() else { return };
         let mut motion = Motion {
             scenes: start.to_vec(),
-            goal: last,
+            target: last,
             beats: Vec::new(),
         };
-        for goal in waypoints {
-            motion.goal = goal;
-            motion.reach_goal();
+        for target in waypoints {
+            motion.target = target;
+            motion.animate_to_target();
         }
         motion
             .beats
@@ -56,53 +56,55 @@ impl ExpectationsPicture {
 }
 
 impl Motion<'_> {
-    fn reach_goal(&mut self) {
-        let (time, goal) = (self.scenes[0].time, self.goal);
-        let end = goal.1[0].time;
+    fn animate_to_target(&mut self) {
+        let (time, target) = (self.scenes[0].time, self.target);
+        let end = target.1[0].time;
         let arrives = self
             .scenes
             .iter()
             .flat_map(Scene::pending)
             .any(|(_, due)| time < due && due <= end);
-        if arrives || end - time >= NOTICEABLE {
+        if arrives || end - time >= MIN_ELAPSED {
             let transition = Transition::elapse((end - time).max(Duration::from_millis(600)));
-            self.beat(transition, &|scene, goal| scene.time = goal.time);
+            self.beat(transition, &|scene, target| scene.time = target.time);
         }
         self.scenes.iter_mut().for_each(|scene| scene.time = end);
         self.beat(Transition::Change(450), &deliver);
         self.beat(Transition::Change(450), &observe);
         self.beat(Transition::Change(250), &lower_counters);
         self.beat(Transition::CHANGE, &decide);
-        let rounds = goal
+        let rounds = target
             .1
             .iter()
             .map(|scene| scene.requests.batches.len())
             .fold(1, usize::max);
         for round in 0..rounds {
-            self.beat(Transition::Change(550), &|scene, goal| send(scene, goal, round));
-            self.beat(Transition::Change(450), &|scene, goal| {
-                respond(scene, goal, round)
+            self.beat(Transition::Change(550), &|scene, target| {
+                send_requests(scene, target, round)
             });
-            self.beat(Transition::Change(250), &announce);
+            self.beat(Transition::Change(450), &|scene, target| {
+                respond(scene, target, round)
+            });
+            self.beat(Transition::Change(250), &send_watch_events);
         }
-        self.beat(Transition::CHANGE, &|scene, goal| scene.clone_from(goal));
+        self.beat(Transition::CHANGE, &|scene, target| scene.clone_from(target));
     }
 
-    /// Changes each scene towards its goal, and adds a beat if that has an effect.
+    /// Applies `change` to each scene and its target, and adds a beat if that has an effect.
     fn beat(&mut self, transition: Transition, change: &dyn Fn(&mut Scene, &Scene)) {
         let before = self.scenes.clone();
-        for (scene, goal) in self.scenes.iter_mut().zip(&self.goal.1) {
-            change(scene, goal);
+        for (scene, target) in self.scenes.iter_mut().zip(&self.target.1) {
+            change(scene, target);
         }
         if self.scenes != before {
-            self.beats.push((self.scenes.clone(), transition, self.goal.0));
+            self.beats.push((self.scenes.clone(), transition, self.target.0));
         }
     }
 }
 
 /// Watch events arrive in the cache, or are lost.
-fn deliver(scene: &mut Scene, goal: &Scene) {
-    let remaining: BTreeMap<_, _> = goal
+fn deliver(scene: &mut Scene, target: &Scene) {
+    let remaining: BTreeMap<_, _> = target
         .events
         .iter()
         .map(|event| ((event.uid.clone(), event.version), event))
@@ -116,42 +118,42 @@ fn deliver(scene: &mut Scene, goal: &Scene) {
         event.clone_from(later);
         true
     });
-    let later: BTreeMap<_, _> = goal.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
+    let later: BTreeMap<_, _> = target.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
     for pod in scene.pods.iter_mut().filter(|pod| reached.contains(&pod.uid)) {
         pod.copies[1] = later.get(&pod.uid).copied().flatten();
     }
 }
 
-/// Sends what the cache has observed to the counters, unless a sync has replaced them.
-fn observe(scene: &mut Scene, goal: &Scene) {
-    if let (Some(now), Some(later)) = (scene.counters.expected, goal.counters.expected)
-        && scene.requests.sync == goal.requests.sync
-        && scene.requests.sent() == goal.requests.sent()
+/// Shows the observed creations and deletions moving to the counters, unless a sync has reset those.
+fn observe(scene: &mut Scene, target: &Scene) {
+    if let (Some(now), Some(later)) = (scene.counters.expected, target.counters.expected)
+        && scene.requests.sync == target.requests.sync
+        && scene.requests.sent() == target.requests.sent()
     {
         scene.observed = [now.add - later.add, now.del - later.del].map(|change| change.max(0));
     }
 }
 
-fn lower_counters(scene: &mut Scene, goal: &Scene) {
+fn lower_counters(scene: &mut Scene, target: &Scene) {
     if std::mem::take(&mut scene.observed) != [0; 2] {
-        scene.counters = goal.counters.clone();
+        scene.counters = target.counters.clone();
     }
 }
 
 /// A sync that scales sets its expectations before it sends a request.
-fn decide(scene: &mut Scene, goal: &Scene) {
-    let requests = &goal.requests;
+fn decide(scene: &mut Scene, target: &Scene) {
+    let requests = &target.requests;
     if scene.requests.sync == requests.sync {
         return;
     }
-    scene.sets.clone_from(&goal.sets);
-    scene.counters = goal.counters.clone();
+    scene.sets.clone_from(&target.sets);
+    scene.counters = target.counters.clone();
     scene.requests = Requests {
         sync: requests.sync,
         planned: requests.planned,
         ..Requests::default()
     };
-    scene.sync = goal
+    scene.sync = target
         .sync
         .filter(|sync| sync.start == requests.sync)
         .or(scene.sync);
@@ -159,16 +161,16 @@ fn decide(scene: &mut Scene, goal: &Scene) {
         Some(Decision::Delete(count)) if requests.planned == 0 => (0, count as i64),
         _ => (requests.planned as i64, requests.deleted as i64),
     };
-    if let Some(expected) = goal.counters.expected.filter(|_| add + del > 0) {
+    if let Some(expected) = target.counters.expected.filter(|_| add + del > 0) {
         scene.counters.expected = Some(Expected { add, del, ..expected });
         (scene.counters.verdict, scene.counters.retry) = (Some(Verdict::Waiting), None);
     }
 }
 
 /// The requests of one batch travel to the API server. Deletions are not batched, and travel in the first round.
-fn send(scene: &mut Scene, goal: &Scene, round: usize) {
+fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
     let requests = &mut scene.requests;
-    if let Some(&batch) = goal.requests.batches.get(round) {
+    if let Some(&batch) = target.requests.batches.get(round) {
         if requests.batches.len() <= round {
             requests.batches.push(Batch {
                 created: 0,
@@ -180,20 +182,20 @@ fn send(scene: &mut Scene, goal: &Scene, round: usize) {
         if new > 0 {
             requests.latest = Some((requests.sent() + new, batch.sent()));
         }
-    } else if goal.requests.deleted > requests.deleted {
-        requests.latest = Some((goal.requests.deleted, goal.requests.deleted));
+    } else if target.requests.deleted > requests.deleted {
+        requests.latest = Some((target.requests.deleted, target.requests.deleted));
     }
 }
 
 /// The API server creates or deletes the Pods.
-fn respond(scene: &mut Scene, goal: &Scene, round: usize) {
-    if let Some(&batch) = goal.requests.batches.get(round) {
+fn respond(scene: &mut Scene, target: &Scene, round: usize) {
+    if let Some(&batch) = target.requests.batches.get(round) {
         let created = batch
             .created
             .saturating_sub(scene.requests.batches[round].created);
         scene.requests.batches[round] = batch;
         let known: BTreeSet<_> = scene.pods.iter().map(|pod| pod.uid.clone()).collect();
-        for pod in goal
+        for pod in target
             .pods
             .iter()
             .filter(|pod| !known.contains(&pod.uid))
@@ -201,24 +203,24 @@ fn respond(scene: &mut Scene, goal: &Scene, round: usize) {
         {
             scene.pods.push(pod.clone());
         }
-    } else if goal.requests.deleted > scene.requests.deleted {
-        scene.requests.deleted = goal.requests.deleted;
-        let later: BTreeMap<_, _> = goal.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
+    } else if target.requests.deleted > scene.requests.deleted {
+        scene.requests.deleted = target.requests.deleted;
+        let later: BTreeMap<_, _> = target.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
         for pod in &mut scene.pods {
             pod.copies[0] = later.get(pod.uid.as_str()).and_then(|later| later.copies[0]);
         }
     }
 }
 
-/// The API server sends the events of the Pods that have reached their state in the goal.
-fn announce(scene: &mut Scene, goal: &Scene) {
+/// The API server sends the events of the Pods that have reached their state in `target`.
+fn send_watch_events(scene: &mut Scene, target: &Scene) {
     let stored: BTreeMap<_, _> = scene.pods.iter().map(|pod| (&pod.uid, pod.copies[0])).collect();
-    let reached = goal
+    let reached = target
         .pods
         .iter()
         .filter(|pod| stored.get(&pod.uid) == Some(&pod.copies[0]));
     let reached: BTreeSet<_> = reached.map(|pod| &pod.uid).collect();
-    scene.events = goal
+    scene.events = target
         .events
         .iter()
         .filter(|event| reached.contains(&event.uid) || scene.events.contains(event))

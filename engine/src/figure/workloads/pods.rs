@@ -6,14 +6,13 @@ use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_wid
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
 
-/// The keys of the rows, in the order of [`ScenePod::copies`].
+/// The keys of the rows for the API server and for the cache, in the order of [`ScenePod::copies`].
 const ROWS: [&str; 2] = ["stored", "cached"];
 /// The length of the random suffix of a Pod's name, which labels its column.
 const NAME_LENGTH: usize = 5;
 
-/// How a Pod is drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Look {
+enum PodStyle {
     Ready,
     Pending,
     /// An active Pod that exceeds its ReplicaSet's replicas.
@@ -44,17 +43,17 @@ pub(super) fn column_x(canvas: &Canvas<'_>, pitch: f64, column: usize) -> f64 {
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (scene, pitch) = (canvas.scene, pitch(canvas));
     let extra = extra_pods(scene);
-    let look = |column: usize, row: usize| {
+    let pod_style = |column: usize, row: usize| {
         let copy = scene.pods[column].copies[row]?;
-        Some(Look::of(copy, row == 0 && extra[column]))
+        Some(PodStyle::of(copy, row == 0 && extra[column]))
     };
     for row in 0..2 {
-        let looks: Vec<_> = (0..scene.pods.len())
-            .filter_map(|column| look(column, row))
+        let pod_styles: Vec<_> = (0..scene.pods.len())
+            .filter_map(|column| pod_style(column, row))
             .collect();
-        summary(canvas, row, &looks);
+        summary(canvas, row, &pod_styles);
         if pitch.is_none() {
-            totals(canvas, row, &looks);
+            totals(canvas, row, &pod_styles);
         }
     }
     let Some(pitch) = pitch else { return };
@@ -64,7 +63,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             pod,
             column_x(canvas, pitch, column),
             pitch,
-            [0, 1].map(|row| look(column, row)),
+            [0, 1].map(|row| pod_style(column, row)),
         );
     }
 }
@@ -89,7 +88,13 @@ fn extra_pods(scene: &Scene) -> Vec<bool> {
     extra
 }
 
-fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, looks: [Option<Look>; 2]) {
+fn draw_column(
+    canvas: &mut Canvas<'_>,
+    pod: &ScenePod,
+    x: f64,
+    pitch: f64,
+    pod_styles: [Option<PodStyle>; 2],
+) {
     let (layout, lang, inlet) = (canvas.layout, canvas.lang, canvas.key("inlet"));
     let radius = (0.4 * pitch)
         .min(layout.rows[0].height.min(layout.rows[1].height) / 2.0 - 1.0)
@@ -112,13 +117,13 @@ fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, look
         let mut line = centred_on(&suffix, 0.0, y, layout.small, Ink::Kind)
             .mono()
             .centred();
-        line.struck = looks[0].is_none();
+        line.struck = pod_styles[0].is_none();
         pen.text(line);
     }
     for row in 0..2 {
         let y = middle(layout.rows[row]);
         let slot = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
-        let Some((look, copy)) = looks[row].zip(pod.copies[row]) else {
+        let Some((pod_style, copy)) = pod_styles[row].zip(pod.copies[row]) else {
             // A Pod can be missing from the API server only because it was removed.
             let ink = [Ink::Deleted, Ink::Border][row];
             circle(slot, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
@@ -130,11 +135,16 @@ fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, look
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
         let pen = canvas.control(&format!("{}:{}", ROWS[row], pod.uid), id.as_deref(), x, y);
-        look.draw(pen, 0.0, radius, copy.set == Some(1));
+        pod_style.draw(pen, 0.0, radius, copy.set == Some(1));
         if row == 0 {
             pen.describe(
                 subject,
-                tr!(lang, ex_figure_pod, name = pod.name, state = look.label(lang)),
+                tr!(
+                    lang,
+                    ex_figure_pod,
+                    name = pod.name,
+                    state = pod_style.label(lang)
+                ),
             );
         }
         if row == 0 && copy.set.is_some() {
@@ -143,11 +153,16 @@ fn draw_column(canvas: &mut Canvas<'_>, pod: &ScenePod, x: f64, pitch: f64, look
     }
 }
 
-/// The number of active Pods, and what else the row contains.
-fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
+/// Draws the number of active Pods in a row and, for the API server, a count of extra, terminating or unowned Pods.
+fn summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, lang) = (canvas.layout, canvas.lang);
-    let count = |wanted: Look| looks.iter().filter(|look| **look == wanted).count();
-    let active = count(Look::Ready) + count(Look::Pending) + count(Look::Extra);
+    let count = |wanted: PodStyle| {
+        pod_styles
+            .iter()
+            .filter(|pod_style| **pod_style == wanted)
+            .count()
+    };
+    let active = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Extra);
     let text = tr!(lang, ex_figure_active, count = active);
     let name = format!("{}-count", ROWS[row]);
     if row == 1 {
@@ -167,18 +182,29 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     );
     pen.text(centred_on(&text, 0.0, 0.0, layout.text, Ink::Text));
     let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
-    let mut others = [Look::Extra, Look::Terminating, Look::Unowned].into_iter();
+    let mut others = [PodStyle::Extra, PodStyle::Terminating, PodStyle::Unowned].into_iter();
     // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
-    if let Some(look) = others
-        .find(|look| count(*look) > 0)
+    if let Some(pod_style) = others
+        .find(|pod_style| count(*pod_style) > 0)
         .filter(|_| layout.is_wide || !has_quota)
     {
-        let note = tr!(lang, ex_figure_others, look = look.id(), count = count(look));
+        let note = tr!(
+            lang,
+            ex_figure_others,
+            look = pod_style.id(),
+            count = count(pod_style)
+        );
         if text_width(&text, layout.text) + text_width(&note, layout.text) < area.width + 12.0 {
             pen.text(
-                centred_on(&note, area.width, 0.0, layout.text, look.style().1)
-                    .bold()
-                    .right(),
+                centred_on(
+                    &note,
+                    area.width,
+                    0.0,
+                    layout.text,
+                    pod_style.symbol_and_colours().1,
+                )
+                .bold()
+                .right(),
             );
         }
         label = format!("{label}, {note}");
@@ -186,15 +212,20 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     pen.describe("", label);
 }
 
-/// Draws a symbol and a count for each [`Look`], above a stacked bar. The bar's full length stands for the desired
+/// Draws a symbol and a count for each [`PodStyle`], above a stacked bar. The bar's full length stands for the desired
 /// replicas or for all Pods, whichever is more.
-fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
+fn totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let mut area = layout.rows[row];
     if layout.is_wide && row == 0 {
         (area.y, area.height) = (area.y - 10.0, area.height + 10.0);
     }
-    let counts = Look::ALL.map(|look| (look, looks.iter().filter(|one| **one == look).count()));
+    let counts = PodStyle::ALL.map(|pod_style| {
+        (
+            pod_style,
+            pod_styles.iter().filter(|one| **one == pod_style).count(),
+        )
+    });
     let desired: i64 = scene.sets.iter().map(|set| set.counts.desired).sum();
     let unit = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
@@ -202,7 +233,7 @@ fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     let label = Vec::from_iter(
         shown
             .iter()
-            .map(|(look, count)| format!("{} ×{count}", look.label(lang))),
+            .map(|(pod_style, count)| format!("{} ×{count}", pod_style.label(lang))),
     );
     let target = canvas.control(&format!("{}-row", ROWS[row]), id, 0.0, 0.0);
     target.describe("", label.join(", ")).rect(area, 8.0, None, None);
@@ -210,15 +241,20 @@ fn totals(canvas: &mut Canvas<'_>, row: usize, looks: &[Look]) {
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
     pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
-    for (look, count) in counts {
-        pen.rect(bar(x, unit * count as f64), 3.0, Some(look.style().1), None);
+    for (pod_style, count) in counts {
+        pen.rect(
+            bar(x, unit * count as f64),
+            3.0,
+            Some(pod_style.symbol_and_colours().1),
+            None,
+        );
         x += unit * count as f64;
     }
     let pitch = (area.width / shown.len() as f64).min(96.0);
 
-    for (index, (look, count)) in shown.into_iter().enumerate() {
+    for (index, (pod_style, count)) in shown.into_iter().enumerate() {
         let (x, text) = (index as f64 * pitch + radius + 1.0, format!("×{count}"));
-        look.draw(pen, x, radius, false);
+        pod_style.draw(pen, x, radius, false);
         pen.text(centred_on(&text, x + radius + 4.0, 0.0, layout.text, Ink::Text));
     }
 }
@@ -232,7 +268,7 @@ fn circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Strok
     );
 }
 
-impl Look {
+impl PodStyle {
     const ALL: [Self; 6] = [
         Self::Ready,
         Self::Pending,
@@ -261,8 +297,8 @@ impl Look {
         tr!(lang, ex_state, state = self.id())
     }
 
-    /// The symbol, the outline and the fill.
-    fn style(self) -> (&'static str, Ink, Ink) {
+    /// The colours are those of the outline and the fill.
+    fn symbol_and_colours(self) -> (&'static str, Ink, Ink) {
         match self {
             Self::Ready => ("✓", Ink::Kept, Ink::KeptBg),
             Self::Pending => ("", Ink::Kept, Ink::KeptBg),
@@ -275,7 +311,7 @@ impl Look {
 
     /// A Pod of the second ReplicaSet has a second ring.
     fn draw(self, pen: &mut Group, x: f64, radius: f64, is_second: bool) {
-        let (symbol, ink, fill) = self.style();
+        let (symbol, ink, fill) = self.symbol_and_colours();
         let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
         circle(pen, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
         if is_second {

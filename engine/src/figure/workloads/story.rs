@@ -1,4 +1,4 @@
-//! The painter of a story in the expectations view.
+//! Draws the expectations view in figures and lessons.
 
 use super::ExpectationsPicture;
 use crate::events::KeyEvent;
@@ -6,15 +6,15 @@ use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, Viewport};
 use crate::picture::{Clip, Drawing};
 use crate::recorder::Recorder;
-use crate::workloads::{Recording, Scene, thin_out};
+use crate::workloads::{Recording, Scene, select_waypoints};
 use kubeloupe_core::object::Time;
 use kubeloupe_formats::text::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 
 struct StoryPainter {
-    /// The scene at each position that has an event or is a waypoint.
+    /// The state to draw at each simulation step that has an event or is in `waypoints`.
     scenes: BTreeMap<usize, Scene>,
-    /// The positions that an animation passes through between events.
+    /// The simulation steps that an animation passes through between events.
     waypoints: Vec<usize>,
     /// The most ReplicaSets in one scene.
     sets: usize,
@@ -84,7 +84,7 @@ impl Painter for StoryPainter {
         lang: Lang,
     ) {
         let (from, to, sets) = (&events[from], &events[to], self.sets);
-        let mut positions = thin_out(self.waypoints.iter().copied(), from.position, to.position);
+        let mut positions = select_waypoints(self.waypoints.iter().copied(), from.position, to.position);
         positions.retain(|&at| at != to.position);
         let mut waypoints: Vec<_> = positions
             .into_iter()

@@ -9,9 +9,9 @@ use crate::workloads::{PodEvent, PodState};
 use kubeloupe_core::informer::EventLoss;
 
 /// The height of the label that represents a watch event.
-const CHIP: f64 = 24.0;
+const EVENT_HEIGHT: f64 = 24.0;
 
-/// The title, the delay and the next arrival.
+/// Draws the watch's title, its delay and the time until the next event arrives.
 pub(super) fn label(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, size) = (layout.watch, layout.small);
@@ -47,21 +47,21 @@ pub(super) fn label(canvas: &mut Canvas<'_>) {
     let lines = lines
         .into_iter()
         .filter_map(|(name, text, ink)| Some((name, text?, ink)));
-    let (end, mut y, room, rows);
+    let (end, mut y, max_width, rows);
     if layout.is_wide {
         let title = tr!(lang, ex_lane_watch);
-        (end, y, room, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests - 56.0, 2);
+        (end, y, max_width, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests - 56.0, 2);
         canvas.title("watch", title, end - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
         let title = tr!(lang, ex_figure_watch);
         (end, y) = (right(area) + 10.0, bottom(area) - layout.header / 2.0 + 2.0);
-        (room, rows) = (area.width + 16.0 - canvas.title_width(title), 1);
+        (max_width, rows) = (area.width + 16.0 - canvas.title_width(title), 1);
         canvas.title("watch", title, x + 9.0, y);
     }
     for (name, text, ink) in lines.take(rows) {
         let pen = canvas.group(name, end, y).describe("", &text);
-        pen.text(centred_on(&fit(&text, size - 1.0, room), 0.0, 0.0, size, ink).right());
+        pen.text(centred_on(&fit(&text, size - 1.0, max_width), 0.0, 0.0, size, ink).right());
         y += size + 5.0;
     }
 }
@@ -78,7 +78,7 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
     for (column, pod) in scene.pods.iter().enumerate() {
         let mut own: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
         own.dedup_by_key(|event| event.version);
-        // The first event to arrive is in front, and only it is a control.
+        // The first event to arrive is in front, and only it can be clicked.
         for (index, event) in own.into_iter().enumerate().rev() {
             let (x, y) = (column_x(canvas, pitch, column), event_y(canvas, event));
             let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
@@ -101,9 +101,9 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
             let words = [word, if event.due.is_some() { &short } else { word }];
             let mut widths = words.into_iter().map(|word| (word, pill_width(word, size) - 8.0));
             let fitting = widths.find(|(_, width)| width + 3.0 <= pitch);
-            let (text, width) = fitting.unwrap_or((symbol(event), CHIP.min(pitch - 1.0)));
+            let (text, width) = fitting.unwrap_or((symbol(event), EVENT_HEIGHT.min(pitch - 1.0)));
             let label = tr!(lang, ex_figure_event, kind = word, name = pod.name);
-            chip(pen, event, text, &label, width, size);
+            draw_event(pen, event, text, &label, width, size);
         }
     }
 }
@@ -148,7 +148,7 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
             y,
         );
         pen.enter_from(from).exit_to(to);
-        chip(
+        draw_event(
             pen,
             event,
             &text,
@@ -169,20 +169,20 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
         Some(_) => 1.0,
         None => 0.85,
     };
-    let y = start + CHIP / 2.0 + progress.max(0.0) * (end - start - CHIP);
+    let y = start + EVENT_HEIGHT / 2.0 + progress.max(0.0) * (end - start - EVENT_HEIGHT);
     if event.due.is_some() {
         return y;
     }
     let later = canvas.scene.pending().filter(|(other, _)| other.uid == event.uid);
     let mut places = later.map(|(other, _)| event_y(canvas, other));
-    match places.find(|other| (other - y).abs() < CHIP) {
-        Some(other) if end - other >= (other - start).min(1.5 * CHIP) => other + CHIP,
-        Some(other) => other - CHIP,
+    match places.find(|other| (other - y).abs() < EVENT_HEIGHT) {
+        Some(other) if end - other >= (other - start).min(1.5 * EVENT_HEIGHT) => other + EVENT_HEIGHT,
+        Some(other) => other - EVENT_HEIGHT,
         None => y,
     }
 }
 
-fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
+fn draw_event(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
     // An accessible name must contain the visible text.
     let is_short = !label.ends_with(text);
     pen.describe(
@@ -199,7 +199,7 @@ fn chip(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, 
         PodState::Modified => (Ink::Heading, Ink::Sunk, 0.0),
         _ => (Ink::Deleted, Ink::DeletedBg, 0.0),
     };
-    let area = Rect::new(-width / 2.0, -CHIP / 2.0, width, CHIP);
+    let area = Rect::new(-width / 2.0, -EVENT_HEIGHT / 2.0, width, EVENT_HEIGHT);
     pen.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
     pen.text(centred_on(text, 0.0, 0.0, size, ink).centred());
 }

@@ -9,10 +9,10 @@ use crate::text::format_duration;
 use kubeloupe_core::gc::GraphChangeKind;
 use kubeloupe_core::object::{Name, Time};
 
-/// The most items that a description names.
+/// The maximum number of items that a queue's accessible description lists.
 const MAX_DESCRIBED: usize = 12;
 
-/// The number in the key of an item that the graph builder or the worker holds.
+/// The `number` in [`item_key`] for an item that the graph builder or the worker is processing.
 const IN_PROGRESS: usize = 9_999;
 
 /// The rounded label that represents a queue item.
@@ -23,7 +23,8 @@ struct Chip {
     width: f64,
 }
 
-/// The key of an item's group. `number` distinguishes several items for one object.
+/// The key of an item's [`Group`], by which animations follow it from one drawing to the next. `number` distinguishes
+/// several items for one object.
 fn item_key(lane: Lane, uid: Name, number: usize) -> String {
     format!("{}:{}:{number}", lane.name(), uid.index())
 }
@@ -63,20 +64,25 @@ impl Scene<'_> {
         self.draw_current_items(state, front);
     }
 
-    /// The graph builder, and the arrows from queue to queue.
+    /// Draws the graph builder, and the arrows from queue to queue.
     fn draw_builder(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
         let (Some(builder), Some(worker)) = (layout.builder, layout.worker) else {
             return;
         };
-        let is_building = state.activity.building.is_some();
+        let is_builder_active = state.activity.graph_change.is_some();
         let active_lane = state.activity.attempt.as_ref().map(|attempt| attempt.lane);
         let pen = drawing.group("arrows", layout.panel.x, layout.panel.y);
         let mut arrow = |x: f64, top: f64, bottom: f64, is_active: bool| {
             let stroke = Stroke::new(if is_active { Ink::Accent } else { Ink::Border }, 1.6);
             Route::straight(Point::new(x, top + 2.0), Point::new(x, bottom - 2.0)).draw(stroke, true, pen);
         };
-        arrow(builder.x + 18.0, builder.y + 1.0, builder.bottom(), is_building);
+        arrow(
+            builder.x + 18.0,
+            builder.y + 1.0,
+            builder.bottom(),
+            is_builder_active,
+        );
         for track in layout
             .tracks
             .iter()
@@ -89,7 +95,7 @@ impl Scene<'_> {
                 active_lane == Some(track.lane),
             );
         }
-        let ink = if is_building { Ink::Accent } else { Ink::Kind };
+        let ink = if is_builder_active { Ink::Accent } else { Ink::Kind };
         let y = baseline(builder.centre().y + 1.0, layout.font);
         pen.text(Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font));
     }
@@ -154,7 +160,7 @@ impl Scene<'_> {
     /// The key of the drawing's group from which a new item starts its animation.
     fn source_of(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
         let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
-        match (self.model.find(item.uid), &state.activity.building) {
+        match (self.model.find(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
             _ if is_watch_event => String::new(),
             (_, Some(event)) if self.layout.collector.is_column => {
@@ -165,7 +171,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The items that the graph builder and the worker hold.
+    /// Draws the items that the graph builder and the worker are processing.
     fn draw_current_items(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
         let mut draw = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
@@ -180,7 +186,7 @@ impl Scene<'_> {
                 group,
             );
         };
-        if let Some((event, builder)) = state.activity.building.as_ref().zip(layout.builder) {
+        if let Some((event, builder)) = state.activity.graph_change.as_ref().zip(layout.builder) {
             let space = Rect::new(
                 builder.x + 32.0,
                 builder.y + 1.0,

@@ -9,7 +9,7 @@ use crate::figure::deletion::model::{Edge, Relation};
 use crate::figure::deletion::state::{Presence, State};
 use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, text_width};
 
-/// The most edges that a list of tiles shows at once.
+/// The maximum number of edges in the list layout, which draws the objects as small tiles, sorted by kind.
 const MAX_LIST_EDGES: usize = 8;
 
 #[derive(Clone, Copy)]
@@ -40,23 +40,24 @@ impl Scene<'_> {
             let own = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
             place.frame.map_or(own, |frame| graph.frames[frame].rect)
         };
-        // Merge the edges of siblings that share a frame. Hidden edges are included, so that the points at which the
-        // other edges meet their boxes stay the same.
+        // Merge the edges of siblings that are grouped in one frame. Hidden edges are included, so that the points at
+        // which the other edges meet their boxes stay the same.
         let (mut links, mut styles): (Vec<Link>, Vec<Option<Style>>) = Default::default();
         for (index, &edge) in self.model.edges.iter().enumerate() {
-            if !self.has_room_for(edge, state) || graph.is_list && links.len() == MAX_LIST_EDGES {
+            if !self.shows_edge(edge, state) || graph.is_list && links.len() == MAX_LIST_EDGES {
                 continue;
             }
             let (ends, style) = (
                 [outline(edge.from), outline(edge.to)],
                 self.edge_style(state, index),
             );
-            let rank = |style: Option<Style>| style.map(|style| (!style.is_removed, style.label.is_some()));
+            let priority =
+                |style: Option<Style>| style.map(|style| (!style.is_removed, style.label.is_some()));
             match links
                 .iter()
                 .position(|link| link.ends == ends && link.edge.relation == edge.relation)
             {
-                Some(link) if rank(style) > rank(styles[link]) => styles[link] = style,
+                Some(link) if priority(style) > priority(styles[link]) => styles[link] = style,
                 Some(_) => {}
                 None => {
                     links.push(Link { edge, ends });
@@ -72,12 +73,12 @@ impl Scene<'_> {
             } else {
                 edge.to
             };
-            let rise = boxes[target]
+            let badge_overhang = boxes[target]
                 .as_ref()
                 .map_or(0.0, |object| object.rect.y - object.outline().y);
             let route = match graph.is_list {
                 true => link.route_between_tiles(),
-                false => route(&links, index, rise, &obstacles, self.layout.area),
+                false => route(&links, index, badge_overhang, &obstacles, self.layout.area),
             };
             // An owner reference points from the dependent to its owner.
             let route = if edge.relation == Relation::Owns {
@@ -91,8 +92,9 @@ impl Scene<'_> {
     }
 
     /// Whether the layout shows an edge. A border around a Namespace's contents replaces the edges to them. The list
-    /// layout shows only the edges of the selected object and of the worker's item.
-    fn has_room_for(&self, edge: Edge, state: &State) -> bool {
+    /// layout shows only the edges of the selected object and of the item that the garbage collector's worker is
+    /// processing.
+    fn shows_edge(&self, edge: Edge, state: &State) -> bool {
         let graph = &self.layout.graph;
         if edge.relation == Relation::Contains && (graph.is_list || graph.namespace.is_some()) {
             return false;
@@ -115,7 +117,7 @@ impl Scene<'_> {
             return (owner.presence == Presence::Stored && dependent.presence == Presence::Stored).then(
                 || Style {
                     stroke: Stroke::new(Ink::Kind, 1.3).dashed(2.0),
-                    label: Some(self.verb(edge.relation)),
+                    label: Some(self.relation_label(edge.relation)),
                     blocks: false,
                     is_removed: false,
                 },
@@ -171,7 +173,7 @@ impl Scene<'_> {
         })
     }
 
-    fn verb(&self, relation: Relation) -> &'static str {
+    fn relation_label(&self, relation: Relation) -> &'static str {
         match relation {
             Relation::Owns => tr!(self.lang, figure_owns),
             Relation::Contains => tr!(self.lang, figure_contains),
@@ -196,7 +198,7 @@ impl Scene<'_> {
     pub(super) fn draw_edges(&self, edges: &[RoutedEdge], drawing: &mut Drawing) {
         for RoutedEdge { edge, style, route } in edges {
             let [from, to] = [edge.from, edge.to].map(|entity| &self.model.entities[entity].reference);
-            let relation = format!("{from} {} {to}", self.verb(edge.relation));
+            let relation = format!("{from} {} {to}", self.relation_label(edge.relation));
             let parts = [
                 (!style.is_removed || style.label.is_some()).then_some(&*relation),
                 style.blocks.then_some("blockOwnerDeletion"),

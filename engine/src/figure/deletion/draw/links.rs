@@ -7,14 +7,14 @@ use crate::picture::{Point, Rect};
 /// How far an edge between tiles bends away from them.
 const SIDE_BEND: f64 = 26.0;
 
-/// An edge between two boxes or frames.
+/// An edge with the rectangles at its ends: an object's box, or the frame around grouped siblings.
 pub(super) struct Link {
     pub edge: Edge,
     pub ends: [Rect; 2],
 }
 
 impl Link {
-    /// From the side of one tile to the facing side of the other.
+    /// The route in the list layout: from the side of one object's tile to the facing side of the other.
     pub(super) fn route_between_tiles(&self) -> Route {
         let [from, to] = self.ends;
         let side = |own: Rect, other: Rect| match other.right() <= own.x
@@ -32,7 +32,7 @@ impl Link {
 }
 
 /// The x coordinate at which one end of a link meets its box. The links on one side are ordered by their other ends.
-fn port(links: &[Link], index: usize, end: usize) -> f64 {
+fn attachment_x(links: &[Link], index: usize, end: usize) -> f64 {
     let own = links[index].ends[end];
     let is_top = |other: Rect| other.y < own.y;
     let order = |index: usize, end: usize| (links[index].ends[1 - end].centre().x as i64, index, end);
@@ -48,18 +48,24 @@ fn port(links: &[Link], index: usize, end: usize) -> f64 {
     (own.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * own.width / count).min(40.0)).round()
 }
 
-/// The route from `edge.from` to `edge.to`. An arrowhead on top of a box ends `rise` above it, clear of the badge.
-pub(super) fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect], area: Rect) -> Route {
+/// The route from `edge.from` to `edge.to`. An arrowhead on top of a box ends `badge_overhang` above it, clear of the badge.
+pub(super) fn route(
+    links: &[Link],
+    index: usize,
+    badge_overhang: f64,
+    obstacles: &[Rect],
+    area: Rect,
+) -> Route {
     let Link {
         edge,
         ends: [from, to],
         ..
     } = links[index];
-    let (start, end) = (port(links, index, 0), port(links, index, 1));
+    let (start, end) = (attachment_x(links, index, 0), attachment_x(links, index, 1));
     let end = if (end - start).abs() <= 4.0 { start } else { end };
     let is_reference = edge.relation == Relation::Owns;
     if from.y < to.y {
-        let top = to.y - if is_reference { 0.0 } else { rise };
+        let top = to.y - if is_reference { 0.0 } else { badge_overhang };
         return Route::downwards(
             Point::new(start, from.bottom()),
             Point::new(end, top),
@@ -68,7 +74,7 @@ pub(super) fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect],
         );
     }
     if to.y < from.y {
-        let top = from.y - if is_reference { rise } else { 0.0 };
+        let top = from.y - if is_reference { badge_overhang } else { 0.0 };
         return Route::downwards(
             Point::new(end, to.bottom()),
             Point::new(start, top),
@@ -88,13 +94,14 @@ pub(super) fn route(links: &[Link], index: usize, rise: f64, obstacles: &[Rect],
         return Route::straight(Point::new(start, y), Point::new(end, y));
     }
     let lowest = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
-    let dip = lowest.fold(from.bottom().max(to.bottom()), f64::max) + if from.x < to.x { 26.0 } else { 36.0 };
-    let leave = |x: f64, rect: Rect| {
+    let detour_y =
+        lowest.fold(from.bottom().max(to.bottom()), f64::max) + if from.x < to.x { 26.0 } else { 36.0 };
+    let exit_downwards = |x: f64, rect: Rect| {
         (
             Point::new(x, rect.bottom()),
-            Point::new(0.0, dip.min(area.bottom() + 8.0) - rect.bottom()),
+            Point::new(0.0, detour_y.min(area.bottom() + 8.0) - rect.bottom()),
         )
     };
-    let ((start, start_offset), (end, end_offset)) = (leave(start, from), leave(end, to));
+    let ((start, start_offset), (end, end_offset)) = (exit_downwards(start, from), exit_downwards(end, to));
     Route::bent(start, start_offset, end, end_offset)
 }

@@ -1,4 +1,4 @@
-//! Draws one state.
+//! Turns a [`State`], which describes one simulation step, into a drawing.
 
 mod collector;
 mod edges;
@@ -19,7 +19,7 @@ use kubeloupe_formats::text::Lang;
 use routes::Route;
 use std::rc::Rc;
 
-/// What all drawings of a clip share.
+/// The inputs that are the same for all drawings of one animation.
 pub(super) struct Scene<'a> {
     pub model: &'a Model,
     pub layout: Rc<Layout>,
@@ -49,7 +49,7 @@ impl Scene<'_> {
         let boxes = self.boxes(state);
         let edges = self.edges(state, &boxes);
         let mut occupied = self.draw_requests(state, &boxes, drawing, front);
-        // A list has no gaps for edges, so they are in front of its tiles.
+        // The list layout has no gaps for edges, so draw them in front of the objects.
         if self.layout.graph.is_list {
             self.draw_objects(state, &boxes, drawing);
             self.draw_edges(&edges, drawing);
@@ -62,7 +62,7 @@ impl Scene<'_> {
         self.draw_labels(&edges, occupied, drawing);
     }
 
-    /// The size of all text in the graph but the names.
+    /// The font size of all text in the graph except the objects' names.
     fn font(&self) -> f64 {
         self.layout.graph.metrics.font
     }
@@ -70,15 +70,15 @@ impl Scene<'_> {
     /// Draws the clock, and a legend for the thickness of arrows.
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
         let font = self.layout.collector.font;
-        if self.model.has_reference.contains(&true) {
+        if self.model.has_reference_by_blocking.contains(&true) {
             let pen = drawing.group("legend", self.layout.area.x, 0.0);
             let (mut x, lang) = (0.0, self.lang);
             for blocks in [false, true]
                 .into_iter()
-                .filter(|&blocks| self.model.has_reference[usize::from(blocks)])
+                .filter(|&blocks| self.model.has_reference_by_blocking[usize::from(blocks)])
             {
                 let text = match (blocks, self.layout.viewport.is_narrow()) {
-                    (false, true) if self.model.has_reference[1] => continue,
+                    (false, true) if self.model.has_reference_by_blocking[1] => continue,
                     (false, _) => tr!(lang, figure_reference),
                     (true, true) => "blockOwnerDeletion",
                     (true, false) => tr!(lang, figure_blocking_reference),
@@ -96,6 +96,7 @@ impl Scene<'_> {
             .text(Line::new(&time, 0.0, 0.0, Ink::Heading).size(font).bold().right());
     }
 
+    /// Draws the border around a Namespace's contents, and the frames around grouped siblings.
     fn draw_frames(&self, drawing: &mut Drawing) {
         let (graph, font) = (&self.layout.graph, self.font());
         if let Some((_, border)) = graph.namespace {

@@ -2,7 +2,7 @@
 
 use super::{Scene, at_origin, baseline, draw_badge, fit_kind};
 use crate::figure::deletion::Forecast;
-use crate::figure::deletion::layout::TAG_RISE;
+use crate::figure::deletion::layout::BADGE_OVERHANG;
 use crate::figure::deletion::state::{Countdown, Presence, Row, State};
 use crate::picture::{Drawing, Group, Ink, Label, Line, Pen, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_core::object::Time;
@@ -10,6 +10,7 @@ use kubeloupe_core::object::Time;
 /// The appearance of an object in one drawing.
 pub(super) struct ObjectBox {
     pub rect: Rect,
+    /// Whether it is drawn as a small cell with only its name.
     pub is_tile: bool,
     /// The badge on the top border, with the colours of its text and background.
     pub tag: Option<(&'static str, Ink, Ink)>,
@@ -21,16 +22,16 @@ pub(super) struct ObjectBox {
 }
 
 impl ObjectBox {
-    /// The box with its badge.
+    /// The rectangle that covers the box and its badge.
     pub(super) fn outline(&self) -> Rect {
-        let rise = if self.tag.is_some() && !self.is_tile {
-            TAG_RISE
+        let overhang = if self.tag.is_some() && !self.is_tile {
+            BADGE_OVERHANG
         } else {
             0.0
         };
         Rect {
-            y: self.rect.y - rise,
-            height: self.rect.height + rise,
+            y: self.rect.y - overhang,
+            height: self.rect.height + overhang,
             ..self.rect
         }
     }
@@ -65,7 +66,7 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
 }
 
 impl Scene<'_> {
-    /// `None` for an object that does not exist yet.
+    /// The box of each object in the model; `None` for one that does not exist yet.
     pub(super) fn boxes(&self, state: &State) -> Vec<Option<ObjectBox>> {
         (0..state.objects.len())
             .map(|index| self.object_box(state, index))
@@ -190,13 +191,13 @@ impl Scene<'_> {
         }
     }
 
-    /// Shortens an entity's name to `width`. A prefix that repeats the owner's name is dropped first.
+    /// Shortens an object's name to `width`. A prefix that repeats the owner's name is dropped first.
     pub(super) fn fit_name(&self, index: usize, font: f64, width: f64) -> String {
         let name = &self.model.entities[index].reference.name;
         if text_width(name, font) <= width + 0.01 {
             return name.clone();
         }
-        // Keep the prefix in a list, which does not show the owner next to the object.
+        // Keep the prefix in the list layout, which does not show the owner next to the object.
         let owner = self.model.owner(index).filter(|_| !self.layout.graph.is_list);
         let owner = owner.map(|owner| self.model.entities[owner].reference.name.as_str());
         fit(&Label::relative_name(name, owner), font, width)
@@ -283,7 +284,7 @@ impl Scene<'_> {
             let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
             draw_badge(
                 pen,
-                Rect::new(x, -TAG_RISE, width, font + 5.0),
+                Rect::new(x, -BADGE_OVERHANG, width, font + 5.0),
                 &text,
                 font,
                 ink,
@@ -304,7 +305,8 @@ impl Scene<'_> {
         }
         let label =
             |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
-        // Measure with a fixed number, so that the purpose does not appear partway through the countdown.
+        // Measure with a fixed number, so that the label (such as "grace period") does not appear partway through the
+        // countdown.
         let has_room = text_width(&label(countdown.purpose, 30), font) <= rect.width;
         let text = label(
             if has_room { countdown.purpose } else { "" },

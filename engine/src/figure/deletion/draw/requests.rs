@@ -4,7 +4,7 @@ use super::objects::ObjectBox;
 use super::routes::Route;
 use super::{Scene, baseline};
 use crate::figure::deletion::activity::Request;
-use crate::figure::deletion::layout::TAG_RISE;
+use crate::figure::deletion::layout::BADGE_OVERHANG;
 use crate::figure::deletion::model::Relation;
 use crate::figure::deletion::state::State;
 use crate::picture::{Drawing, Ink, Line, Pen, Point, Rect, Stroke, text_width};
@@ -16,8 +16,8 @@ const MAX_PILLS: usize = 6;
 const OVERLAP: f64 = 5.0;
 
 impl Scene<'_> {
-    /// A pill stays beside its object. If there is no room, it flies onto the object and disappears. Returns the places
-    /// of the pills.
+    /// Draws each request beside its object, and returns their rectangles. If there is no room, a request is drawn
+    /// only while it travels to the object.
     pub(super) fn draw_requests(
         &self,
         state: &State,
@@ -132,8 +132,8 @@ impl Scene<'_> {
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
-    /// A free place next to an entity. It avoids the maximum extent of each box, so that the pill does not move when an
-    /// object changes.
+    /// A free place next to an object's box. It avoids the maximum extent of each box, so that the pill does not move
+    /// when an object changes.
     fn free_spot(
         &self,
         entity: usize,
@@ -145,7 +145,7 @@ impl Scene<'_> {
         let outline = |index: usize| {
             let reserved = graph.places[index].rect;
             let with_tag = reserved.union(&Rect {
-                y: reserved.y - TAG_RISE,
+                y: reserved.y - BADGE_OVERHANG,
                 ..reserved
             });
             boxes[index]
@@ -160,7 +160,7 @@ impl Scene<'_> {
             .chain(pills.iter().copied())
             .collect();
         let reserved = outline(entity);
-        let level = graph.places[entity].rect.y + (graph.metrics.height(0) - height) / 2.0;
+        let beside_y = graph.places[entity].rect.y + (graph.metrics.height(0) - height) / 2.0;
         let bottom = boxes[entity]
             .as_ref()
             .map_or(reserved.bottom(), |object| object.rect.bottom());
@@ -172,7 +172,7 @@ impl Scene<'_> {
             pill.x,
         ];
         let below = lefts.map(|x| self.within_area(x, bottom - OVERLAP, width, height));
-        let beside = |x: f64| [Rect::new(x, level, width, height)];
+        let beside = |x: f64| [Rect::new(x, beside_y, width, height)];
         let candidates = [
             &beside(reserved.right() - OVERLAP)[..],
             &below,
@@ -189,13 +189,13 @@ impl Scene<'_> {
         };
         candidates.concat().into_iter().find(|&rect| {
             // A pill below a box moves down as the box grows, so its whole path must be free.
-            let lowest = if rect.y > level {
+            let lowest = if rect.y > beside_y {
                 reserved.bottom() - OVERLAP
             } else {
                 rect.y
             };
-            let way = rect.union(&Rect { y: lowest, ..rect });
-            page.covers(&way) && occupied.iter().all(|other| !other.intersects(&way))
+            let path = rect.union(&Rect { y: lowest, ..rect });
+            page.covers(&path) && occupied.iter().all(|other| !other.intersects(&path))
         })
     }
 

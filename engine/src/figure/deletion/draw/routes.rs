@@ -3,7 +3,7 @@
 use crate::picture::{PathSegment, Pen, Point, Rect, Stroke};
 
 /// The straight part at each end of a vertical route, for the arrowhead.
-const STEM: f64 = 9.0;
+const STEM_LENGTH: f64 = 9.0;
 /// The preferred distance between a route and a box that it passes.
 const CLEARANCE: f64 = 14.0;
 
@@ -11,25 +11,25 @@ const CLEARANCE: f64 = 14.0;
 #[derive(Clone, Debug)]
 pub(super) struct Route(Vec<[Point; 4]>);
 
-fn mix(a: Point, b: Point, t: f64) -> Point {
+fn lerp(a: Point, b: Point, t: f64) -> Point {
     Point::new(a.x + (b.x - a.x) * t, a.y + (b.y - a.y) * t)
 }
 
 impl Route {
     pub(super) fn straight(from: Point, to: Point) -> Self {
-        Route(vec![[from, mix(from, to, 0.3), mix(from, to, 0.7), to]])
+        Route(vec![[from, lerp(from, to, 0.3), lerp(from, to, 0.7), to]])
     }
 
     pub(super) fn quadratic(from: Point, control: Point, to: Point) -> Self {
         Route(vec![[
             from,
-            mix(from, control, 2.0 / 3.0),
-            mix(to, control, 2.0 / 3.0),
+            lerp(from, control, 2.0 / 3.0),
+            lerp(to, control, 2.0 / 3.0),
             to,
         ]])
     }
 
-    /// A curve whose ends leave in the directions of these offsets.
+    /// A curve whose control points are at these offsets from its ends.
     pub(super) fn bent(from: Point, from_offset: Point, to: Point, to_offset: Point) -> Self {
         let moved = |point: Point, by: Point| Point::new(point.x + by.x, point.y + by.y);
         Route(vec![[from, moved(from, from_offset), moved(to, to_offset), to]])
@@ -42,7 +42,7 @@ impl Route {
         let beside = obstacles
             .iter()
             .filter(|rect| rect.y < from.y && rect.x < right && left < rect.right());
-        let start = beside.map(Rect::bottom).fold(from.y, f64::max) + STEM;
+        let start = beside.map(Rect::bottom).fold(from.y, f64::max) + STEM_LENGTH;
         let mut points = vec![from, Point::new(from.x, start.min(to.y))];
         let mut row_top = from.y;
         while let Some(top) = obstacles
@@ -57,7 +57,7 @@ impl Route {
                 break;
             }
             let x = nearest_gap(&row, to.x, area);
-            points.extend([Point::new(x, top - STEM), Point::new(x, bottom)]);
+            points.extend([Point::new(x, top - STEM_LENGTH), Point::new(x, bottom)]);
             row_top = top;
         }
         points.push(to);
@@ -91,11 +91,11 @@ impl Route {
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
     }
 
-    /// The point at the fraction `t` of the first or last curve that is not just a vertical piece of at most `STEM`
+    /// The point at the fraction `t` of the first or last curve that is not just a vertical piece of at most `STEM_LENGTH`
     /// pixels.
     pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
         let is_long =
-            |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM;
+            |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM_LENGTH;
         let mut curves = self.0.iter().filter(is_long);
         match at_start {
             true => point_on(curves.next().unwrap_or(&self.0[0]), t),
@@ -109,7 +109,7 @@ impl Route {
         if let Some([_, _, control, tip]) = curves.last_mut().filter(|_| has_arrowhead) {
             let size = 5.5 + 2.0 * stroke.width;
             let length = (tip.x - control.x).hypot(tip.y - control.y).max(0.01);
-            let base = mix(*tip, *control, size / length);
+            let base = lerp(*tip, *control, size / length);
             let (x, y) = ((tip.y - base.y) * 0.45, (base.x - tip.x) * 0.45);
             head = vec![
                 PathSegment::Move(*tip),
@@ -118,7 +118,7 @@ impl Route {
                 PathSegment::Close,
             ];
             // A thick line would blunt the tip.
-            *tip = mix(*tip, base, 0.45);
+            *tip = lerp(*tip, base, 0.45);
         }
         let mut segments = vec![PathSegment::Move(curves[0][0])];
         segments.extend(
@@ -132,8 +132,8 @@ impl Route {
 }
 
 fn point_on(&[a, b, c, d]: &[Point; 4], t: f64) -> Point {
-    let middle = mix(b, c, t);
-    mix(mix(mix(a, b, t), middle, t), mix(middle, mix(c, d, t), t), t)
+    let middle = lerp(b, c, t);
+    lerp(lerp(lerp(a, b, t), middle, t), lerp(middle, lerp(c, d, t), t), t)
 }
 
 /// The position nearest to `x` at which a vertical line passes between the boxes of a row.

@@ -1,4 +1,4 @@
-//! Draws an object as a tile.
+//! Draws an object as a tile: a small cell that replaces its box when there are many objects.
 
 use super::objects::ObjectBox;
 use super::{Scene, baseline, draw_badge};
@@ -8,7 +8,7 @@ use crate::picture::{Group, Ink, Line, Pen, Point, Rect, Stroke, Tone, text_widt
 use kubeloupe_core::object::Time;
 
 impl Scene<'_> {
-    /// A tile has a name if there is room, and a symbol or a dial for its state.
+    /// Draws the name if there is room, and a symbol or a countdown ring for the object's state.
     pub(super) fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
         let (font, Rect { width, height, .. }) = (self.font(), object.rect);
         let (is_named, y) = (width > 2.0 * height, baseline(height / 2.0, font));

@@ -1,4 +1,5 @@
-//! Draws a worker, and the checks of its attempt.
+//! Draws a garbage collector worker, with one line for each *check*: a request, a classification or a decision that
+//! it makes for its current item.
 
 use super::{Scene, at_origin, baseline};
 use crate::events::Check;
@@ -8,7 +9,7 @@ use crate::picture::{Drawing, Ink, Line, Pen, Rect, Stroke, fit, text_width};
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::{ClassReason, Decision, QueueReason, ReferenceClass};
 
-/// One line in the worker.
+/// The text of one check.
 struct CheckLine {
     /// The HTTP method, or empty.
     verb: &'static str,
@@ -99,9 +100,10 @@ impl Scene<'_> {
             } else {
                 (line.verb.len() as f64 * 0.61 + 0.5) * font
             };
-            let room = |result: &str| header.width - indent - text_width(result, font) - 8.0;
+            let available_width = |result: &str| header.width - indent - text_width(result, font) - 8.0;
             // A long name is shortened to make room for the detail.
-            let has_room = |result: &&String| text_width(&line.text, font).min(90.0) <= room(result);
+            let has_room =
+                |result: &&String| text_width(&line.text, font).min(90.0) <= available_width(result);
             let both = [&*line.detail, &line.result]
                 .into_iter()
                 .filter(|part| !part.is_empty());
@@ -112,7 +114,7 @@ impl Scene<'_> {
             if !line.verb.is_empty() {
                 pen.text(Line::new(line.verb, 0.0, y, ink).size(font).mono().bold());
             }
-            pen.text(Line::new(&fit(&line.text, font, room(result)), indent, y, ink).size(font));
+            pen.text(Line::new(&fit(&line.text, font, available_width(result)), indent, y, ink).size(font));
             if !result.is_empty() {
                 pen.text(Line::new(result, header.width, y, line.ink).size(font).right());
             }
@@ -170,7 +172,7 @@ impl Scene<'_> {
     }
 }
 
-/// The variant of the message `deletion_outcome`, and its count.
+/// The `outcome` and `count` arguments of the Fluent message `deletion_outcome`.
 fn outcome(check: &Check) -> (&'static str, u32) {
     let outcome = match check {
         Check::Decided(decision) => match *decision {

@@ -1,7 +1,8 @@
-//! The layered layout: finds the largest boxes that fit, and spreads them over the area.
+//! The layout in rows, with owners above their dependents. It finds the largest boxes that fit, and spreads them over
+//! the area.
 
 use super::layers::{GAP, Graph};
-use super::spacing::{room_beside, spread_columns, spread_rows};
+use super::spacing::{max_growth, spread_columns, spread_rows};
 use super::tiles::{Grid, TILE_HEIGHT};
 use super::{Frame, GraphLayout, Metrics, Place};
 use crate::figure::Viewport;
@@ -14,12 +15,12 @@ const MIN_GROUP: usize = 5;
 const MAX_BLOCKS: usize = 40;
 /// The distance between a Namespace's border and its contents.
 pub(super) const BORDER_PADDING: f64 = 9.0;
-/// The width of a box that has room for a forecast's badge.
+/// The width of a box that has room for a badge such as "will be deleted".
 const FORECAST_WIDTH: f64 = 112.0;
 /// Room below the last row, for a self-reference.
 const LOOP_HEIGHT: f64 = 34.0;
 
-/// One way to draw the boxes.
+/// One candidate for the sizes of the boxes.
 #[derive(Clone, Copy)]
 struct Variant {
     metrics: Metrics,
@@ -37,7 +38,7 @@ pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
     (text + 2.0 * metrics.padding()).ceil().max(metrics.min_width)
 }
 
-/// The first variant that fits the area, or else the one that needs the least height.
+/// Uses the first [`Variant`] that fits the area, or else the one that needs the least height.
 pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     let scales = match viewport.height {
         None => &[Metrics::FIGURE][..],
@@ -62,8 +63,8 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         .iter()
         .map(|&metrics| variant(metrics, 300.0, all_rows, None))
         .collect();
-    let share = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
-    let widths = [190.0, share(2.0).min(160.0), share(3.0).min(124.0)];
+    let column_width = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
+    let widths = [190.0, column_width(2.0).min(160.0), column_width(3.0).min(124.0)];
     let with_height = [
         (all_rows, None),
         (2, None),
@@ -80,7 +81,7 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
     for &(max_rows, tile_width) in reductions {
         variants.extend(widths.map(|width| variant(smallest, width, max_rows, tile_width)));
     }
-    let mut lowest: Option<GraphLayout> = None;
+    let mut shortest: Option<GraphLayout> = None;
     for (index, variant) in variants.into_iter().enumerate() {
         let Some((layout, wraps)) = variant.place(model, area, viewport) else {
             continue;
@@ -88,14 +89,17 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         if layout.bottom <= area.bottom() + 0.5 && (!wraps || index + 1 >= scales.len()) {
             return layout;
         }
-        if lowest.as_ref().is_none_or(|lowest| layout.bottom < lowest.bottom) {
-            lowest = Some(layout);
+        if shortest
+            .as_ref()
+            .is_none_or(|shortest| layout.bottom < shortest.bottom)
+        {
+            shortest = Some(layout);
         }
     }
-    lowest.unwrap_or_else(|| super::tiles::list(model, area))
+    shortest.unwrap_or_else(|| super::tiles::list(model, area))
 }
 
-/// Divides the entities into blocks, the units that the layout places. Each entity is its own block, except that
+/// Divides the objects into blocks, the units that the layout places. Each object is its own block, except that
 /// `groups_siblings` combines leaves of one kind that have the same owners.
 fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     let mut blocks: Vec<Vec<usize>> = Vec::new();
@@ -127,7 +131,8 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
 }
 
 impl Variant {
-    /// The layout, and whether it wraps.
+    /// Returns the layout, and whether a level of the graph had to wrap onto further rows. `None` if there are too
+    /// many blocks.
     fn place(self, model: &Model, area: Rect, viewport: Viewport) -> Option<(GraphLayout, bool)> {
         let (metrics, blocks) = (self.metrics, blocks(model, self.tile_width.is_some()));
         if blocks.len() > MAX_BLOCKS {
@@ -165,7 +170,7 @@ impl Variant {
         for (block, members) in blocks.iter().enumerate() {
             members.iter().for_each(|&entity| block_of[entity] = block);
         }
-        // An object that another one uses is placed below that one, not below its Namespace.
+        // A claim that a Pod uses is placed below that Pod, not below its Namespace.
         let has_other_source = |entity: usize| {
             model
                 .edges
@@ -180,13 +185,13 @@ impl Variant {
             .map(|edge| (block_of[edge.from], block_of[edge.to]))
             .collect();
         edges.dedup();
-        let sinks: Vec<bool> = (0..blocks.len())
+        let goes_last: Vec<bool> = (0..blocks.len())
             .map(|block| has_border && first(block).is_volume)
             .collect();
         let graph = Graph {
             widths: &widths,
             edges: &edges,
-            sinks: &sinks,
+            sinks: &goes_last,
         };
         let arranged = graph.arrange(width);
 
@@ -210,7 +215,7 @@ impl Variant {
         for block in (0..blocks.len()).filter(|&block| grids[block].is_none()) {
             let growth = (natural_width(first(block), metrics) - widths[block]) / 2.0;
             let growth = growth
-                .min(room_beside(block, &lefts, &widths, &arranged.rows, width))
+                .min(max_growth(block, &lefts, &widths, &arranged.rows, width))
                 .max(0.0);
             lefts[block] -= growth;
             widths[block] += 2.0 * growth;

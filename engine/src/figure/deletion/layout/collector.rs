@@ -5,15 +5,15 @@ use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::state::State;
 use crate::picture::{Point, Rect};
 
-/// The narrowest viewport with a height in which the collector is beside the graph.
+/// From this width, a viewport with a fixed height has the collector beside the graph.
 const MIN_WIDTH_FOR_COLUMN: f64 = 700.0;
 /// Monospaced characters are this wide, relative to the font size.
 const MONO_WIDTH: f64 = 0.61;
 
-/// What is drawn of the collector.
+/// Which parts of the garbage collector are drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(in crate::figure::deletion) struct CollectorParts {
-    /// Indexed by [`Lane`].
+    /// Whether each queue and the absent-owner cache is drawn, indexed by [`Lane`].
     pub lanes: [bool; 4],
     /// Whether the collector fills the viewport, without a graph.
     pub alone: bool,
@@ -39,7 +39,7 @@ impl CollectorParts {
         {
             items.clear();
         }
-        if !self.has_worker() && state.activity.building.take().is_some() {
+        if !self.has_worker() && state.activity.graph_change.take().is_some() {
             state.activity.focus.clear();
         }
     }
@@ -70,12 +70,12 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub is_column: bool,
     pub font: f64,
     pub item_height: f64,
-    /// The height of a line in the worker.
+    /// The height of a line of text in the worker's box.
     pub line_height: f64,
     /// Where the title is, if there is room for it.
     pub title_at: Option<Point>,
     pub tracks: Vec<Track>,
-    /// The space between `graphChanges` and the other queues. Only a column has it.
+    /// The graph builder's place, between `graphChanges` and the other queues. Only the column layout has it.
     pub builder: Option<Rect>,
     pub worker: Option<Rect>,
 }
@@ -157,11 +157,11 @@ impl CollectorLayout {
         };
     }
 
-    /// Uses the most generous spacing that fits.
+    /// Uses the widest spacing that fits.
     fn place_column(&mut self, space: Rect) {
-        // A figure has no height to fit.
-        let least = if space.height > 0.0 { 0 } else { 3 };
-        for step in (least..=10).rev() {
+        // A height of 0 means that the height is unlimited, so skip the tightest spacings.
+        let min_step = if space.height > 0.0 { 0 } else { 3 };
+        for step in (min_step..=10).rev() {
             self.place_column_with(space, f64::from(step) / 10.0);
             if self.panel.height <= space.height {
                 break;
@@ -170,18 +170,20 @@ impl CollectorLayout {
         self.panel.y += ((space.height - self.panel.height) / 2.0).max(0.0).floor();
     }
 
-    /// `spacing` is 0 for the most compact column, and 1 for the most generous.
+    /// `spacing` is 0 for the most compact column, and 1 for the most spacious.
     fn place_column_with(&mut self, space: Rect, spacing: f64) {
-        let between = |compact: f64, generous: f64| (compact + (generous - compact) * spacing).round();
-        let (padding, name_height) = (between(7.0, 18.0), self.font + between(5.0, 10.0));
-        (self.item_height, self.line_height) =
-            (self.font + between(6.0, 14.0), self.font + between(5.0, 16.0));
+        let interpolate = |compact: f64, generous: f64| (compact + (generous - compact) * spacing).round();
+        let (padding, name_height) = (interpolate(7.0, 18.0), self.font + interpolate(5.0, 10.0));
+        (self.item_height, self.line_height) = (
+            self.font + interpolate(6.0, 14.0),
+            self.font + interpolate(5.0, 16.0),
+        );
         let width = space.width - 2.0 * padding;
         let (parts, item_height) = (self.parts, self.item_height);
         let mut tracks = Vec::new();
         let mut add_tracks = |lanes: &[Lane], top: f64, item_rows: f64| {
             let lanes = parts.shown(lanes);
-            let height = item_rows * (item_height + 3.0) + between(3.0, 9.0);
+            let height = item_rows * (item_height + 3.0) + interpolate(3.0, 9.0);
             let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font).ceil();
             for &lane in &lanes {
                 let (x, width) = match lane {
@@ -203,12 +205,12 @@ impl CollectorLayout {
         };
         let mut y = padding + self.font;
         self.title_at = Some(Point::new(padding, y - 1.0));
-        y = add_tracks(&[Lane::Changes], y + between(2.0, 10.0), 1.0);
-        let builder = Rect::new(padding, y, width, item_height + between(4.0, 12.0));
+        y = add_tracks(&[Lane::Changes], y + interpolate(2.0, 10.0), 1.0);
+        let builder = Rect::new(padding, y, width, item_height + interpolate(4.0, 12.0));
         y = add_tracks(&[Lane::Delete, Lane::Orphan], builder.bottom() - 2.0, 2.0);
-        let height = item_height + between(8.0, 20.0) + 4.0 * self.line_height;
-        let worker = Rect::new(padding, y + between(14.0, 34.0), width, height);
-        y = add_tracks(&[Lane::Cache], worker.bottom() + between(0.0, 8.0), 1.0);
+        let height = item_height + interpolate(8.0, 20.0) + 4.0 * self.line_height;
+        let worker = Rect::new(padding, y + interpolate(14.0, 34.0), width, height);
+        y = add_tracks(&[Lane::Cache], worker.bottom() + interpolate(0.0, 8.0), 1.0);
         (self.tracks, self.builder, self.worker, self.is_column) =
             (tracks, Some(builder), Some(worker), true);
         self.panel = Rect {

@@ -6,7 +6,7 @@ use super::{GraphLayout, Layout, Place};
 use crate::figure::deletion::model::{Entity, Model};
 use crate::picture::Rect;
 
-/// The distances between a new box and its neighbours that are tried. The first leaves room for an edge with a label.
+/// The distances to try between a new box and its neighbours. The first leaves room for an edge with a label.
 const CLEARANCES: [f64; 2] = [48.0, GAP];
 const MAX_WIDTH: f64 = 240.0;
 
@@ -83,7 +83,8 @@ fn is_free(rect: Rect, clearance: f64, places: &[Option<Place>], area: Rect) -> 
         && places.iter().flatten().all(|other| is_apart(other.rect))
 }
 
-/// The free place that is nearest to the spot below the entity's owner, above its dependent, or at the top.
+/// The free place that is nearest to the preferred one: below the object's owner, or else above its dependent, or
+/// else at the top.
 fn find_place(
     model: &Model,
     entity: usize,

@@ -14,10 +14,11 @@ pub(super) struct Graph<'a> {
 }
 
 pub(super) struct Arrangement {
+    /// The row of each node.
     pub rows: Vec<usize>,
     /// The horizontal centre of each node. The leftmost node starts at 0.
     pub centres: Vec<f64>,
-    /// Whether a level or a component needed further rows.
+    /// Whether a level or a connected component did not fit the width, and wrapped onto further rows.
     pub wraps: bool,
 }
 
@@ -106,7 +107,7 @@ impl Graph<'_> {
         }
     }
 
-    fn span(&self, row: &[usize]) -> f64 {
+    fn row_width(&self, row: &[usize]) -> f64 {
         row.iter().map(|&node| self.widths[node] + GAP).sum::<f64>() - GAP
     }
 
@@ -119,7 +120,7 @@ impl Graph<'_> {
                 .copied()
                 .filter(|&node| levels[node] == level)
                 .collect();
-            if self.span(&rest) > width {
+            if self.row_width(&rest) > width {
                 *wraps = true;
                 // Owners go last, next to their dependents.
                 let is_leaf = |&node: &usize| self.edges.iter().all(|edge| edge.0 != node);
@@ -128,7 +129,7 @@ impl Graph<'_> {
             }
             while !rest.is_empty() {
                 let fitting = (1..=rest.len())
-                    .rfind(|&count| self.span(&rest[..count]) <= width)
+                    .rfind(|&count| self.row_width(&rest[..count]) <= width)
                     .unwrap_or(1);
                 let balanced = rest.len().div_ceil(rest.len().div_ceil(fitting));
                 rows.push(rest.drain(..balanced).collect());
@@ -141,7 +142,7 @@ impl Graph<'_> {
     fn align(&self, rows: &[Vec<usize>], width: f64, centres: &mut [f64]) -> f64 {
         let mut rows = rows.to_vec();
         for row in &rows {
-            self.separate(row, centres);
+            self.remove_overlaps(row, centres);
         }
         for downwards in [true, false, true, false] {
             for step in 0..rows.len() {
@@ -162,7 +163,7 @@ impl Graph<'_> {
                 if downwards {
                     rows[index].sort_by_key(|&node| centres[node].round() as i64);
                 }
-                self.separate(&rows[index], centres);
+                self.remove_overlaps(&rows[index], centres);
             }
         }
         let sides = |side: f64| {
@@ -180,7 +181,7 @@ impl Graph<'_> {
             let mut start = 0.0;
             for (index, &node) in row.iter().enumerate() {
                 let preferred = (centres[node] - left) * (width / used).min(1.0) - self.widths[node] / 2.0;
-                let x = preferred.min(width - self.span(&row[index..])).max(start);
+                let x = preferred.min(width - self.row_width(&row[index..])).max(start);
                 centres[node] = x + self.widths[node] / 2.0;
                 start = x + self.widths[node] + GAP;
             }
@@ -189,8 +190,8 @@ impl Graph<'_> {
     }
 
     /// Removes overlaps with the least movement, and keeps the order. Nodes that touch move as one cluster.
-    fn separate(&self, row: &[usize], centres: &mut [f64]) {
-        let offset = |index: usize| self.span(&row[..=index]) - self.widths[row[index]] / 2.0;
+    fn remove_overlaps(&self, row: &[usize], centres: &mut [f64]) {
+        let offset = |index: usize| self.row_width(&row[..=index]) - self.widths[row[index]] / 2.0;
         // Each node prefers the row to start at `centre - offset`. A cluster is the sum of these starts over its nodes,
         // and the number of nodes; it is placed at the mean.
         let mut clusters: Vec<(f64, f64)> = Vec::new();

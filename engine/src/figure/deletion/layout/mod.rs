@@ -18,7 +18,7 @@ use std::rc::Rc;
 /// The height of the legend and the clock.
 const HEADER_HEIGHT: f64 = 20.0;
 /// How far a badge extends above its box.
-pub(super) const TAG_RISE: f64 = 11.0;
+pub(super) const BADGE_OVERHANG: f64 = 11.0;
 
 /// The sizes of a box's parts.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -31,7 +31,7 @@ pub(super) struct Metrics {
 
 impl Metrics {
     const FIGURE: Self = Self::new(12.0, 13.0, 86.0);
-    /// For viewports with a height, from large to small.
+    /// The sizes for viewports with a fixed height, from large to small.
     const SCALES: [Self; 4] = [
         Self::new(16.0, 20.0, 170.0),
         Self::new(14.0, 17.0, 144.0),
@@ -61,10 +61,10 @@ impl Metrics {
     }
 }
 
-/// Where an entity is drawn.
+/// Where an object is drawn.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub(super) struct Place {
-    /// The space that the entity needs when its box is largest.
+    /// The space that the object needs when its box is largest.
     pub rect: Rect,
     /// The most rows that a box shows, or `None` for a tile, which shows only the name.
     pub max_rows: Option<usize>,
@@ -72,7 +72,7 @@ pub(super) struct Place {
     pub frame: Option<usize>,
 }
 
-/// An area with a heading, for tiles of one kind.
+/// An area with a heading that groups objects of one kind. They are drawn as tiles: small cells with only a name.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Frame {
     pub rect: Rect,
@@ -84,10 +84,10 @@ pub(super) struct Frame {
 #[derive(Clone, Debug)]
 pub(super) struct GraphLayout {
     pub metrics: Metrics,
-    /// Indexed like the entities.
+    /// Indexed like [`Model::entities`].
     pub places: Vec<Place>,
     pub frames: Vec<Frame>,
-    /// The border around a Namespace's contents, with its entity.
+    /// The border around a Namespace's contents, with the Namespace's index in `places`.
     pub namespace: Option<(usize, Rect)>,
     /// Whether this is a list by kind, which has room only for the edges of a few objects.
     pub is_list: bool,
@@ -161,11 +161,12 @@ fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     tiles::list(model, area)
 }
 
-/// The latest layout.
+/// Keeps the latest layout until the model or the viewport changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LayoutCache(RefCell<Option<Rc<Layout>>>);
 
 impl LayoutCache {
+    /// Discards the layout if a dependent is not below its owner.
     pub(super) fn discard_if_misplaced(&mut self) {
         self.0.get_mut().take_if(|layout| {
             let top = |entity: usize| layout.graph.places.get(entity).map(|place| place.rect.y);

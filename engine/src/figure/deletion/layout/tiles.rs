@@ -1,7 +1,8 @@
-//! Layouts of tiles, which show only a name: a grid of siblings, and a list of all objects by kind.
+//! Layouts for many objects, each drawn as a tile, a small cell with only a name: a grid of siblings, and a list of
+//! all objects by kind.
 
 use super::boxes::BORDER_PADDING;
-use super::{Frame, GraphLayout, Metrics, Place, TAG_RISE};
+use super::{BADGE_OVERHANG, Frame, GraphLayout, Metrics, Place};
 use crate::figure::deletion::model::Model;
 use crate::picture::{Rect, text_width};
 
@@ -15,7 +16,7 @@ const MIN_COLUMN_WIDTH: f64 = 104.0;
 const MIN_SQUARES: usize = 20;
 const METRICS: Metrics = Metrics::SCALES[3];
 
-/// The tiles in a frame.
+/// A grid of sibling objects under one heading.
 pub(super) struct Grid {
     pub width: f64,
     pub height: f64,
@@ -67,19 +68,19 @@ impl Grid {
 
 /// Lists the objects in columns, as few as possible. If they do not fit, the largest kinds become squares without names.
 pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
-    let most = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
+    let max_columns = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
         as usize)
         .max(1);
-    let fewest = ((area.width / 230.0) as usize).clamp(1, most);
+    let min_columns = ((area.width / 230.0) as usize).clamp(1, max_columns);
     let mut variants = [usize::MAX, 40, 16, 8]
         .into_iter()
-        .flat_map(|max_named| (fewest..=most).map(move |columns| (columns, max_named)));
+        .flat_map(|max_named| (min_columns..=max_columns).map(move |columns| (columns, max_named)));
     match variants.find_map(|(columns, max_named)| {
         let spare = area.bottom() - List::place(model, area, columns, max_named).bottom;
         (spare >= 0.0).then_some((columns, max_named, area.y + (spare / 2.0).floor()))
     }) {
         Some((columns, max_named, y)) => List::place(model, Rect { y, ..area }, columns, max_named),
-        None => List::place(model, area, most, 8),
+        None => List::place(model, area, max_columns, 8),
     }
 }
 
@@ -123,12 +124,12 @@ impl List<'_> {
         let others = (0..count).filter(|&entity| entity != namespace);
         let (inside, outside): (Vec<usize>, Vec<usize>) =
             others.partition(|&entity| model.is_in(entity, namespace));
-        let top = area.y + TAG_RISE + 6.0;
+        let top = area.y + BADGE_OVERHANG + 6.0;
         let first = list.add_box(namespace, 0, top) - top;
         let mut bottom = list.add_section(&inside, top, first) + BORDER_PADDING;
         list.layout.namespace = Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
         if outside.len() <= columns {
-            let top = bottom + TAG_RISE + 6.0;
+            let top = bottom + BADGE_OVERHANG + 6.0;
             for (column, &entity) in outside.iter().enumerate() {
                 bottom = list.add_box(entity, column, top);
             }
@@ -164,7 +165,8 @@ impl List<'_> {
         rect.bottom()
     }
 
-    /// Lists entities by kind in columns of similar height. The first column starts `indent` lower. Returns the bottom.
+    /// Lists objects by kind in columns of similar height. The first column starts `indent` lower. Returns the
+    /// bottom.
     fn add_section(&mut self, entities: &[usize], top: f64, indent: f64) -> f64 {
         let kinds = by_kind(self.model, entities);
         let known_frames = self.layout.frames.len();
@@ -217,7 +219,7 @@ impl List<'_> {
     }
 }
 
-/// Groups entities by kind. Workloads come first, from owners to Pods and their storage.
+/// Groups objects by kind. Workloads come first, from owners to Pods and their storage.
 fn by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
     const FIRST: [&str; 9] = [
         "Deployment",

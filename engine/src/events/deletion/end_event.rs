@@ -11,7 +11,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 
-/// What the closing caption counts.
+/// A kind of change that the `end` event's caption counts.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Change {
     Removed,
@@ -34,7 +34,7 @@ impl Change {
 
 /// The `end` event. If objects are still Terminating, it explains the one whose UID has the lowest `order`; objects
 /// without an order are ignored.
-pub(super) fn closing(
+pub(super) fn end_event(
     world: &World,
     position: usize,
     changes: impl Iterator<Item = (Change, Name)>,
@@ -131,8 +131,8 @@ fn outcome([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> Str
         })
 }
 
-/// Follows what `object` waits for. Returns the last object of that chain, the variant of `event_end_blocker` that
-/// applies to it, and its finalizer.
+/// Follows what `object` waits for. Returns the last object of that chain, the `reason` argument of the Fluent
+/// message `event_end_blocker`, and its finalizer.
 fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'static str, Name) {
     let names = &world.cluster().names;
     let mut blocking: Map<Name, &Object> = Map::default();
@@ -174,8 +174,8 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
     (object, "cycle", Name::EMPTY)
 }
 
-/// An object that a Namespace or CRD waits for, or a claim's Pod that no kubelet stops. Terminating pods come first,
-/// because other content waits for them.
+/// An object that `object` waits for: the content of a Namespace or CRD or, for a claim, a Pod that uses it and that
+/// no kubelet stops. Terminating pods come first, because other content waits for them.
 fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object> {
     let content = match &object.facts {
         Facts::Namespace(facts) if facts.spec_finalizers.contains(&Name::KUBERNETES) => {
