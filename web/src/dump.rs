@@ -146,7 +146,8 @@ impl DumpHandle {
         let forecaster = self.ready()?;
         let lang = Lang::of_tag(language);
         let mut notes = self.question.version.ineffective_settings();
-        // Omit the notes on single forbidden resources, because `Provenance::describe` lists them all in one sentence.
+        // Omit the note for each resource that the user may not list, because `Provenance::describe` lists them all
+        // in one sentence.
         let forbidden = self
             .provenance
             .access
@@ -326,8 +327,8 @@ impl DumpHandle {
             .map_err(|error| selection_error(&error, forecaster.notes(), self.question.lang))?;
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
-            pending: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),
-            answer: None,
+            analysis_run: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),
+            analysis: None,
             caveats,
             version_notes: self.question.version.ineffective_settings(),
             provenance: self.provenance.clone(),

@@ -17,8 +17,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct ForecastHandle {
     pub(crate) forecaster: Rc<Forecaster>,
-    pub(crate) pending: Option<DeletionAnalysisRun>,
-    pub(crate) answer: Option<DeletionAnalysis>,
+    pub(crate) analysis_run: Option<DeletionAnalysisRun>,
+    pub(crate) analysis: Option<DeletionAnalysis>,
     pub(crate) provenance: Provenance,
     /// Warnings about the selection of the targets.
     pub(crate) caveats: Vec<Caveat>,
@@ -31,34 +31,34 @@ impl ForecastHandle {
     /// Takes up to `steps` steps. Returns whether the forecast has finished.
     pub fn advance(&mut self, steps: u32) -> bool {
         reserve_headroom();
-        if let Some(mut pending) = self.pending.take() {
-            if pending.advance(&self.forecaster, u64::from(steps)) {
-                let answer = pending.finish(&self.forecaster).with_caveats(&self.caveats);
-                self.answer = Some(answer.with_notes(self.version_notes.clone()));
+        if let Some(mut analysis_run) = self.analysis_run.take() {
+            if analysis_run.advance(&self.forecaster, u64::from(steps)) {
+                let analysis = analysis_run.finish(&self.forecaster).with_caveats(&self.caveats);
+                self.analysis = Some(analysis.with_notes(self.version_notes.clone()));
             } else {
-                self.pending = Some(pending);
+                self.analysis_run = Some(analysis_run);
             }
         }
-        self.answer.is_some()
+        self.analysis.is_some()
     }
 
     /// The number of steps taken so far, or 0 once the forecast has finished.
     pub fn steps(&self) -> f64 {
-        self.pending
+        self.analysis_run
             .as_ref()
-            .map_or(0.0, |pending| pending.steps() as f64)
+            .map_or(0.0, |analysis_run| analysis_run.steps() as f64)
     }
 
     /// The report as one line of JSON.
     pub fn json(&self) -> Result<String, JsValue> {
-        Ok(self.provenance.annotate_json(self.answer()?.json()))
+        Ok(self.provenance.annotate_json(self.analysis()?.json()))
     }
 
     /// Like `json`, for reports of any size. Passes each chunk except the last to `receive`, and returns the last.
     #[wasm_bindgen(js_name = jsonInPieces)]
     pub fn json_in_pieces(&self, receive: &js_sys::Function) -> Result<String, JsValue> {
         let mut received = Ok(JsValue::UNDEFINED);
-        let last = self.answer()?.json_in_pieces(&mut |piece| {
+        let last = self.analysis()?.json_in_pieces(&mut |piece| {
             if received.is_ok() {
                 received = receive.call1(&JsValue::UNDEFINED, &piece.into());
             }
@@ -68,22 +68,23 @@ impl ForecastHandle {
 
     /// The report as a plain object.
     pub fn value(&self) -> Result<JsValue, JsValue> {
-        report_to_js(&self.answer()?.full_report(), &self.provenance, || self.json())
+        report_to_js(&self.analysis()?.full_report(), &self.provenance, || self.json())
     }
 
     /// Whether data is or may be destroyed under any of the policies.
     #[wasm_bindgen(js_name = losesData)]
     pub fn loses_data(&self) -> Result<bool, JsValue> {
-        Ok(self.answer()?.loses_data())
+        Ok(self.analysis()?.loses_data())
     }
 
     /// The policies under which a condition of `--fail-on` is met, separated by commas.
     #[wasm_bindgen(js_name = policiesMeeting)]
     pub fn policies_meeting(&self, condition: &str) -> Result<String, JsValue> {
-        Ok(self.answer()?.policies_meeting(condition).join(", "))
+        Ok(self.analysis()?.policies_meeting(condition).join(", "))
     }
 
-    /// The notes about kinds without a CRD, one per line. The report states those that matter as assumptions.
+    /// The notes about kinds without a CRD, one per line. The report lists those that affect the result among its
+    /// assumptions.
     #[wasm_bindgen(js_name = kindNotes)]
     pub fn kind_notes(&self, language: &str) -> String {
         let mut notes = self.forecaster.notes().to_vec();
@@ -94,25 +95,27 @@ impl ForecastHandle {
     /// Whether an object is left stuck under any of the policies.
     #[wasm_bindgen(js_name = leavesStuck)]
     pub fn leaves_stuck(&self) -> Result<bool, JsValue> {
-        Ok(self.answer()?.leaves_stuck())
+        Ok(self.analysis()?.leaves_stuck())
     }
 
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> Result<String, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(self.provenance.annotate_text(self.answer()?.table(lang), lang))
+        Ok(self.provenance.annotate_text(self.analysis()?.table(lang), lang))
     }
 
     /// The report as Markdown. `language` is `en` or `zh`.
     pub fn markdown(&self, language: &str) -> Result<String, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(self.provenance.annotate_text(self.answer()?.markdown(lang), lang))
+        Ok(self
+            .provenance
+            .annotate_text(self.analysis()?.markdown(lang), lang))
     }
 }
 
 impl ForecastHandle {
-    fn answer(&self) -> Result<&DeletionAnalysis, JsValue> {
-        self.answer
+    fn analysis(&self) -> Result<&DeletionAnalysis, JsValue> {
+        self.analysis
             .as_ref()
             .ok_or_else(|| internal_error("the forecast has not finished"))
     }

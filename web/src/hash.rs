@@ -145,7 +145,7 @@ pub fn compute_hashes(
         .ok_or_else(|| invalid_version(kubernetes.as_deref(), &["all"], lang))?;
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());
-    let question = HashOptions {
+    let options = HashOptions {
         minors: provenance
             .inferred_version
             .as_ref()
@@ -156,7 +156,7 @@ pub fn compute_hashes(
     };
     Ok(HashAnswer {
         provenance,
-        report: HashReport::of_templates(&templates, &question, |error| describe_hash_error(error, lang)),
+        report: HashReport::of_templates(&templates, &options, |error| describe_hash_error(error, lang)),
         notes: templates.notes().to_vec(),
     })
 }

@@ -45,6 +45,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(start)]
 pub fn start() {
     panic::install_hook();
-    // This module is built together with the app, but its API is synchronous.
+    // Link the Chinese messages in. The app loads them on demand, but this module's API is synchronous and cannot.
     kubeloupe_formats::catalogue::chinese::link();
 }

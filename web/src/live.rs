@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Reads a live cluster. The caller sends each `request` and passes its response to `answer`.
 #[wasm_bindgen]
 pub struct LiveHandle {
-    reading: LiveReader,
+    reader: LiveReader,
     lang: Lang,
 }
 
@@ -50,19 +50,19 @@ impl LiveHandle {
             now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
             ..LiveOptions::default()
         };
-        let mut reading = LiveReader::new(options).with_fallback_namespace(fallback);
+        let mut reader = LiveReader::new(options).with_fallback_namespace(fallback);
         if skip_secrets {
-            reading = reading.without_secrets();
+            reader = reader.without_secrets();
         }
         if let Some(minor) = question.version.minor {
-            reading = reading.with_minor(minor);
+            reader = reader.with_minor(minor);
         }
-        Ok(LiveHandle { reading, lang })
+        Ok(LiveHandle { reader, lang })
     }
 
     /// The next request, if one can be sent now.
     pub fn request(&mut self) -> Option<LiveRequest> {
-        self.reading.request().map(|request| LiveRequest {
+        self.reader.request().map(|request| LiveRequest {
             ticket: request.ticket,
             path: request.path,
             accept: request.accept.to_owned(),
@@ -83,22 +83,22 @@ impl LiveHandle {
             retry_after_s,
             body,
         };
-        let result = self.reading.handle_reply(request.ticket, reply);
+        let result = self.reader.handle_reply(request.ticket, reply);
         result.map_err(|error| js_error(&error.describe(self.lang), "input"))
     }
 
     /// Resources read, resources in total, and objects read.
     pub fn progress(&self) -> Vec<usize> {
-        let progress = self.reading.progress();
+        let progress = self.reader.progress();
         vec![progress.resources_done, progress.resources, progress.objects]
     }
 
     /// Returns the objects. Every request must have received its response.
     pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
-        if !self.reading.is_done() {
+        if !self.reader.is_done() {
             return Err(internal_error("a cluster was used before it was read"));
         }
-        let access = self.reading.access();
-        DumpHandle::from_live(self.reading.finish(), access, question)
+        let access = self.reader.access();
+        DumpHandle::from_live(self.reader.finish(), access, question)
     }
 }

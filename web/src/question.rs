@@ -1,3 +1,5 @@
+//! The options that JavaScript passes to every command.
+
 use crate::error::{invalid_option, js_error};
 use crate::versions::parse_version_choice;
 use kubeloupe_core::controllers::ControllerSet;

@@ -4,7 +4,7 @@ use crate::Sources;
 use crate::error::{input_error, internal_error, js_error, rejected_error};
 use crate::question::Question;
 use crate::scenario::read;
-use crate::value::{PLAIN, to_js, to_json};
+use crate::value::{PLAIN_SERIALIZER, to_js, to_json};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
 use kubeloupe_engine::view::{Context, Rejection, Step, ToView, find_action};
@@ -201,7 +201,7 @@ impl SimulationHandle {
     /// One part of the state, such as `objects`, `graph` or `queues`, or `undefined` if the name is unknown.
     #[wasm_bindgen(js_name = viewValue)]
     pub fn view_value(&self, name: &str) -> Result<JsValue, JsValue> {
-        let view = self.serialize_view(name, &PLAIN).transpose()?;
+        let view = self.serialize_view(name, &PLAIN_SERIALIZER).transpose()?;
         Ok(view.unwrap_or(JsValue::UNDEFINED))
     }
 

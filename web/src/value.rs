@@ -7,10 +7,10 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Produces what `JSON.parse` would: plain objects for maps, and `null` for `None`.
-pub(crate) const PLAIN: Serializer = Serializer::json_compatible();
+pub(crate) const PLAIN_SERIALIZER: Serializer = Serializer::json_compatible();
 
 pub(crate) fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
-    Ok(value.serialize(&PLAIN)?)
+    Ok(value.serialize(&PLAIN_SERIALIZER)?)
 }
 
 pub(crate) fn to_json(value: &impl Serialize) -> String {

@@ -14,11 +14,14 @@ const NATIVE: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "
 /// and runs only when it is named.
 const FIGURES: &str = "figures";
 
-/// Opens the largest cluster in a browser tab, and runs only when it is named.
+/// Measures the largest supported cluster in a browser tab, and runs only when it is named.
 const TAB: &str = "tab";
 
 /// Measures the frame rate of the app's animations in a browser, and runs only when it is named.
 const MOTION: &str = "motion";
+
+/// Measures how long each built-in puzzle takes to reach a verdict in a browser.
+const PUZZLES: &str = "puzzles";
 
 /// Takes `[--dist FOLDER] [SECTION…]`.
 pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
@@ -26,7 +29,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         ["--dist", folder, names @ ..] => (Some(PathBuf::from(folder)), names),
         names => (None, names),
     };
-    let known = [&NODE[..], &NATIVE, &[FIGURES, MOTION, TAB]].concat();
+    let known = [&NODE[..], &NATIVE, &[FIGURES, MOTION, PUZZLES, TAB]].concat();
     if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
         return Err(format!(
             "the benchmark has no section {unknown}; choose from {}",
@@ -52,6 +55,11 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     if names.contains(&MOTION) {
         dist::app_and_tarball(workspace)?;
         in_browser(workspace, MOTION)?;
+    }
+    // `--dist` measures another npm package, which has no app.
+    if names.contains(&PUZZLES) || options.is_empty() {
+        dist::app_and_tarball(workspace)?;
+        in_browser(workspace, PUZZLES)?;
     }
     if names.contains(&TAB) {
         dist::app_and_tarball(workspace)?;

@@ -1,4 +1,4 @@
-//! Builds what is shipped, and checks its size.
+//! Builds the npm package and the app, and checks their sizes.
 
 use std::{
     path::{Path, PathBuf},

@@ -127,7 +127,7 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<P
         if profile == Profile::Quick && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module) {
             continue;
         }
-        // All embedded players on a page share the app's module, so it must be able to restart after a panic.
+        // All custom elements on a page share the app's module, so it must be able to restart after a panic.
         bindgen.generate(&module, &folder, name, name == APP)?;
     }
     Ok(folder)

@@ -57,7 +57,7 @@ pub(crate) fn app(context: &Context, tally: &mut Tally) -> Outcome {
         Profile::Optimised => modules::build_all(workspace, Profile::Optimised)?,
     };
     let site = workspace.target().join("site/tested");
-    // One precomputed lesson is enough to test both sources of lessons.
+    // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
     site::assemble(workspace, &bindings, Some(&lessons), &site, FileNames::Hashed)?;
     let mut tests = test_files(&workspace.browser_tests())?;

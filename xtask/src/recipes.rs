@@ -1,4 +1,5 @@
-//! Installs the tools that `tests/recipes` needs, and runs it on a build of the current source.
+//! Installs the tools that `tests/recipes` needs, and runs it on a build of the current source. That suite tests the
+//! documented ways to install the npm package and to embed it with site generators.
 
 use std::{
     env, fs,

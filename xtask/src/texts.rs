@@ -1,4 +1,4 @@
-//! The texts that the app and the element load on demand.
+//! The text files that the app and the custom element load on demand: Chinese messages, the rule table and samples.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ const COPIED: [&str; 3] = [
 ];
 
 /// The crates in the app's module that have messages.
-const CRATES: [&str; 3] = ["formats", "engine", "www"];
+const CRATES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
 
 /// The name and the content of each text.
 pub(crate) fn all(workspace: &Workspace) -> Outcome<Vec<(&'static str, Vec<u8>)>> {
