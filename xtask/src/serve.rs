@@ -18,9 +18,10 @@ use crate::{
 };
 
 /// The paths that `--watch` polls.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "locales",
     "engine",
+    "puzzle",
     "core",
     "yaml",
     "formats",

@@ -247,7 +247,7 @@ fn option_error(cause: impl ToString) -> Error {
     js_error(&message, "option", &[problem(&message, 0)])
 }
 
-fn lesson_error(error: LessonError, lang: Lang) -> Error {
+pub(super) fn lesson_error(error: LessonError, lang: Lang) -> Error {
     let message = error.describe(lang);
     let (cause, line) = without_place(error, lang);
     js_error(&message, "input", &[problem(&cause, line)])

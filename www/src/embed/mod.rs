@@ -5,5 +5,6 @@ mod figure;
 mod lesson;
 mod library;
 mod page;
+mod puzzle;
 mod requests;
 mod slot;

@@ -1,0 +1,171 @@
+goal = Goal: { $failure }
+goal_any = Goal: Find any order that makes this reconciler fail.
+failure_leaked_bucket = The { $kind } is gone, but its bucket stays forever.
+failure_leaked_child = The { $kind } is gone, but its { $child } stays forever.
+failure_duplicate_buckets = One { $kind } has two buckets.
+failure_duplicate_children = One { $kind } has two { $child }s.
+failure_recreated_child = The operator creates the { $child } twice while the { $kind } is Terminating.
+failure_foreign_deletion = The operator deletes a { $child } that belongs to someone else.
+failure_dropped_finalizer = The operator removes another controller's finalizer.
+failure_early_cleanup = The operator cleans up although the { $kind } is not being deleted.
+failure_missing_object = A line uses { $variable }, which is missing or has not been read.
+failure_no_bucket = The { $kind } never gets its bucket.
+failure_no_child = The { $kind } never gets its { $child }.
+failure_no_bucket_or_child = The { $kind } never gets both its bucket and its { $child }.
+failure_stuck = The deletion of the { $kind } never finishes.
+puzzle_holds = No order breaks this reconciler within the bounds. States searched: { $states }.
+puzzle_too_many_states = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
+bound_no_actions = Nobody else changes the objects.
+bound_actions = Others do only this, at any time: { $actions }.
+bound_crash = The operator crashes at most once, and no call fails at random.
+bound_cloud_error = At most one call to the cloud fails, and the operator does not crash.
+bound_no_fault = The operator does not crash, and no call fails at random.
+bound_watch = Watch events of all kinds arrive in the order of their writes, and at most { $max } are in transit.
+bound_worker = One reconcile runs at a time, and the garbage collector's caches are up to date.
+move_run = Run line { $line }
+move_deliver = Deliver the watch event
+move_collect = Let the garbage collector work
+move_crash = Crash the operator
+move_fail = Make line { $line } fail
+move_reuse_name = Create another { $child } { $name }
+move_add_finalizer = Add the backup finalizer
+move_remove_finalizer = Finish the backup
+turn_start = The operator has started, and { $name } is in its work queue. You decide what happens next.
+turn_ended = Try another order.
+turn_too_long = An order can have at most { $max } moves. Try a shorter one.
+turn_impossible = Move { $number } is not possible with this program. Start the puzzle again.
+turn_lag = The cache cannot lag by more than { $max } events, so the next one arrives now.
+turn_not_final = This is not the goal yet: if nothing goes wrong, the cleanup still happens.
+reconcile_ends =
+    { $queued ->
+        [yes] The reconcile ends, and { $name } is queued for another.
+       *[no] The reconcile ends, and the queue is empty.
+    }
+delivered_added = The cache learns that { $object } exists.
+delivered_modified = The cache receives the next version of { $object }.
+delivered_deleted = The cache learns that { $object } is gone.
+delivered_queued = The event puts { $name } in the work queue.
+collected_child = The garbage collector deletes { $object }, because its owner is being deleted or is gone.
+collected_finalizer = No dependent blocks the { $kind }, so the garbage collector removes foregroundDeletion.
+acted_refused = The API server refuses the request with { $status }.
+acted_delete =
+    { $waits ->
+        [yes] The { $kind } has a finalizer, so it becomes Terminating. The cache does not know yet.
+       *[no] The { $kind } has no finalizer, so the API server removes it at once.
+    }
+acted_edit = A user edits the { $kind }. The watch event for that is on its way.
+acted_reuse_name = A user creates a new { $child } with the same name. It has another UID.
+acted_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
+acted_remove_finalizer = The backup controller is done, and removes its finalizer.
+crashed =
+    { $queued ->
+        [yes] The operator restarts with a fresh cache. It has lost its variables, and queues { $name } again.
+       *[no] The operator restarts with a fresh cache. That has no { $name }, so nothing is queued.
+    }
+ran_read_cache =
+    { $stale ->
+        [yes] Line { $line } reads the { $kind } from the cache, whose copy is stale.
+       *[no] Line { $line } reads the { $kind } from the cache.
+    }
+ran_read_api = Line { $line } reads the { $kind } from the API server.
+ran_read_nothing =
+    { $cached ->
+        [yes] Line { $line } finds no { $kind } in the cache.
+       *[no] Line { $line } finds no { $kind } on the API server.
+    }
+ran_refused = The API server refuses line { $line } with { $status }.
+ran_cloud_error = The cloud returns an error to line { $line }.
+ran_condition =
+    { $holds ->
+        [yes] The condition on line { $line } is true.
+       *[no] The condition on line { $line } is false.
+    }
+ran_add_finalizer =
+    { $done ->
+        [yes] Line { $line } adds the finalizer.
+       *[no] Line { $line } sends nothing, because its copy already has the finalizer.
+    }
+ran_remove_finalizer =
+    { $done ->
+        [yes] Line { $line } removes the finalizer.
+       *[no] Line { $line } sends nothing, because its copy lacks the finalizer.
+    }
+ran_remove_last_finalizer = Line { $line } removes the last finalizer, so the { $kind } is gone.
+ran_create_child =
+    { $done ->
+        [yes] Line { $line } creates a { $child }.
+       *[no] The { $child } already exists. Line { $line } ignores that error.
+    }
+ran_delete_child =
+    { $done ->
+        [yes] Line { $line } deletes the { $child }.
+       *[no] Line { $line } has no { $child } to delete.
+    }
+ran_update_status =
+    { $done ->
+        [yes] Line { $line } records the bucket's ID in the status.
+       *[no] Line { $line } sends nothing, because this reconcile has no bucket ID.
+    }
+ran_create_bucket =
+    { $done ->
+        [yes] Line { $line } creates a bucket.
+       *[no] Line { $line } finds that the bucket already exists.
+    }
+ran_delete_bucket =
+    { $done ->
+        [yes] Line { $line } deletes the bucket.
+       *[no] Line { $line } knows of no bucket to delete.
+    }
+ran_expect = Line { $line } notes that the watch event for a new { $child } is expected.
+about_get =
+    { $cached ->
+        [yes] Reads the { $kind } from the operator's cache, which can lag.
+       *[no] Reads the { $kind } from the API server, as it is now.
+    }
+about_find =
+    { $cached ->
+        [yes] Looks for this operator's { $child } by its label in the cache, which can lag.
+       *[no] Looks for this operator's { $child } by its label on the API server.
+    }
+about_if = Runs the indented lines below it only if the condition is true.
+about_exit_if =
+    { $requeue ->
+        [yes] If the condition is true, ends this reconcile and queues another.
+       *[no] If the condition is true, ends this reconcile.
+    }
+about_exit =
+    { $requeue ->
+        [yes] Ends this reconcile, and queues another.
+       *[no] Ends this reconcile. The next one needs a watch event.
+    }
+about_finalizer =
+    { $add ->
+        [yes] Adds the operator's finalizer.
+       *[no] Removes the operator's finalizer.
+    }
+about_update = An update from a stale copy is refused and retried.
+about_patch = A merge patch replaces the whole list with that of the copy, even a stale one.
+about_patch_with_lock = The patch includes the resourceVersion, so one from a stale copy is refused and retried.
+about_create_child =
+    { $generated ->
+        [yes] Creates a { $child } with a new name each time.
+       *[no] Creates the { $child } with a fixed name, unless it exists.
+    }
+about_owner =
+    { $owned ->
+        [yes] It has an owner reference to the { $kind }.
+       *[no] It has no owner reference.
+    }
+about_delete_child =
+    { $uid ->
+        [yes] Deletes the { $child } in the variable child, with its UID as a precondition.
+       *[no] Deletes whichever { $child } has the fixed name.
+    }
+about_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused and retried.
+about_create_bucket =
+    { $ensure ->
+        [yes] Creates the bucket that is named after the { $kind }, unless it exists.
+       *[no] Creates a bucket with a new ID each time.
+    }
+about_delete_bucket = Deletes the bucket in the status, or else the one that Ensure creates.
+about_expect = Makes expectations pending until the cache sees a new { $child }.

@@ -1,0 +1,269 @@
+//! The sentences and labels of a puzzle.
+
+use crate::cluster::Cluster;
+use crate::failure::Failure;
+use crate::format::{Action, ChildKind, Fault};
+use crate::level::Level;
+use crate::moves::{Call, Event, Game, MAX_LAG, Move, Report};
+use crate::operator::LineResult;
+use crate::program::{Exit, Reader, Statement, Write};
+use crate::state::{State, is_watched};
+use kubeloupe_core::apiserver::{Response, Verb};
+use kubeloupe_core::object::ObjectKey;
+use kubeloupe_core::sim::Change;
+use kubeloupe_formats::text::Lang;
+use kubeloupe_formats::wire;
+
+pub(crate) fn join(sentences: &[String], lang: Lang) -> String {
+    sentences.join(if lang == Lang::En { " " } else { "" })
+}
+
+/// The kinds of the reconciled object and of its child.
+fn kinds(level: &Level) -> (String, &'static str) {
+    (
+        level.cluster.kind(level.cluster.object),
+        level.vocabulary.child.map_or("", ChildKind::name),
+    )
+}
+
+fn subject(cluster: &Cluster, key: ObjectKey) -> String {
+    format!("{} {}", cluster.kind(key), cluster.text(key.name))
+}
+
+/// A status code with its reason, such as `409 Conflict`.
+pub(crate) fn status(response: &Response) -> String {
+    match response.reason() {
+        Some(reason) => format!("{} {}", response.code, wire::reason(reason)),
+        None => response.code.to_string(),
+    }
+}
+
+pub(crate) fn failure(level: &Level, failure: Failure, lang: Lang) -> String {
+    let (kind, child) = kinds(level);
+    match failure {
+        Failure::LeakedBucket => tr!(lang, failure_leaked_bucket, kind = kind),
+        Failure::LeakedChild => tr!(lang, failure_leaked_child, kind = kind, child = child),
+        Failure::DuplicateBuckets => tr!(lang, failure_duplicate_buckets, kind = kind),
+        Failure::DuplicateChildren => tr!(lang, failure_duplicate_children, kind = kind, child = child),
+        Failure::RecreatedChild => tr!(lang, failure_recreated_child, kind = kind, child = child),
+        Failure::ForeignDeletion => tr!(lang, failure_foreign_deletion, child = child),
+        Failure::DroppedFinalizer => tr!(lang, failure_dropped_finalizer).to_owned(),
+        Failure::EarlyCleanup => tr!(lang, failure_early_cleanup, kind = kind),
+        Failure::MissingObject => tr!(lang, failure_missing_object, variable = level.vocabulary.variable),
+        Failure::Incomplete if level.spec.child.is_none() => tr!(lang, failure_no_bucket, kind = kind),
+        Failure::Incomplete if level.spec.bucket.is_none() => {
+            tr!(lang, failure_no_child, kind = kind, child = child)
+        }
+        Failure::Incomplete => tr!(lang, failure_no_bucket_or_child, kind = kind, child = child),
+        Failure::Stuck => tr!(lang, failure_stuck, kind = kind),
+    }
+}
+
+pub(crate) fn goal(level: &Level, goal: Option<Failure>, lang: Lang) -> String {
+    match goal {
+        Some(goal) => tr!(lang, goal, failure = failure(level, goal, lang)),
+        None => tr!(lang, goal_any).to_owned(),
+    }
+}
+
+/// What a search of this level assumes.
+pub(crate) fn bounds(level: &Level, lang: Lang) -> Vec<String> {
+    let actions: Vec<String> = level
+        .spec
+        .actions
+        .iter()
+        .map(|&one| action_label(level, one, lang))
+        .collect();
+    vec![
+        match actions.is_empty() {
+            true => tr!(lang, bound_no_actions).to_owned(),
+            false => tr!(lang, bound_actions, actions = actions.join(" → ")),
+        },
+        match level.spec.fault {
+            Some(Fault::Crash) => tr!(lang, bound_crash),
+            Some(Fault::CloudError) => tr!(lang, bound_cloud_error),
+            None => tr!(lang, bound_no_fault),
+        }
+        .to_owned(),
+        tr!(lang, bound_watch, max = MAX_LAG),
+        tr!(lang, bound_worker).to_owned(),
+    ]
+}
+
+fn action_label(level: &Level, action: Action, lang: Lang) -> String {
+    let ((kind, child), name) = (kinds(level), &level.vocabulary.name);
+    let kind = kind.to_lowercase();
+    match action {
+        Action::Delete => format!("kubectl delete {kind} {name}"),
+        Action::DeleteForeground => format!("kubectl delete {kind} {name} --cascade=foreground"),
+        Action::Edit => format!("kubectl edit {kind} {name}"),
+        Action::ReuseName => tr!(lang, move_reuse_name, child = child, name = name),
+        Action::AddFinalizer => tr!(lang, move_add_finalizer).to_owned(),
+        Action::RemoveFinalizer => tr!(lang, move_remove_finalizer).to_owned(),
+    }
+}
+
+/// The label of a possible move.
+pub(crate) fn label(game: Game<'_>, state: &State, one: Move, lang: Lang) -> String {
+    let line = game.next_line(state).unwrap_or_default() + 1;
+    match one {
+        Move::Run => tr!(lang, move_run, line = line),
+        Move::Deliver => tr!(lang, move_deliver).to_owned(),
+        Move::Collect => tr!(lang, move_collect).to_owned(),
+        Move::Act => action_label(game.level, game.level.spec.actions[state.actions_done], lang),
+        Move::Crash => tr!(lang, move_crash).to_owned(),
+        Move::Fail => tr!(lang, move_fail, line = line),
+    }
+}
+
+/// What a line does, for the editor.
+pub(crate) fn about(level: &Level, statement: Statement, lang: Lang) -> String {
+    let (kind, child) = kinds(level);
+    match statement {
+        Statement::Get(reader) => tr!(lang, about_get, kind = kind, cached = reader == Reader::Cache),
+        Statement::Find(reader) => tr!(lang, about_find, child = child, cached = reader == Reader::Cache),
+        Statement::If(_) => tr!(lang, about_if).to_owned(),
+        Statement::ExitIf(_, exit) => tr!(lang, about_exit_if, requeue = exit == Exit::Requeue),
+        Statement::Exit(exit) => tr!(lang, about_exit, requeue = exit == Exit::Requeue),
+        Statement::AddFinalizer(write) | Statement::RemoveFinalizer(write) => {
+            let change = tr!(
+                lang,
+                about_finalizer,
+                add = statement == Statement::AddFinalizer(write)
+            );
+            let method = match write {
+                Write::Update => tr!(lang, about_update),
+                Write::Patch => tr!(lang, about_patch),
+                Write::PatchWithLock => tr!(lang, about_patch_with_lock),
+            };
+            join(&[change, method.to_owned()], lang)
+        }
+        Statement::CreateChild { generate_name, owned } => {
+            let name = tr!(lang, about_create_child, child = child, generated = generate_name);
+            join(&[name, tr!(lang, about_owner, kind = kind, owned = owned)], lang)
+        }
+        Statement::DeleteChild { by_uid } => tr!(lang, about_delete_child, child = child, uid = by_uid),
+        Statement::UpdateStatus => tr!(lang, about_update_status).to_owned(),
+        Statement::CreateBucket { idempotent } => {
+            tr!(lang, about_create_bucket, kind = kind, ensure = idempotent)
+        }
+        Statement::DeleteBucket => tr!(lang, about_delete_bucket).to_owned(),
+        Statement::Expect => tr!(lang, about_expect, child = child),
+    }
+}
+
+/// The sentences for a move that led to `state`.
+pub(crate) fn caption(game: Game<'_>, state: &State, report: &Report, lang: Lang) -> Vec<String> {
+    let (cluster, name) = (&game.level.cluster, &game.level.vocabulary.name);
+    let (kind, child) = kinds(game.level);
+    let refusal = report
+        .call
+        .as_ref()
+        .map(|call| &call.response)
+        .filter(|response| !response.is_success());
+    match (&report.event, &report.call) {
+        (&Event::Ran { line, result, exit }, call) => {
+            let end = exit.map(|_| tr!(lang, reconcile_ends, name = name, queued = state.queued));
+            let ran = line_caption(game, state, line, result, call.as_ref(), lang);
+            ran.into_iter().chain(end).collect()
+        }
+        (Event::Delivered(change, resource), _) => {
+            let object = subject(cluster, resource.object.key());
+            let mut sentences = vec![match change {
+                Change::Added => tr!(lang, delivered_added, object = object),
+                Change::Modified => tr!(lang, delivered_modified, object = object),
+                Change::Deleted => tr!(lang, delivered_deleted, object = object),
+            }];
+            sentences.extend(
+                is_watched(cluster, &resource.object).then(|| tr!(lang, delivered_queued, name = name)),
+            );
+            sentences
+        }
+        (Event::Collected, call) => vec![match call.as_ref().map(|call| &call.request) {
+            Some(request) if matches!(request.verb, Verb::Delete(_)) => {
+                tr!(
+                    lang,
+                    collected_child,
+                    object = subject(cluster, request.target.key())
+                )
+            }
+            _ => tr!(lang, collected_finalizer, kind = kind),
+        }],
+        (Event::Acted(_), _) if refusal.is_some() => {
+            vec![tr!(
+                lang,
+                acted_refused,
+                status = refusal.map(status).unwrap_or_default()
+            )]
+        }
+        (Event::Acted(action), _) => vec![match action {
+            Action::Delete | Action::DeleteForeground => {
+                tr!(
+                    lang,
+                    acted_delete,
+                    kind = kind,
+                    waits = state.api.get(&cluster.object).is_some()
+                )
+            }
+            Action::Edit => tr!(lang, acted_edit, kind = kind),
+            Action::ReuseName => tr!(lang, acted_reuse_name, child = child),
+            Action::AddFinalizer => tr!(lang, acted_add_finalizer).to_owned(),
+            Action::RemoveFinalizer => tr!(lang, acted_remove_finalizer).to_owned(),
+        }],
+        (Event::Crashed, _) => vec![tr!(lang, crashed, name = name, queued = state.queued)],
+    }
+}
+
+fn line_caption(
+    game: Game<'_>,
+    state: &State,
+    index: usize,
+    result: LineResult,
+    call: Option<&Call>,
+    lang: Lang,
+) -> Option<String> {
+    let ((kind, child), line, done) = (kinds(game.level), index + 1, result == LineResult::Done);
+    let read = |reader, kind: &str, is_stale: bool| match (reader, done) {
+        (Reader::Cache, true) => tr!(lang, ran_read_cache, line = line, kind = kind, stale = is_stale),
+        (Reader::Api, true) => tr!(lang, ran_read_api, line = line, kind = kind),
+        (_, false) => tr!(
+            lang,
+            ran_read_nothing,
+            line = line,
+            kind = kind,
+            cached = reader == Reader::Cache
+        ),
+    };
+    let cluster = &game.level.cluster;
+    Some(match game.program.0[index].statement {
+        _ if result == LineResult::NoObject => return None,
+        _ if result == LineResult::Error => match call {
+            Some(call) => tr!(lang, ran_refused, line = line, status = status(&call.response)),
+            None => tr!(lang, ran_cloud_error, line = line),
+        },
+        Statement::Get(reader) => read(
+            reader,
+            &kind,
+            state
+                .cached(cluster.object)
+                .is_some_and(|cached| state.is_stale(cached)),
+        ),
+        Statement::Find(reader) => {
+            let cached = state.cache.iter().find(|cached| cluster.is_child(&cached.object));
+            read(reader, child, cached.is_some_and(|cached| state.is_stale(cached)))
+        }
+        Statement::If(_) | Statement::ExitIf(..) => tr!(lang, ran_condition, line = line, holds = done),
+        Statement::Exit(_) => return None,
+        Statement::AddFinalizer(_) => tr!(lang, ran_add_finalizer, line = line, done = done),
+        Statement::RemoveFinalizer(_) if done && state.api.get(&cluster.object).is_none() => {
+            tr!(lang, ran_remove_last_finalizer, line = line, kind = kind)
+        }
+        Statement::RemoveFinalizer(_) => tr!(lang, ran_remove_finalizer, line = line, done = done),
+        Statement::CreateChild { .. } => tr!(lang, ran_create_child, line = line, child = child, done = done),
+        Statement::DeleteChild { .. } => tr!(lang, ran_delete_child, line = line, child = child, done = done),
+        Statement::UpdateStatus => tr!(lang, ran_update_status, line = line, done = done),
+        Statement::CreateBucket { .. } => tr!(lang, ran_create_bucket, line = line, done = done),
+        Statement::DeleteBucket => tr!(lang, ran_delete_bucket, line = line, done = done),
+        Statement::Expect => tr!(lang, ran_expect, line = line, child = child),
+    })
+}

@@ -1,0 +1,183 @@
+//! The simulated API server and garbage collector, as a puzzle uses them.
+
+use crate::format::ChildKind;
+use kubeloupe_core::apiserver::{self, ApiServer, Create, Request, Response, Target, Verb};
+use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, ObjectMeta, OwnerReference, Time};
+use kubeloupe_core::sim::{Actor, Effect, Effects, Schedule, World};
+use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_formats::scenario::Scenario;
+use std::cell::{Ref, RefCell};
+use std::sync::Arc;
+
+pub(crate) const FINALIZER: &str = "example.com/cleanup";
+/// The finalizer of the other controller.
+pub(crate) const BACKUP_FINALIZER: &str = "example.com/backup";
+/// Marks the operator's children. Its value is `namespace.name`.
+pub(crate) const OWNER_LABEL: &str = "example.com/owner";
+/// The collector needs far fewer steps to write or to become quiescent.
+const MAX_COLLECTOR_STEPS: usize = 1_000;
+
+/// What all states of a level share.
+pub(crate) struct Cluster {
+    /// The kinds and interned strings. Strings are only added, so they stay valid in every state.
+    names: RefCell<apiserver::Cluster>,
+    /// A world without objects, in which the garbage collector runs.
+    collector: World,
+    /// The reconciled object.
+    pub object: ObjectKey,
+    /// The child that has the fixed name.
+    pub child: Option<ObjectKey>,
+    pub finalizer: Name,
+    pub backup_finalizer: Name,
+    label: (Name, Name),
+    /// The `generateName` of children.
+    prefix: Name,
+}
+
+impl Cluster {
+    pub(crate) fn new(scenario: &Scenario, child: Option<ChildKind>) -> Result<Self, LessonError> {
+        let is_suitable = |object: &Object| {
+            let kind = scenario.cluster.kinds.get(object.kind);
+            let name = scenario.cluster.names.text(kind.kind);
+            let is_identifier =
+                name.starts_with(char::is_uppercase) && name.bytes().all(|byte| byte.is_ascii_alphanumeric());
+            is_identifier
+                && kind.custom
+                && kind.is_namespaced()
+                && !object.meta.is_deleting()
+                && object.meta.owner_references.is_empty()
+        };
+        let object = match &scenario.objects[..] {
+            [object] if is_suitable(object) => object.key(),
+            _ => {
+                return Err(LessonError::new("objects", |lang| {
+                    tr!(lang, puzzle_one_object).to_owned()
+                }));
+            }
+        };
+        let mut config = scenario.config.clone();
+        (config.namespace_controller, config.kubelet) = (false, false);
+        let mut collector = World::new(config, scenario.cluster.clone(), 0);
+        collector.assume_namespaces();
+        let mut cluster = collector.cluster().clone();
+        let child = child.and_then(|child| cluster.kind_named((child.group(), child.name())));
+        let child = child.map(|kind| ObjectKey {
+            kind,
+            namespace: if cluster.kinds.get(kind).is_namespaced() {
+                object.namespace
+            } else {
+                Name::EMPTY
+            },
+            name: object.name,
+        });
+        let names = Arc::make_mut(&mut cluster.names);
+        let owner = format!("{}.{}", names.text(object.namespace), names.text(object.name));
+        let prefix = format!("{}-", names.text(object.name));
+        Ok(Cluster {
+            finalizer: names.intern(FINALIZER),
+            backup_finalizer: names.intern(BACKUP_FINALIZER),
+            label: (names.intern(OWNER_LABEL), names.intern(&owner)),
+            prefix: names.intern(&prefix),
+            names: cluster.into(),
+            collector,
+            object,
+            child,
+        })
+    }
+
+    pub(crate) fn names(&self) -> Ref<'_, apiserver::Cluster> {
+        self.names.borrow()
+    }
+
+    pub(crate) fn text(&self, name: Name) -> String {
+        self.names().names.text(name).to_owned()
+    }
+
+    pub(crate) fn kind(&self, key: ObjectKey) -> String {
+        self.text(self.names().kinds.get(key.kind).kind)
+    }
+
+    pub(crate) fn api_version(&self, key: ObjectKey) -> Name {
+        self.names().kinds.get(key.kind).preferred()
+    }
+
+    /// Whether the object has the label of the operator's children.
+    pub(crate) fn is_child(&self, object: &Object) -> bool {
+        object.meta.labels.contains(&self.label) && object.key() != self.object
+    }
+
+    pub(crate) fn request(&self, key: ObjectKey, verb: Verb) -> Request {
+        let mut target = Target::object(key, self.api_version(key));
+        if matches!(verb, Verb::Create(_) | Verb::List) {
+            target.name = Name::EMPTY;
+        }
+        Request { target, verb }
+    }
+
+    /// The body that creates an object of the child's kind, with its label.
+    pub(crate) fn new_child(&self, key: ObjectKey, owner: Option<&Object>, generate_name: bool) -> Create {
+        let reference = owner.map(|owner| OwnerReference {
+            api_version: self.api_version(owner.key()),
+            kind: self.names().kinds.get(owner.kind).kind,
+            name: owner.meta.name,
+            uid: owner.meta.uid,
+            controller: Some(true),
+            block_owner_deletion: Some(true),
+        });
+        let meta = ObjectMeta {
+            name: if generate_name { Name::EMPTY } else { key.name },
+            namespace: key.namespace,
+            labels: vec![self.label].into(),
+            owner_references: reference.into_iter().collect(),
+            ..ObjectMeta::default()
+        };
+        Create {
+            generate_name: if generate_name { self.prefix } else { Name::EMPTY },
+            ..Create::new(Object {
+                kind: key.kind,
+                meta,
+                facts: Facts::None,
+            })
+        }
+    }
+
+    pub(crate) fn send(&self, api: &mut ApiServer, by: Actor, request: &Request) -> Response {
+        api.handle(
+            &mut self.names.borrow_mut(),
+            Time::START,
+            by,
+            request,
+            &mut Effects::off(),
+        )
+    }
+
+    /// The next write of a garbage collector whose caches are up to date.
+    ///
+    /// The collector starts afresh for each write. Its behaviour then depends only on the stored objects, so a search
+    /// need not compare its queues and graph.
+    pub(crate) fn next_collector_write(&self, api: &ApiServer) -> Option<Request> {
+        let has_work = match api.get(&self.object) {
+            Some(object) => object.meta.has_finalizer(Name::FOREGROUND_DELETION),
+            None => api
+                .objects()
+                .any(|object| !object.meta.owner_references.is_empty()),
+        };
+        if !has_work {
+            return None;
+        }
+        let mut world = self.collector.clone();
+        world.cluster_mut().names = self.names().names.clone();
+        world.load(api.objects().cloned());
+        for _ in 0..MAX_COLLECTOR_STEPS {
+            let action = world.next(Schedule::Fair)?;
+            let effects = world.apply(&action).ok()?.effects.into_iter();
+            // A write is reported just before the call that caused it.
+            for effect in effects.skip_while(|effect| !matches!(effect, Effect::Written { .. })) {
+                if let Effect::Call(call) = effect {
+                    return Some(call.request);
+                }
+            }
+        }
+        None
+    }
+}

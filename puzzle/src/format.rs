@@ -1,0 +1,160 @@
+//! The `puzzle` section as it is written. The JSON Schema is generated from these types and their comments.
+
+use crate::failure::Failure;
+use kubeloupe_engine::lesson::Text;
+use serde::Deserialize;
+
+/// A string, or one for each language tag. It can contain `code`, *emphasis* and **strong**.
+#[cfg(test)]
+#[derive(schemars::JsonSchema)]
+#[schemars(untagged, rename = "Text")]
+#[expect(dead_code, reason = "only its schema is used")]
+enum TextSchema {
+    Plain(String),
+    Translated(std::collections::BTreeMap<String, String>),
+}
+
+/// A reconciler for the scenario's object, and what can happen around it.
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(
+    deny_unknown_fields,
+    rename = "Puzzle",
+    rename_all = "camelCase",
+    expecting = "a mapping"
+)]
+pub(crate) struct Spec {
+    /// The heading.
+    #[cfg_attr(test, schemars(with = "TextSchema"))]
+    pub title: Text,
+    /// The question that the puzzle answers, for lists.
+    #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
+    pub question: Option<Text>,
+    /// The situation, in a sentence or two.
+    #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
+    pub story: Option<Text>,
+    /// A hint for the fix.
+    #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
+    pub hint: Option<Text>,
+    /// The rule to remember, shown once a fix holds.
+    #[cfg_attr(test, schemars(with = "Option<TextSchema>"))]
+    pub rule: Option<Text>,
+    /// The language tag of plain strings, such as `de`.
+    #[serde(default)]
+    pub lang: String,
+    /// The variable that holds the object. The default is `obj`.
+    pub variable: Option<String>,
+    /// The operator manages a bucket in the cloud. The value says whether it exists at the start.
+    pub bucket: Option<BucketStart>,
+    /// The operator manages another object.
+    pub child: Option<Child>,
+    /// What users and other controllers do, in this order.
+    #[serde(default)]
+    pub actions: Vec<Action>,
+    /// What can go wrong, at most once.
+    pub fault: Option<Fault>,
+    /// The failure that the learner must cause. Without it, any failure counts.
+    pub goal: Option<Failure>,
+    /// The reconciler, one statement on each line.
+    pub program: String,
+    /// The lines that the learner can add. The default is all of them.
+    pub palette: Option<Vec<String>>,
+    /// Programs that no order may break.
+    #[serde(default)]
+    pub fixes: Vec<String>,
+    /// Programs that look like fixes, but fail.
+    #[serde(default)]
+    pub wrong_fixes: Vec<WrongFix>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, expecting = "a mapping with `failure` and `program`")]
+pub(crate) struct WrongFix {
+    /// A failure that some order must cause.
+    pub failure: Failure,
+    pub program: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum BucketStart {
+    Missing,
+    Exists,
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, expecting = "a mapping with `kind`")]
+pub(crate) struct Child {
+    pub kind: ChildKind,
+    /// Whether the child exists at the start, with or without an owner reference.
+    #[serde(default)]
+    pub start: ChildStart,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) enum ChildKind {
+    ConfigMap,
+    Secret,
+    Pod,
+    ClusterRole,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Default, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum ChildStart {
+    #[default]
+    Missing,
+    Owned,
+    Unowned,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Action {
+    /// A user deletes the object.
+    Delete,
+    /// A user deletes the object with `--cascade=foreground`.
+    DeleteForeground,
+    /// A user changes the object's spec.
+    Edit,
+    /// Once the object is gone, a user creates an unrelated object with the child's kind and name.
+    ReuseName,
+    /// A backup controller adds its own finalizer.
+    AddFinalizer,
+    /// The backup controller removes its finalizer.
+    RemoveFinalizer,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Fault {
+    /// The operator crashes and restarts.
+    Crash,
+    /// A call to the cloud fails without effect.
+    CloudError,
+}
+
+impl ChildKind {
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            ChildKind::ConfigMap => "ConfigMap",
+            ChildKind::Secret => "Secret",
+            ChildKind::Pod => "Pod",
+            ChildKind::ClusterRole => "ClusterRole",
+        }
+    }
+
+    pub(crate) fn group(self) -> &'static str {
+        match self {
+            ChildKind::ClusterRole => "rbac.authorization.k8s.io",
+            _ => "",
+        }
+    }
+}

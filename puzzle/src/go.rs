@@ -1,0 +1,539 @@
+//! Writes a program as a controller-runtime reconciler. `cargo xtask conformance puzzles` compiles the result.
+
+use crate::format::ChildKind;
+use crate::level::Level;
+use crate::program::{Condition, Exit, Line, Program, Reader, Statement, Write};
+use serde_json::Value;
+
+/// The file after `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains the word, or if
+/// it names a feature that [`source`] finds. Names that start with `$` are replaced.
+const TEMPLATE: &str = include_str!("go.template");
+
+/// In the groups and the order that gofmt keeps.
+const IMPORTS: [&[&str]; 2] = [
+    &[r#""context""#, r#""strings""#, r#""sync""#, r#""time""#],
+    &[
+        r#"corev1 "k8s.io/api/core/v1""#,
+        r#"rbacv1 "k8s.io/api/rbac/v1""#,
+        r#"apierrors "k8s.io/apimachinery/pkg/api/errors""#,
+        r#"metav1 "k8s.io/apimachinery/pkg/apis/meta/v1""#,
+        r#""k8s.io/apimachinery/pkg/runtime""#,
+        r#""k8s.io/apimachinery/pkg/runtime/schema""#,
+        r#"ctrl "sigs.k8s.io/controller-runtime""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/builder""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/client""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/controller/controllerutil""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/event""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/handler""#,
+        r#""sigs.k8s.io/controller-runtime/pkg/predicate""#,
+    ],
+];
+
+const KEYWORDS: &str = "break case chan const continue default defer else fallthrough for func go goto if import \
+                        interface map package range return select struct switch type var";
+
+const OBJECT: Variable = Variable {
+    name: "$object",
+    go_type: "*$Kind",
+};
+const CHILD: Variable = Variable {
+    name: "child",
+    go_type: "*$Child",
+};
+const BUCKET: Variable = Variable {
+    name: "bucket",
+    go_type: "string",
+};
+const ERROR: Variable = Variable {
+    name: "err",
+    go_type: "error",
+};
+
+/// One gofmt-clean file, with `Reconcile` first and then only what it needs.
+pub(crate) fn source(level: &Level, program: &Program) -> String {
+    let (cluster, child) = (&level.cluster, level.vocabulary.child);
+    let reconcile = reconcile(program, child);
+    let has_feature = |word: &str| match word {
+        "hasBucket" => level.vocabulary.has_bucket,
+        "hasChild" => child.is_some(),
+        "plainWatch" => child.is_some() && !mentions(&reconcile, "expectations"),
+        "newPod" => child == Some(ChildKind::Pod) && mentions(&reconcile, "newChild"),
+        _ => mentions(&reconcile, word),
+    };
+    let (mut code, mut is_kept) = (reconcile.clone(), true);
+    for line in TEMPLATE.lines() {
+        match line.strip_prefix('#') {
+            Some(directive) => is_kept = directive.strip_prefix("if ").is_none_or(has_feature),
+            None if is_kept => code.extend([line, "\n"]),
+            None => {}
+        }
+    }
+    let (package, namespace) = match child {
+        Some(ChildKind::ClusterRole) => ("rbacv1", r#""""#),
+        _ => ("corev1", "req.Namespace"),
+    };
+    let code = code
+        .replace(
+            "$Child",
+            &format!("{package}.{}", child.map_or("", ChildKind::name)),
+        )
+        .replace("$childNamespace", namespace);
+
+    let mut variable = level.vocabulary.variable.clone();
+    if mentions(KEYWORDS, &variable) || mentions(&reconcile, &variable) {
+        variable += "Object";
+    }
+    let kind = cluster.kind(cluster.object);
+    let mut type_name: String = kind.chars().filter(char::is_ascii_alphanumeric).collect();
+    if !type_name.starts_with(|first: char| first.is_ascii_uppercase()) {
+        type_name.insert_str(0, "Custom");
+    }
+    let type_meta = [cluster.text(cluster.api_version(cluster.object)), kind];
+    format!("package controller\n\nimport (\n{})\n\n{code}", imports(&code))
+        .replace("$object", &variable)
+        .replace("$Kind", &type_name)
+        .replace(
+            "$typeMeta",
+            &type_meta.map(|text| Value::from(text).to_string()).join(", "),
+        )
+}
+
+/// Whether the code has this identifier outside its comment lines.
+fn mentions(code: &str, identifier: &str) -> bool {
+    let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let mut words = lines.flat_map(|line| line.split(|one: char| !one.is_ascii_alphanumeric() && one != '$'));
+    words.any(|word| word == identifier)
+}
+
+fn imports(code: &str) -> String {
+    let group = |imports: &[&str]| {
+        let used = imports.iter().filter(|import| {
+            let name = import.split_once(' ').map(|(alias, _)| alias);
+            mentions(
+                code,
+                name.or(import.trim_matches('"').rsplit('/').next())
+                    .unwrap_or_default(),
+            )
+        });
+        used.flat_map(|import| ["\t", import, "\n"]).collect::<String>()
+    };
+    IMPORTS.map(group).join("\n")
+}
+
+fn reconcile(program: &Program, child: Option<ChildKind>) -> String {
+    let lines = reachable(program);
+    let mut function = Function {
+        is_cluster_scoped: child == Some(ChildKind::ClusterRole),
+        ..Function::default()
+    };
+    let mut rest = &lines[..];
+    while let [line, after @ ..] = rest {
+        rest = after;
+        if !line.nested {
+            function.close_block();
+        }
+        let return_if_missing = Statement::ExitIf(Condition::Missing, Exit::Return);
+        match (line.statement, after) {
+            (Statement::Get(reader), [next, after @ ..])
+                if *next
+                    == (Line {
+                        statement: return_if_missing,
+                        ..*line
+                    }) =>
+            {
+                function.get_or_return(reader);
+                rest = after;
+            }
+            (statement, _) => function.statement(statement, after),
+        }
+    }
+    function.close_block();
+    if !matches!(
+        lines.last(),
+        Some(Line {
+            statement: Statement::Exit(_),
+            nested: false
+        })
+    ) {
+        function.write(exit(Exit::Return));
+    }
+    let note = if lines.len() < program.0.len() {
+        "// Lines that can never run are left out.\n"
+    } else {
+        ""
+    };
+    format!(
+        "{note}func (r *$KindReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {{\n{}{}}}\n",
+        function.declarations, function.body
+    )
+}
+
+/// The lines that do not follow an exit in their scope. `go vet` reports the others.
+fn reachable(program: &Program) -> Vec<Line> {
+    let mut lines: Vec<Line> = Vec::new();
+    for &line in &program.0 {
+        match lines.last() {
+            Some(Line {
+                statement: Statement::Exit(_),
+                nested,
+            }) if !nested || line.nested => {}
+            _ => lines.push(line),
+        }
+    }
+    lines
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct Variable {
+    name: &'static str,
+    go_type: &'static str,
+}
+
+impl Variable {
+    fn is_read_by(self, statement: Statement) -> bool {
+        use Statement::*;
+        match (statement, statement.condition()) {
+            (_, Some(Condition::ExpectationsPending)) => false,
+            (DeleteChild { by_uid: true }, _) | (_, Some(Condition::ChildExists(_))) => self == CHILD,
+            (UpdateStatus, _) => self == OBJECT || self == BUCKET,
+            (AddFinalizer(_) | RemoveFinalizer(_) | CreateChild { owned: true, .. } | DeleteBucket, _)
+            | (_, Some(_)) => self == OBJECT,
+            _ => false,
+        }
+    }
+
+    /// Go rejects a variable that is assigned but never read.
+    fn is_read_in(self, lines: &[Line]) -> bool {
+        lines.iter().any(|line| self.is_read_by(line.statement))
+    }
+}
+
+/// The body of `Reconcile`.
+#[derive(Default)]
+struct Function {
+    is_cluster_scoped: bool,
+    /// The `var` lines, for variables that are first used in a block or read before they are assigned.
+    declarations: String,
+    body: String,
+    declared: Vec<Variable>,
+    /// The names that have certainly been assigned at this point.
+    assigned: Vec<&'static str>,
+    /// Inside a block, the length that `assigned` had before it.
+    block: Option<usize>,
+}
+
+impl Function {
+    fn statement(&mut self, statement: Statement, later: &[Line]) {
+        for variable in [OBJECT, CHILD, BUCKET] {
+            if variable.is_read_by(statement) {
+                self.declare(variable);
+            }
+        }
+        match statement {
+            Statement::Get(from) => {
+                self.assign(OBJECT, &format!("getOrNil(ctx, {}, req)", reader(from)), later)
+            }
+            Statement::Find(from) => {
+                self.assign(CHILD, &format!("findChild(ctx, {}, req)", reader(from)), later)
+            }
+            Statement::If(test) => {
+                self.write(&format!("if {} {{", condition(test)));
+                self.block = Some(self.assigned.len());
+            }
+            Statement::ExitIf(test, how) => self.write(&guarded(condition(test), exit(how))),
+            Statement::Exit(how) => self.write(exit(how)),
+            Statement::AddFinalizer(write) => self.write(&change_finalizer("Add", write)),
+            Statement::RemoveFinalizer(write) => self.write(&change_finalizer("Remove", write)),
+            Statement::CreateChild { generate_name, owned } => self.create_child(generate_name, owned, later),
+            Statement::DeleteChild { by_uid: true } => {
+                let call = "r.Delete(ctx, child, client.Preconditions{UID: &child.UID})";
+                self.write(&guarded("child != nil", &checked_except(call, "NotFound")));
+            }
+            Statement::DeleteChild { by_uid: false } => {
+                self.set(
+                    "named",
+                    "&$Child{ObjectMeta: metav1.ObjectMeta{Namespace: $childNamespace, Name: req.Name}}",
+                );
+                self.write(&checked_except("r.Delete(ctx, named)", "NotFound"));
+            }
+            Statement::UpdateStatus => {
+                let update = format!(
+                    "$object.Status.Bucket = bucket\n{}",
+                    checked("r.Status().Update(ctx, $object)")
+                );
+                let has_bucket = self.assigned.contains(&BUCKET.name);
+                self.write(&if has_bucket {
+                    update
+                } else {
+                    guarded(r#"bucket != """#, &update)
+                });
+            }
+            Statement::CreateBucket { idempotent: true } => {
+                self.assign(BUCKET, r#"r.Cloud.EnsureBucket(ctx, req.Name+"-data")"#, later);
+            }
+            Statement::CreateBucket { idempotent: false } => {
+                self.assign(BUCKET, "r.Cloud.CreateBucket(ctx)", later)
+            }
+            Statement::DeleteBucket => {
+                self.write(&checked("r.Cloud.DeleteBucket(ctx, bucketID(req, $object))"))
+            }
+            Statement::Expect => self.write("r.expectations.Store(req, true)"),
+        }
+    }
+
+    /// The usual form of a read that is followed by a return if the object is missing.
+    fn get_or_return(&mut self, from: Reader) {
+        let operator = if self.can_declare_here(OBJECT) { ":=" } else { "=" };
+        let receiver = if from == Reader::Cache { "r" } else { reader(from) };
+        self.write(&format!("$object {operator} &$Kind{{}}"));
+        self.write(&guarded(
+            &format!("err := {receiver}.Get(ctx, req.NamespacedName, $object); err != nil"),
+            "return ctrl.Result{}, client.IgnoreNotFound(err)",
+        ));
+    }
+
+    fn create_child(&mut self, generate_name: bool, owned: bool, later: &[Line]) {
+        self.set("desired", "newChild(req)");
+        self.write(if generate_name {
+            r#"desired.GenerateName = req.Name + "-""#
+        } else {
+            "desired.Name = req.Name"
+        });
+        if owned && self.is_cluster_scoped {
+            self.write(
+                "// controllerutil.SetControllerReference returns an error here, because a cluster-scoped\n\
+                 // object must not have a namespaced owner. The API server accepts the reference, but\n\
+                 // the garbage collector cannot resolve it.\n\
+                 desired.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef($object, gvk)}",
+            );
+        } else if owned {
+            self.write(&checked(
+                "controllerutil.SetControllerReference($object, desired, r.Scheme())",
+            ));
+        }
+        if CHILD.is_read_in(later) {
+            self.declare(CHILD);
+            let otherwise = guarded("!apierrors.IsAlreadyExists(err)", RETURN_ERROR);
+            let created = guarded("err := r.Create(ctx, desired); err == nil", "child = desired");
+            self.write(&format!("{created} else {otherwise}"));
+        } else {
+            self.write(&checked_except("r.Create(ctx, desired)", "AlreadyExists"));
+        }
+    }
+
+    /// Writes a call that returns a value and an error.
+    fn assign(&mut self, variable: Variable, call: &str, later: &[Line]) {
+        let name = variable.name;
+        self.assigned.push(name);
+        if !variable.is_read_in(later) {
+            self.write(&guarded(&format!("_, err := {call}; err != nil"), RETURN_ERROR));
+        } else if self.can_declare_here(variable) {
+            self.declared.push(ERROR);
+            self.write(&format!(
+                "{name}, err := {call}\n{}",
+                guarded("err != nil", RETURN_ERROR)
+            ));
+        } else {
+            self.declare(ERROR);
+            self.write(&guarded(
+                &format!("{name}, err = {call}; err != nil"),
+                RETURN_ERROR,
+            ));
+        }
+    }
+
+    /// Assigns a variable that only one statement uses.
+    fn set(&mut self, name: &'static str, value: &str) {
+        let operator = if self.assigned.contains(&name) { "=" } else { ":=" };
+        self.assigned.push(name);
+        self.write(&format!("{name} {operator} {value}"));
+    }
+
+    /// Whether the caller must use `:=`. Otherwise the variable has been declared in the function's scope.
+    fn can_declare_here(&mut self, variable: Variable) -> bool {
+        let is_first = self.block.is_none() && !self.declared.contains(&variable);
+        self.declared.extend(is_first.then_some(variable));
+        self.declare(variable);
+        is_first
+    }
+
+    fn declare(&mut self, variable: Variable) {
+        if !self.declared.contains(&variable) {
+            self.declared.push(variable);
+            self.declarations += &format!("\tvar {} {}\n", variable.name, variable.go_type);
+        }
+    }
+
+    fn close_block(&mut self) {
+        if let Some(length) = self.block.take() {
+            self.assigned.truncate(length);
+            self.write("}");
+        }
+    }
+
+    fn write(&mut self, code: &str) {
+        let indent = if self.block.is_some() { "\t\t" } else { "\t" };
+        self.body
+            .extend(code.lines().flat_map(|line| [indent, line, "\n"]));
+    }
+}
+
+const RETURN_ERROR: &str = "return ctrl.Result{}, err";
+
+fn guarded(condition: &str, code: &str) -> String {
+    format!("if {condition} {{\n\t{}\n}}", code.replace('\n', "\n\t"))
+}
+
+fn checked(call: &str) -> String {
+    guarded(&format!("err := {call}; err != nil"), RETURN_ERROR)
+}
+
+fn checked_except(call: &str, reason: &str) -> String {
+    guarded(
+        &format!("err := {call}; client.Ignore{reason}(err) != nil"),
+        RETURN_ERROR,
+    )
+}
+
+fn change_finalizer(change: &str, write: Write) -> String {
+    let (copy, call) = match write {
+        Write::Update => ("", "r.Update(ctx, $object)"),
+        Write::Patch => (
+            "base := $object.DeepCopy(); ",
+            "r.Patch(ctx, $object, client.MergeFrom(base))",
+        ),
+        Write::PatchWithLock => (
+            "base := $object.DeepCopy(); ",
+            "r.Patch(ctx, $object, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))",
+        ),
+    };
+    guarded(
+        &format!("{copy}controllerutil.{change}Finalizer($object, finalizer)"),
+        &checked(call),
+    )
+}
+
+fn reader(reader: Reader) -> &'static str {
+    match reader {
+        Reader::Cache => "r.Client",
+        Reader::Api => "r.APIReader",
+    }
+}
+
+fn exit(exit: Exit) -> &'static str {
+    match exit {
+        Exit::Return => "return ctrl.Result{}, nil",
+        Exit::Requeue => "return ctrl.Result{RequeueAfter: time.Second}, nil",
+    }
+}
+
+fn condition(condition: Condition) -> &'static str {
+    match condition {
+        Condition::Missing => "$object == nil",
+        Condition::Terminating(true) => "!$object.DeletionTimestamp.IsZero()",
+        Condition::Terminating(false) => "$object.DeletionTimestamp.IsZero()",
+        Condition::HasFinalizer(true) => "controllerutil.ContainsFinalizer($object, finalizer)",
+        Condition::HasFinalizer(false) => "!controllerutil.ContainsFinalizer($object, finalizer)",
+        Condition::StatusSet(true) => r#"$object.Status.Bucket != """#,
+        Condition::StatusSet(false) => r#"$object.Status.Bucket == """#,
+        Condition::ChildExists(true) => "child != nil",
+        Condition::ChildExists(false) => "child == nil",
+        Condition::ExpectationsPending => "_, pending := r.expectations.Load(req); pending",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use expect_test::{expect, expect_file};
+    use kubeloupe_formats::Source;
+    use serde_json::json;
+
+    fn go(kind: &str, variable: &str, child: &str, program: &[&str]) -> String {
+        let file = json!({
+            "kubeloupe": "v1",
+            "kinds": [{ "apiVersion": "example.com/v1", "kind": kind }],
+            "objects": [{ "apiVersion": "example.com/v1", "kind": kind, "metadata": { "name": "orders", "namespace": "shop" } }],
+            "puzzle": { "title": "Test", "variable": variable, "bucket": "missing", "child": { "kind": child }, "program": program.join("\n") },
+        });
+        let level = Level::read(Source {
+            name: "test.json",
+            bytes: file.to_string().as_bytes(),
+        })
+        .unwrap();
+        source(&level, &level.program)
+    }
+
+    #[test]
+    fn writes_a_whole_file() {
+        let program = [
+            "db = cache.Get(orders)",
+            "if db is missing: return",
+            "child = api.Find(Secret)",
+            "if db is Terminating:",
+            "  cloud.Delete(bucket)",
+            "  api.Delete(Secret, byUID)",
+            "  api.PatchWithLock(db, remove finalizer)",
+            "  return",
+            "api.Update(db, add finalizer)",
+            "if db.status.bucket is empty:",
+            "  cloud.Create(bucket)",
+            "  api.UpdateStatus(db, bucket)",
+            "if expectations are pending: requeue",
+            "if child is missing:",
+            "  expectations.Add()",
+            "  api.Create(Secret, generateName, owned)",
+        ];
+        expect_file!["go.snapshot"].assert_eq(&go("Database", "db", "Secret", &program));
+    }
+
+    #[test]
+    fn handles_reserved_names_early_reads_and_unreachable_lines() {
+        let program = [
+            "if type is missing:",
+            "api.UpdateStatus(type, bucket)",
+            "type = api.Get(orders)",
+            "api.Create(ClusterRole, fixedName, owned)",
+            "child = cache.Find(ClusterRole)",
+            "return",
+            "if child exists: requeue",
+        ];
+        let source = go("Team", "type", "ClusterRole", &program);
+        let reconcile = source
+            .split("\n\n")
+            .find(|part| part.contains("Reconcile(ctx"))
+            .unwrap();
+        expect![[r#"
+            // Lines that can never run are left out.
+            func (r *TeamReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+                var typeObject *Team
+                var bucket string
+                var err error
+                if typeObject == nil {
+                }
+                if bucket != "" {
+                    typeObject.Status.Bucket = bucket
+                    if err := r.Status().Update(ctx, typeObject); err != nil {
+                        return ctrl.Result{}, err
+                    }
+                }
+                if typeObject, err = getOrNil(ctx, r.APIReader, req); err != nil {
+                    return ctrl.Result{}, err
+                }
+                desired := newChild(req)
+                desired.Name = req.Name
+                // controllerutil.SetControllerReference returns an error here, because a cluster-scoped
+                // object must not have a namespaced owner. The API server accepts the reference, but
+                // the garbage collector cannot resolve it.
+                desired.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(typeObject, gvk)}
+                if err := r.Create(ctx, desired); client.IgnoreAlreadyExists(err) != nil {
+                    return ctrl.Result{}, err
+                }
+                if _, err := findChild(ctx, r.Client, req); err != nil {
+                    return ctrl.Result{}, err
+                }
+                return ctrl.Result{}, nil
+            }"#]]
+        .assert_eq(&reconcile.replace('\t', "    "));
+    }
+}

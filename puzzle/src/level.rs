@@ -1,0 +1,188 @@
+//! Reads and validates a puzzle file.
+
+use crate::cluster::Cluster;
+use crate::failure::Failure;
+use crate::format::{Action, Fault, Spec};
+use crate::program::{Program, Statement};
+use crate::state::State;
+use crate::syntax::Vocabulary;
+use kubeloupe_engine::lesson::{LessonError, parse_at};
+use kubeloupe_formats::Source;
+use kubeloupe_formats::limits::Limits;
+use kubeloupe_formats::scenario::{locate, read_scenario_without_reconcilers, read_tree};
+use kubeloupe_formats::text::Lang;
+use serde::de::IgnoredAny;
+use std::collections::BTreeMap;
+
+const MAX_KIB: usize = 64;
+const MAX_ACTIONS: usize = 4;
+/// Applies to `fixes` and to `wrongFixes`.
+const MAX_FIXES: usize = 10;
+const MAX_PALETTE: usize = 20;
+/// The other scenario fields would have no effect.
+const SCENARIO_FIELDS: [&str; 5] = ["kubeloupe", "kubernetes", "kinds", "objects", "puzzle"];
+const RESERVED_WORDS: [&str; 6] = ["api", "bucket", "cache", "child", "cloud", "expectations"];
+
+pub(crate) struct Level {
+    pub spec: Spec,
+    pub vocabulary: Vocabulary,
+    pub cluster: Cluster,
+    pub start: State,
+    pub program: Program,
+    pub palette: Vec<Statement>,
+    pub fixes: Vec<Program>,
+    pub wrong_fixes: Vec<(Failure, Program)>,
+}
+
+/// Whether a file has a `puzzle` section. The file can still be invalid.
+pub fn is_puzzle(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}');
+    let has_key = |line: &str| ["puzzle", "\"puzzle\""].contains(&line.split(':').next().unwrap_or_default());
+    let json_fields = || serde_json::from_str::<BTreeMap<String, IgnoredAny>>(text);
+    text.contains("puzzle")
+        && (text.lines().any(has_key) || json_fields().is_ok_and(|fields| fields.contains_key("puzzle")))
+}
+
+impl Level {
+    pub(crate) fn read(source: Source<'_>) -> Result<Self, LessonError> {
+        Self::build(source).map_err(|error| locate_error(error, source))
+    }
+
+    fn build(source: Source<'_>) -> Result<Self, LessonError> {
+        if source.bytes.len() > MAX_KIB * 1024 {
+            return Err(LessonError::new("", |lang| {
+                tr!(lang, puzzle_file_too_large, max = MAX_KIB)
+            }));
+        }
+        let tree = read_tree(source, Limits::default())?;
+        let mut fields = tree.as_object().into_iter().flat_map(|fields| fields.keys());
+        if let Some(field) = fields.find(|field| !SCENARIO_FIELDS.contains(&field.as_str())) {
+            let fields = SCENARIO_FIELDS.join(", ");
+            return Err(LessonError::new(field, |lang| {
+                tr!(lang, puzzle_unused_field, fields = &fields)
+            }));
+        }
+        let mut no_files = |_: &str| Ok(Vec::new());
+        let scenario =
+            read_scenario_without_reconcilers(source, &mut no_files, Limits::default(), &Default::default())?;
+        let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
+        validate(&spec)?;
+        let cluster = Cluster::new(&scenario, spec.child.map(|child| child.kind))?;
+        let start = State::start(&cluster, &scenario.objects[0], &spec)?;
+        let vocabulary = Vocabulary {
+            variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
+            name: cluster.text(cluster.object.name),
+            child: spec.child.map(|child| child.kind),
+            has_bucket: spec.bucket.is_some(),
+        };
+        let parse = |text: &str, field: String| {
+            vocabulary.parse(&Vec::from_iter(text.lines().map(str::to_owned)), &field)
+        };
+        let program = parse(&spec.program, "puzzle.program".into())?;
+        let palette = match &spec.palette {
+            Some(lines) => (lines.iter().enumerate())
+                .map(|(index, line)| vocabulary.parse_statement(line, &format!("puzzle.palette[{index}]")))
+                .collect::<Result<_, _>>()?,
+            None => vocabulary.whole_palette(),
+        };
+        let fixes = (spec.fixes.iter().enumerate())
+            .map(|(index, text)| parse(text, format!("puzzle.fixes[{index}]")))
+            .collect::<Result<_, _>>()?;
+        let wrong_fixes = (spec.wrong_fixes.iter().enumerate())
+            .map(|(index, fix)| {
+                Ok((
+                    fix.failure,
+                    parse(&fix.program, format!("puzzle.wrongFixes[{index}].program"))?,
+                ))
+            })
+            .collect::<Result<_, LessonError>>()?;
+        Ok(Level {
+            spec,
+            vocabulary,
+            cluster,
+            start,
+            program,
+            palette,
+            fixes,
+            wrong_fixes,
+        })
+    }
+
+    /// The failure that the learner must cause in `program`. `None` means any.
+    pub(crate) fn goal(&self, program: &Program) -> Option<Failure> {
+        self.spec.goal.filter(|_| *program == self.program)
+    }
+}
+
+fn validate(spec: &Spec) -> Result<(), LessonError> {
+    let refuse = |field: &str, message: &dyn Fn(Lang) -> String| {
+        Err(LessonError::new(format!("puzzle.{field}"), message))
+    };
+    let lengths = [
+        ("actions", spec.actions.len(), MAX_ACTIONS),
+        ("palette", spec.palette.as_ref().map_or(0, Vec::len), MAX_PALETTE),
+        ("fixes", spec.fixes.len(), MAX_FIXES),
+        ("wrongFixes", spec.wrong_fixes.len(), MAX_FIXES),
+    ];
+    if let Some(&(field, count, max)) = lengths.iter().find(|(_, count, max)| count > max) {
+        return refuse(field, &|lang| {
+            tr!(lang, puzzle_too_many_entries, count = count, max = max)
+        });
+    }
+    if let Some(name) = &spec.variable
+        && (!(1..=12).contains(&name.len())
+            || !name.bytes().all(|byte| byte.is_ascii_lowercase())
+            || RESERVED_WORDS.contains(&name.as_str()))
+    {
+        return refuse("variable", &|lang| {
+            tr!(lang, puzzle_bad_variable, reserved = RESERVED_WORDS.join(", "))
+        });
+    }
+    let needs = |field, other: &str| refuse(field, &|lang| tr!(lang, puzzle_needs_field, other = other));
+    if spec.fault == Some(Fault::CloudError) && spec.bucket.is_none() {
+        return needs("fault", "puzzle.bucket");
+    }
+    if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
+        return needs("actions", "puzzle.child");
+    }
+    let deletion =
+        (spec.actions.iter()).position(|action| matches!(action, Action::Delete | Action::DeleteForeground));
+    let before_deletion = &spec.actions[..deletion.unwrap_or(spec.actions.len())];
+    if before_deletion.contains(&Action::ReuseName) {
+        return refuse("actions", &|lang| {
+            tr!(lang, puzzle_reuse_before_deletion).to_owned()
+        });
+    }
+    Ok(())
+}
+
+/// Adds the file and the line. A program is one YAML string, so a field such as `puzzle.program[2]` is two lines below
+/// its first.
+pub(crate) fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
+    let mut error = error.locate(source);
+    if let Some((program, index)) = error
+        .field
+        .strip_suffix(']')
+        .and_then(|field| field.rsplit_once('['))
+        && (program.ends_with("program") || program.ends_with(']'))
+        && let Ok(index) = index.parse::<u64>()
+    {
+        let first = locate(source, program).line;
+        let text = String::from_utf8_lossy(source.bytes);
+        let is_header = |line: u64| {
+            let line = text
+                .lines()
+                .nth(line.saturating_sub(1) as usize)
+                .unwrap_or_default();
+            line.trim_end().trim_end_matches(['-', '+']).ends_with('|')
+        };
+        if let Some(header) = [first, first.saturating_sub(1)]
+            .into_iter()
+            .find(|&line| is_header(line))
+        {
+            error.line = header + 1 + index;
+        }
+        error.field = program.to_owned();
+    }
+    error
+}

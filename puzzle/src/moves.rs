@@ -1,0 +1,216 @@
+//! The moves: which are possible in a state, and what they do.
+
+use crate::format::{Action, Fault};
+use crate::level::Level;
+use crate::operator::{self, LineResult};
+use crate::program::{Exit, Program};
+use crate::state::{Resource, State, is_watched, sort};
+use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Response, Verb};
+use kubeloupe_core::object::List;
+use kubeloupe_core::sim::{Actor, Change};
+use serde::{Deserialize, Serialize};
+
+/// Once this many watch events are in transit, the next move must deliver one.
+pub(crate) const MAX_LAG: usize = 4;
+
+/// One step of one actor.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum Move {
+    /// The operator runs its next line.
+    Run,
+    /// The operator receives the oldest watch event.
+    Deliver,
+    /// The garbage collector makes its next write.
+    Collect,
+    /// The level's next action happens.
+    Act,
+    /// The operator crashes and restarts.
+    Crash,
+    /// The operator runs its next line, and the cloud returns an error.
+    Fail,
+}
+
+/// A level with the program that its operator runs.
+#[derive(Clone, Copy)]
+pub(crate) struct Game<'a> {
+    pub level: &'a Level,
+    pub program: &'a Program,
+}
+
+/// What a move did.
+pub(crate) struct Report {
+    pub event: Event,
+    pub call: Option<Call>,
+}
+
+pub(crate) enum Event {
+    /// `exit` is set if the line ended the reconcile.
+    Ran {
+        line: usize,
+        result: LineResult,
+        exit: Option<Exit>,
+    },
+    Delivered(Change, Resource),
+    Collected,
+    Acted(Action),
+    Crashed,
+}
+
+/// A request to the API server, with its response.
+pub(crate) struct Call {
+    pub request: Request,
+    pub response: Response,
+}
+
+impl Game<'_> {
+    /// The possible moves, in the order of their buttons.
+    pub(crate) fn moves(self, state: &State) -> Vec<Move> {
+        if state.failure.is_some() {
+            return Vec::new();
+        }
+        if state.events.len() >= MAX_LAG {
+            return vec![Move::Deliver];
+        }
+        let all = [
+            Move::Run,
+            Move::Deliver,
+            Move::Collect,
+            Move::Act,
+            Move::Crash,
+            Move::Fail,
+        ];
+        all.into_iter().filter(|&one| self.allows(state, one)).collect()
+    }
+
+    /// The next move when no user acts, nothing goes wrong and no event is late.
+    pub(crate) fn fair_move(self, state: &State) -> Option<Move> {
+        let mut by_priority = [Move::Deliver, Move::Collect, Move::Run].into_iter();
+        by_priority.find(|&one| state.failure.is_none() && self.allows(state, one))
+    }
+
+    /// The index of the line that [`Move::Run`] runs. A waiting reconcile starts at the first line.
+    pub(crate) fn next_line(self, state: &State) -> Option<usize> {
+        let line = state.reconcile.as_ref().map(|reconcile| reconcile.line);
+        line.or(state.queued.then_some(0))
+            .filter(|&line| line < self.program.0.len())
+    }
+
+    fn allows(self, state: &State, one: Move) -> bool {
+        let Level { cluster, spec, .. } = self.level;
+        let fault = spec.fault.filter(|_| !state.fault_used);
+        match one {
+            Move::Run => self.next_line(state).is_some(),
+            Move::Deliver => !state.events.is_empty(),
+            Move::Collect => state.collector_write(cluster).is_some(),
+            Move::Act => spec.actions.get(state.actions_done).is_some_and(|&action| {
+                let mut keys = cluster.child.iter().chain([&cluster.object]);
+                action != Action::ReuseName || keys.all(|key| state.api.get(key).is_none())
+            }),
+            Move::Crash => fault == Some(Fault::Crash),
+            Move::Fail => {
+                let calls_cloud = |line: usize| self.program.0[line].statement.calls_cloud();
+                fault == Some(Fault::CloudError) && self.next_line(state).is_some_and(calls_cloud)
+            }
+        }
+    }
+
+    /// Returns `None`, and changes nothing, if the move is not possible.
+    pub(crate) fn apply(self, state: &mut State, one: Move) -> Option<Report> {
+        if !self.moves(state).contains(&one) {
+            return None;
+        }
+        let cluster = &self.level.cluster;
+        state.fault_used |= matches!(one, Move::Crash | Move::Fail);
+        let (event, request) = match one {
+            Move::Run | Move::Fail => return Some(operator::run_line(self, state, one == Move::Fail)),
+            Move::Deliver => (self.deliver(state)?, None),
+            Move::Collect => (
+                Event::Collected,
+                Some((Actor::GarbageCollector, state.collector_write(cluster)?.clone())),
+            ),
+            Move::Act => {
+                let action = self.level.spec.actions[state.actions_done];
+                state.actions_done += 1;
+                (
+                    Event::Acted(action),
+                    Some((Actor::Client, self.request_of(state, action))),
+                )
+            }
+            Move::Crash => {
+                state.restart_operator(cluster);
+                (Event::Crashed, None)
+            }
+        };
+        let call = request.map(|(by, request)| Call {
+            response: state.send(cluster, by, &request),
+            request,
+        });
+        Some(Report { event, call })
+    }
+
+    fn deliver(self, state: &mut State) -> Option<Event> {
+        let cluster = &self.level.cluster;
+        let (change, resource) = state.events.pop_front()?;
+        state
+            .cache
+            .retain(|cached| cached.object.key() != resource.object.key());
+        if change != Change::Deleted {
+            state.cache.push(resource.clone());
+            sort(cluster, &mut state.cache);
+        }
+        if change == Change::Added && cluster.is_child(&resource.object) {
+            state.expects_child = false;
+        }
+        state.queued |= is_watched(cluster, &resource.object);
+        Some(Event::Delivered(change, resource))
+    }
+
+    fn request_of(self, state: &State, action: Action) -> Request {
+        let cluster = &self.level.cluster;
+        let delete = |policy| {
+            Verb::Delete(DeleteOptions {
+                policy: Some(policy),
+                ..DeleteOptions::default()
+            })
+        };
+        let verb = match action {
+            Action::Delete => delete(Policy::Background),
+            Action::DeleteForeground => delete(Policy::Foreground),
+            Action::Edit => Verb::Patch(Box::new(Patch {
+                touches: true,
+                ..Patch::default()
+            })),
+            Action::ReuseName => {
+                let key = cluster.child.unwrap_or(cluster.object);
+                let mut body = cluster.new_child(key, None, false);
+                body.object.meta.labels = List::EMPTY;
+                return cluster.request(key, Verb::Create(body.into()));
+            }
+            // The backup controller is correct: it changes the current list, and only its own entry.
+            Action::AddFinalizer | Action::RemoveFinalizer => {
+                let stored = state.api.get(&cluster.object).map(|object| &object.meta);
+                let finalizers = stored.iter().flat_map(|meta| meta.finalizers.iter().copied());
+                let others = finalizers.filter(|&name| name != cluster.backup_finalizer);
+                let own = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
+                Verb::Patch(Box::new(Patch {
+                    finalizers: Some(others.chain(own).collect()),
+                    resource_version: stored.map(|meta| meta.resource_version),
+                    ..Patch::default()
+                }))
+            }
+        };
+        cluster.request(cluster.object, verb)
+    }
+}
+
+impl Report {
+    /// The index of the line that the move ran.
+    pub(crate) fn line(&self) -> Option<usize> {
+        match self.event {
+            Event::Ran { line, .. } => Some(line),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,315 @@
+//! Runs the lines of a program, as controller-runtime would run the Go that `go` generates.
+
+use crate::cluster::Cluster;
+use crate::failure::Failure;
+use crate::moves::{Call, Event, Game, Report};
+use crate::program::{Condition, Exit, Reader, Statement, Write};
+use crate::state::{Bucket, Reconcile, Resource, State};
+use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
+use kubeloupe_core::object::{Object, ObjectKey};
+use kubeloupe_core::sim::Actor;
+
+/// What a line did.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LineResult {
+    Done,
+    /// A read found nothing, a condition was false, or there was nothing to change.
+    Nothing,
+    /// The call returned an error, so the reconcile is requeued.
+    Error,
+    /// The line uses the object, but the variable is empty.
+    NoObject,
+}
+
+/// Runs the next line. With `cloud_fails`, it must be a call to the cloud.
+pub(crate) fn run_line(game: Game<'_>, state: &mut State, cloud_fails: bool) -> Report {
+    let variables = state.reconcile.take().unwrap_or_else(|| {
+        state.queued = false;
+        Reconcile::default()
+    });
+    let (line, cluster) = (variables.line, &game.level.cluster);
+    let statement = game.program.0[line].statement;
+    let mut operator = Operator {
+        cluster,
+        state,
+        variables,
+        call: None,
+    };
+    let result = match cloud_fails {
+        true => LineResult::Error,
+        false => operator.execute(statement).unwrap_or(LineResult::NoObject),
+    };
+    let Operator {
+        mut variables, call, ..
+    } = operator;
+    variables.line = match (statement, result) {
+        (Statement::If(_), LineResult::Nothing) => game.program.after_block(line),
+        _ => line + 1,
+    };
+    let exit = match (statement, result) {
+        (_, LineResult::Error) => Some(Exit::Requeue),
+        (Statement::Exit(exit) | Statement::ExitIf(_, exit), LineResult::Done) => Some(exit),
+        _ => (variables.line == game.program.0.len()).then_some(Exit::Return),
+    };
+    if result == LineResult::NoObject {
+        state.failure = Some(Failure::MissingObject);
+    }
+    state.queued |= exit == Some(Exit::Requeue);
+    state.reconcile = exit.is_none().then_some(variables);
+    Report {
+        event: Event::Ran { line, result, exit },
+        call,
+    }
+}
+
+struct Operator<'a> {
+    cluster: &'a Cluster,
+    state: &'a mut State,
+    variables: Reconcile,
+    call: Option<Call>,
+}
+
+fn done_if(is_done: bool) -> LineResult {
+    if is_done {
+        LineResult::Done
+    } else {
+        LineResult::Nothing
+    }
+}
+
+/// The methods return `None` if they need the object and its variable is empty.
+impl Operator<'_> {
+    fn execute(&mut self, statement: Statement) -> Option<LineResult> {
+        Some(match statement {
+            Statement::Get(reader) => self.get(reader),
+            Statement::Find(reader) => self.find(reader)?,
+            Statement::If(condition) | Statement::ExitIf(condition, _) => done_if(self.test(condition)?),
+            Statement::Exit(_) => LineResult::Done,
+            Statement::AddFinalizer(write) => self.set_finalizer(write, true)?,
+            Statement::RemoveFinalizer(write) => self.set_finalizer(write, false)?,
+            Statement::CreateChild { generate_name, owned } => self.create_child(generate_name, owned)?,
+            Statement::DeleteChild { by_uid } => self.delete_child(by_uid)?,
+            Statement::UpdateStatus => self.update_status()?,
+            Statement::CreateBucket { idempotent } => self.create_bucket(idempotent),
+            Statement::DeleteBucket => self.delete_bucket(),
+            Statement::Expect => {
+                self.state.expects_child = true;
+                LineResult::Done
+            }
+        })
+    }
+
+    fn send(&mut self, key: ObjectKey, verb: Verb) -> Response {
+        let request = self.cluster.request(key, verb);
+        let response = self.state.send(self.cluster, Actor::Client, &request);
+        self.call = Some(Call {
+            request,
+            response: response.clone(),
+        });
+        response
+    }
+
+    fn resource_in(&self, response: &Response) -> Option<Resource> {
+        Some(self.state.resource(self.cluster, response.as_object()?))
+    }
+
+    fn fail_if(&mut self, has_failed: bool, failure: Failure) {
+        if has_failed {
+            self.state.failure.get_or_insert(failure);
+        }
+    }
+
+    /// Whether the stored object is Terminating, or `None` if it is gone.
+    fn is_terminating(&self) -> Option<bool> {
+        Some(self.state.api.get(&self.cluster.object)?.meta.is_deleting())
+    }
+
+    fn get(&mut self, reader: Reader) -> LineResult {
+        self.variables.object = match reader {
+            Reader::Cache => self.state.cached(self.cluster.object).cloned(),
+            Reader::Api => {
+                let response = self.send(self.cluster.object, Verb::Get);
+                self.resource_in(&response)
+            }
+        };
+        done_if(self.variables.object.is_some())
+    }
+
+    fn find(&mut self, reader: Reader) -> Option<LineResult> {
+        let candidates = match reader {
+            Reader::Cache => self.state.cache.clone(),
+            Reader::Api => {
+                self.send(self.cluster.child?, Verb::List);
+                self.state.stored(self.cluster)
+            }
+        };
+        self.variables.child = candidates
+            .into_iter()
+            .find(|one| self.cluster.is_child(&one.object));
+        Some(done_if(self.variables.child.is_some()))
+    }
+
+    fn test(&self, condition: Condition) -> Option<bool> {
+        let object = self.variables.object.as_ref();
+        Some(match condition {
+            Condition::Missing => object.is_none(),
+            Condition::Terminating(value) => object?.object.meta.is_deleting() == value,
+            Condition::HasFinalizer(value) => {
+                object?.object.meta.has_finalizer(self.cluster.finalizer) == value
+            }
+            Condition::StatusSet(value) => object?.status.is_some() == value,
+            Condition::ChildExists(value) => self.variables.child.is_some() == value,
+            Condition::ExpectationsPending => self.state.expects_child,
+        })
+    }
+
+    fn set_finalizer(&mut self, write: Write, present: bool) -> Option<LineResult> {
+        let (key, own) = (self.cluster.object, self.cluster.finalizer);
+        let mut object = Object::clone(&self.variables.object.as_ref()?.object);
+        if object.meta.has_finalizer(own) == present {
+            return Some(LineResult::Nothing);
+        }
+        let others = object.meta.finalizers.iter().copied().filter(|&name| name != own);
+        object.meta.finalizers = others.chain(present.then_some(own)).collect();
+        let stored = self
+            .state
+            .api
+            .get(&key)
+            .into_iter()
+            .flat_map(|stored| stored.meta.finalizers.iter());
+        let drops_another = stored
+            .copied()
+            .any(|name| name != own && !object.meta.has_finalizer(name));
+        let verb = match write {
+            Write::Update => Verb::Update(object.into()),
+            Write::Patch | Write::PatchWithLock => Verb::Patch(Box::new(Patch {
+                resource_version: (write == Write::PatchWithLock).then_some(object.meta.resource_version),
+                finalizers: Some(object.meta.finalizers),
+                ..Patch::default()
+            })),
+        };
+        let response = self.send(key, verb);
+        self.fail_if(response.is_success() && drops_another, Failure::DroppedFinalizer);
+        Some(self.keep_object(&response))
+    }
+
+    /// A successful write replaces the variable with the response.
+    fn keep_object(&mut self, response: &Response) -> LineResult {
+        let Some(resource) = self.resource_in(response) else {
+            return LineResult::Error;
+        };
+        self.variables.object = Some(resource);
+        LineResult::Done
+    }
+
+    fn update_status(&mut self) -> Option<LineResult> {
+        let object = Object::clone(&self.variables.object.as_ref()?.object);
+        let Some(bucket) = self.variables.bucket else {
+            return Some(LineResult::Nothing);
+        };
+        let mut response = self.send(self.cluster.object, Verb::UpdateStatus(object.into()));
+        if response.is_success() && self.state.status.replace(bucket) != Some(bucket) {
+            // The API server accepted the update, but cannot see that the status differs. This patch causes the write.
+            let patch = Patch {
+                status: true,
+                touches: true,
+                ..Patch::default()
+            };
+            let request = self
+                .cluster
+                .request(self.cluster.object, Verb::Patch(patch.into()));
+            response = self.state.send(self.cluster, Actor::Client, &request);
+            self.call.as_mut()?.response = response.clone();
+        }
+        Some(self.keep_object(&response))
+    }
+
+    fn create_child(&mut self, generate_name: bool, owned: bool) -> Option<LineResult> {
+        let key = self.cluster.child?;
+        let owner = if owned {
+            Some(&*self.variables.object.as_ref()?.object)
+        } else {
+            None
+        };
+        let response = self.send(
+            key,
+            Verb::Create(self.cluster.new_child(key, owner, generate_name).into()),
+        );
+        if !response.is_success() {
+            return Some(ignore(&response, Reason::AlreadyExists));
+        }
+        self.variables.child = self.resource_in(&response);
+        self.state.late_children += u8::from(self.is_terminating() == Some(true));
+        let children = self
+            .state
+            .api
+            .objects()
+            .filter(|object| self.cluster.is_child(object))
+            .count();
+        self.fail_if(children > 1, Failure::DuplicateChildren);
+        // No reconciler can prevent one such child, because the deletion can start just before its request.
+        self.fail_if(self.state.late_children > 1, Failure::RecreatedChild);
+        Some(LineResult::Done)
+    }
+
+    fn delete_child(&mut self, by_uid: bool) -> Option<LineResult> {
+        let (key, uid) = match &self.variables.child {
+            _ if !by_uid => (self.cluster.child?, None),
+            Some(Resource { object, .. }) => (object.key(), Some(object.meta.uid)),
+            None => return Some(LineResult::Nothing),
+        };
+        let is_foreign = self
+            .state
+            .api
+            .get(&key)
+            .is_some_and(|stored| !self.cluster.is_child(stored));
+        let response = self.send(
+            key,
+            Verb::Delete(DeleteOptions {
+                uid,
+                ..DeleteOptions::default()
+            }),
+        );
+        if !response.is_success() {
+            return Some(ignore(&response, Reason::NotFound));
+        }
+        self.fail_if(is_foreign, Failure::ForeignDeletion);
+        self.fail_if(self.is_terminating() == Some(false), Failure::EarlyCleanup);
+        Some(LineResult::Done)
+    }
+
+    fn create_bucket(&mut self, idempotent: bool) -> LineResult {
+        let bucket = if idempotent {
+            Bucket::FIXED
+        } else {
+            self.state.last_bucket_id += 1;
+            Bucket(self.state.last_bucket_id)
+        };
+        self.variables.bucket = Some(bucket);
+        let is_new = !self.state.buckets.contains(&bucket);
+        self.state.buckets.extend(is_new.then_some(bucket));
+        self.fail_if(self.state.buckets.len() > 1, Failure::DuplicateBuckets);
+        done_if(is_new)
+    }
+
+    fn delete_bucket(&mut self) -> LineResult {
+        let recorded = self.variables.object.as_ref().and_then(|object| object.status);
+        let bucket = recorded.unwrap_or(Bucket::FIXED);
+        let exists = self.state.buckets.contains(&bucket);
+        self.state.buckets.retain(|&other| other != bucket);
+        self.fail_if(
+            exists && self.is_terminating() == Some(false),
+            Failure::EarlyCleanup,
+        );
+        done_if(exists)
+    }
+}
+
+/// The result of a refused request, for a line that ignores one reason.
+fn ignore(response: &Response, reason: Reason) -> LineResult {
+    if response.reason() == Some(reason) {
+        LineResult::Nothing
+    } else {
+        LineResult::Error
+    }
+}

@@ -1,0 +1,210 @@
+//! The box of an object or a bucket, and the rows of the operator's memory.
+
+use super::layout::Layout;
+use crate::cluster::Cluster;
+use crate::moves::Game;
+use crate::program::{Condition, Statement};
+use crate::state::{Resource, State};
+use kubeloupe_engine::picture::{Group, Ink, Line, Pen, Rect, Stroke, Tone, fit, text_width};
+use kubeloupe_formats::text::Lang;
+
+#[derive(Default)]
+pub(super) struct Card {
+    pub kind: String,
+    pub name: String,
+    pub tone: Tone,
+    /// Drawn on the bottom border.
+    pub tags: Vec<Note>,
+    pub rows: Vec<Note>,
+    /// Whether the last move changed it.
+    pub is_changed: bool,
+}
+
+pub(super) struct Note {
+    pub text: String,
+    pub ink: Ink,
+    pub is_finalizer: bool,
+}
+
+fn note(text: impl Into<String>, ink: Ink) -> Note {
+    Note {
+        text: text.into(),
+        ink,
+        is_finalizer: false,
+    }
+}
+
+impl Card {
+    /// The place of the reconciled object after its removal.
+    pub(super) fn gone(cluster: &Cluster, lang: Lang) -> Self {
+        Card {
+            kind: cluster.kind(cluster.object),
+            name: cluster.text(cluster.object.name),
+            tone: Tone::Gone,
+            rows: vec![note(tr!(lang, note_gone), Ink::Deleted)],
+            ..Card::default()
+        }
+    }
+
+    pub(super) fn of(
+        game: Game<'_>,
+        state: &State,
+        resource: &Resource,
+        is_cached: bool,
+        lang: Lang,
+    ) -> Self {
+        let (cluster, object) = (&game.level.cluster, &resource.object);
+        let finalizer = |&name| Note {
+            is_finalizer: true,
+            ..note(cluster.text(name), Ink::Text)
+        };
+        let mut rows: Vec<Note> = object.meta.finalizers.iter().map(finalizer).collect();
+        let owner = &game.level.vocabulary.name;
+        if object.key() != cluster.object {
+            rows = vec![match object.meta.owner_references.is_empty() {
+                true if !cluster.is_child(object) => note(tr!(lang, note_foreign), Ink::Orphaned),
+                true => note(tr!(lang, note_no_owner), Ink::Heading),
+                false => note(tr!(lang, note_owner, name = owner), Ink::Heading),
+            }];
+        } else if rows.is_empty() {
+            rows.push(note(tr!(lang, note_no_finalizers), Ink::Stuck));
+        }
+        rows.extend(
+            resource
+                .status
+                .map(|bucket| note(format!("status: {}", bucket.name(owner)), Ink::Heading)),
+        );
+        let is_stale = is_cached && state.is_stale(resource);
+        let tags = [
+            object
+                .meta
+                .is_deleting()
+                .then(|| note("Terminating", Ink::Deleted)),
+            is_stale.then(|| note(tr!(lang, note_stale), Ink::Stuck)),
+        ];
+        Card {
+            kind: cluster.kind(object.key()),
+            name: cluster.text(object.meta.name),
+            tone: if object.meta.is_deleting() {
+                Tone::Stopping
+            } else {
+                Tone::Plain
+            },
+            tags: tags.into_iter().flatten().collect(),
+            rows,
+            is_changed: false,
+        }
+    }
+
+    /// `slot` is the space for the kind and the name. The rows extend it downwards.
+    pub(super) fn draw(&self, layout: &Layout, place: &str, slot: Rect, group: &mut Group) {
+        let notes = self.tags.iter().chain(&self.rows).map(|note| note.text.as_str());
+        let subject = format!("{} {}", self.kind, self.name);
+        let spoken: Vec<&str> = [subject.as_str()].into_iter().chain(notes).collect();
+        group.describe(&subject, format!("{place}: {}", spoken.join(", ")));
+
+        let is_gone = self.tone == Tone::Gone;
+        let (fill, border) = self.tone.colours();
+        let border = match self.is_changed {
+            true => Stroke::new(Ink::Accent, 2.5),
+            false => Stroke::new(border, 1.5).dashed(if is_gone { 4.0 } else { 0.0 }),
+        };
+        let height =
+            slot.height + self.rows.len() as f64 * layout.row + if self.tags.is_empty() { 4.0 } else { 10.0 };
+        group.rect(Rect { height, ..slot }, 9.0, fill, Some(border));
+        let inset = if layout.is_narrow { 6.0 } else { 12.0 };
+        let (x, room, size) = (slot.x + inset, slot.width - 2.0 * inset, layout.text);
+        // The estimates of `fit` suit a wider font than the usual ones.
+        let shortened = |text: &str, size: f64, room| fit(text, size * 0.92, room);
+        let name = |text, x, y, size| Line {
+            struck: is_gone,
+            ..Line::new(text, x, y, Ink::Text).size(size).bold()
+        };
+        if layout.is_narrow {
+            let kind = shortened(&self.kind, size, room * 0.55);
+            let text = shortened(
+                &self.name,
+                size * 1.1,
+                room - text_width(&kind, size * 0.92) - 4.0,
+            );
+            group.text(Line::new(&kind, x, slot.y + 19.0, Ink::Heading).size(size));
+            group.text(name(&text, x + room, slot.y + 19.0, size).right());
+        } else {
+            let text = shortened(&self.name, 17.0 * 1.14, room);
+            group.text(
+                Line::new(&shortened(&self.kind, size, room), x, slot.y + 23.0, Ink::Heading).size(size),
+            );
+            group.text(name(&text, x, slot.y + 44.0, 17.0));
+        }
+        for (index, row) in self.rows.iter().enumerate() {
+            let y = slot.y + slot.height + index as f64 * layout.row;
+            let text = shortened(&row.text, 13.0, room);
+            if row.is_finalizer {
+                let width = (text_width(&text, 12.5) + 8.0).min(room + 6.0);
+                group.rect(
+                    Rect::new(x - 3.0, y - 1.0, width, layout.row - 1.0),
+                    5.0,
+                    Some(Ink::Sunk),
+                    None,
+                );
+            }
+            group.text(Line::new(&text, x, y + layout.row / 2.0 + 3.0, row.ink).size(13.0));
+        }
+        let mut left = slot.x + 6.0;
+        for tag in &self.tags {
+            let (width, y) = (text_width(&tag.text, 12.5) + 10.0, slot.y + height - 9.0);
+            group.rect(Rect::new(left, y, width, 18.0), 5.0, Some(tag.ink), None);
+            group.text(
+                Line::new(&tag.text, left + width / 2.0, y + 13.5, Ink::OnAccent)
+                    .size(13.0)
+                    .centred(),
+            );
+            left += width + 4.0;
+        }
+    }
+}
+
+/// The work queue, and the variables that the program uses. Their number depends only on the program.
+pub(super) fn memory(game: Game<'_>, state: &State, lang: Lang) -> Vec<(String, Note)> {
+    let (vocabulary, reconcile) = (&game.level.vocabulary, state.reconcile.as_ref());
+    let uses = |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
+    let empty = || note("–", Ink::Heading);
+    let copy = |resource: Option<&Resource>| match resource {
+        Some(resource) if state.is_stale(resource) => note(tr!(lang, note_stale_copy), Ink::Stuck),
+        Some(_) => note(tr!(lang, note_current_copy), Ink::Text),
+        None => empty(),
+    };
+    let queue = match state.queued {
+        true => note(&vocabulary.name, Ink::Accent),
+        false => note(tr!(lang, note_empty), Ink::Heading),
+    };
+    let mut rows = vec![
+        (tr!(lang, note_queue).to_owned(), queue),
+        (
+            vocabulary.variable.clone(),
+            copy(reconcile.and_then(|variables| variables.object.as_ref())),
+        ),
+    ];
+    if uses(|statement| matches!(statement, Statement::Find(_))) {
+        rows.push((
+            "child".into(),
+            copy(reconcile.and_then(|variables| variables.child.as_ref())),
+        ));
+    }
+    if uses(|statement| statement == Statement::UpdateStatus) {
+        let bucket = reconcile.and_then(|variables| variables.bucket);
+        rows.push((
+            "bucket".into(),
+            bucket.map_or_else(empty, |bucket| note(bucket.name(&vocabulary.name), Ink::Text)),
+        ));
+    }
+    if uses(|statement| {
+        statement == Statement::Expect || statement.condition() == Some(Condition::ExpectationsPending)
+    }) {
+        let pending = state
+            .expects_child
+            .then(|| note(tr!(lang, note_pending), Ink::Accent));
+        rows.push(("expectations".into(), pending.unwrap_or_else(empty)));
+    }
+    rows
+}

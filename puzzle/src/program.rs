@@ -1,0 +1,143 @@
+//! The reconciler's language. `syntax` has its text form, and `operator` runs it.
+
+pub(crate) const MAX_LINES: usize = 16;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Program(pub Vec<Line>);
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Line {
+    pub statement: Statement,
+    /// Whether the line is in the block of the nearest [`Statement::If`] above it. Blocks do not nest.
+    pub nested: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Statement {
+    /// Reads the reconciled object.
+    Get(Reader),
+    /// Looks for a child by its label.
+    Find(Reader),
+    /// Opens a block.
+    If(Condition),
+    ExitIf(Condition, Exit),
+    Exit(Exit),
+    AddFinalizer(Write),
+    RemoveFinalizer(Write),
+    CreateChild {
+        generate_name: bool,
+        owned: bool,
+    },
+    DeleteChild {
+        by_uid: bool,
+    },
+    /// Stores the ID that this reconcile received from the cloud.
+    UpdateStatus,
+    /// Without `idempotent`, each call creates a bucket with a new ID.
+    CreateBucket {
+        idempotent: bool,
+    },
+    DeleteBucket,
+    /// Expects the watch event for a new child.
+    Expect,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Reader {
+    Cache,
+    Api,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Exit {
+    Return,
+    Requeue,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Write {
+    Update,
+    /// A merge patch, which replaces the whole list of finalizers.
+    Patch,
+    /// A merge patch that includes the resourceVersion.
+    PatchWithLock,
+}
+
+/// A `bool` is the value for which the condition is true.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Condition {
+    Missing,
+    Terminating(bool),
+    HasFinalizer(bool),
+    StatusSet(bool),
+    ChildExists(bool),
+    ExpectationsPending,
+}
+
+impl Program {
+    /// The index of the first line after the block that the line at `index` opens.
+    pub(crate) fn after_block(&self, index: usize) -> usize {
+        index + 1 + self.0[index + 1..].iter().take_while(|line| line.nested).count()
+    }
+}
+
+impl Statement {
+    /// Every statement of the language.
+    pub(crate) fn all() -> Vec<Statement> {
+        use Statement::*;
+        let readers = [Reader::Cache, Reader::Api];
+        let exits = [self::Exit::Return, self::Exit::Requeue];
+        let writes = [Write::Update, Write::Patch, Write::PatchWithLock];
+        let mut conditions = vec![Condition::Missing];
+        for test in [
+            Condition::Terminating,
+            Condition::HasFinalizer,
+            Condition::StatusSet,
+            Condition::ChildExists,
+        ] {
+            conditions.extend([test(true), test(false)]);
+        }
+        conditions.push(Condition::ExpectationsPending);
+
+        let mut all = [readers.map(Get), readers.map(Find)].concat();
+        all.extend(conditions.iter().map(|&condition| If(condition)));
+        for exit in exits {
+            all.extend(conditions.iter().map(|&condition| ExitIf(condition, exit)));
+        }
+        all.extend(exits.map(Exit));
+        all.extend([writes.map(AddFinalizer), writes.map(RemoveFinalizer)].concat());
+        for generate_name in [false, true] {
+            all.extend([true, false].map(|owned| CreateChild { generate_name, owned }));
+        }
+        all.extend([false, true].map(|by_uid| DeleteChild { by_uid }));
+        all.extend([true, false].map(|idempotent| CreateBucket { idempotent }));
+        all.extend([UpdateStatus, DeleteBucket, Expect]);
+        all
+    }
+
+    pub(crate) fn condition(self) -> Option<Condition> {
+        match self {
+            Statement::If(condition) | Statement::ExitIf(condition, _) => Some(condition),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn calls_cloud(self) -> bool {
+        matches!(self, Statement::CreateBucket { .. } | Statement::DeleteBucket)
+    }
+
+    pub(crate) fn needs_bucket(self) -> bool {
+        self.calls_cloud()
+            || self == Statement::UpdateStatus
+            || matches!(self.condition(), Some(Condition::StatusSet(_)))
+    }
+
+    pub(crate) fn needs_child(self) -> bool {
+        use Statement::*;
+        matches!(self, Find(_) | CreateChild { .. } | DeleteChild { .. } | Expect)
+            || matches!(
+                self.condition(),
+                Some(Condition::ChildExists(_) | Condition::ExpectationsPending)
+            )
+    }
+}

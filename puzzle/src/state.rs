@@ -1,0 +1,273 @@
+//! Everything that changes while a puzzle is played, and the key by which a search compares it.
+
+use crate::cluster::Cluster;
+use crate::failure::Failure;
+use crate::format::{BucketStart, ChildStart, Spec};
+use kubeloupe_core::apiserver::{ApiServer, Create, Request, Response, Verb};
+use kubeloupe_core::object::{Name, Object, ObjectKey};
+use kubeloupe_core::sim::{Actor, Change};
+use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_formats::wire;
+use std::cell::OnceCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+use std::sync::Arc;
+
+#[derive(Clone, Default)]
+pub(crate) struct State {
+    pub api: Rc<ApiServer>,
+    /// The result of [`Cluster::next_collector_write`], shared by the states that have the same `api`.
+    collector_write: Rc<OnceCell<Option<Request>>>,
+    /// `status.bucket` of the stored object. The simulated API server stores only the metadata of custom resources.
+    pub status: Option<Bucket>,
+    /// The watch events that the operator has not received, oldest first.
+    pub events: VecDeque<(Change, Resource)>,
+    pub cache: Vec<Resource>,
+    /// Whether the object is in the operator's work queue.
+    pub queued: bool,
+    pub reconcile: Option<Reconcile>,
+    pub expects_child: bool,
+    pub buckets: Vec<Bucket>,
+    pub last_bucket_id: u32,
+    /// The number of the level's actions that have run.
+    pub actions_done: usize,
+    pub fault_used: bool,
+    /// The number of children that the operator created while the object was Terminating.
+    pub late_children: u8,
+    /// A failure that has happened. It ends the run.
+    pub failure: Option<Failure>,
+}
+
+/// One version of an object.
+#[derive(Clone)]
+pub(crate) struct Resource {
+    pub object: Arc<Object>,
+    /// `status.bucket`
+    pub status: Option<Bucket>,
+}
+
+/// The ID of a bucket.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Bucket(pub u32);
+
+/// A reconcile in progress, with its variables.
+#[derive(Clone, Default)]
+pub(crate) struct Reconcile {
+    /// The index of the next line.
+    pub line: usize,
+    pub object: Option<Resource>,
+    pub child: Option<Resource>,
+    pub bucket: Option<Bucket>,
+}
+
+impl Bucket {
+    /// The bucket that is named after the object.
+    pub(crate) const FIXED: Bucket = Bucket(0);
+
+    pub(crate) fn name(self, object: &str) -> String {
+        match self {
+            Bucket::FIXED => format!("{object}-data"),
+            Bucket(id) => format!("bucket-{}", 100 + id),
+        }
+    }
+}
+
+impl State {
+    /// Creates the level's objects, and starts the operator.
+    pub(crate) fn start(cluster: &Cluster, object: &Object, spec: &Spec) -> Result<Self, LessonError> {
+        let mut state = State::default();
+        Rc::make_mut(&mut state.api).namespaces_assumed = true;
+        let mut create = |key, body: Create| {
+            let response = state.send(
+                cluster,
+                Actor::Client,
+                &cluster.request(key, Verb::Create(body.into())),
+            );
+            let status = response
+                .as_status()
+                .map(wire::status)
+                .unwrap_or_default()
+                .to_string();
+            let refused = || {
+                LessonError::new("objects[0]", |lang| {
+                    tr!(lang, puzzle_object_refused, status = &status)
+                })
+            };
+            response.as_object().cloned().ok_or_else(refused)
+        };
+        let owner = create(cluster.object, Create::new(object.clone()))?;
+        if let (Some(key), Some(child)) = (cluster.child, spec.child)
+            && child.start != ChildStart::Missing
+        {
+            let owner = (child.start == ChildStart::Owned).then_some(&*owner);
+            create(key, cluster.new_child(key, owner, false))?;
+        }
+        if spec.bucket == Some(BucketStart::Exists) {
+            state.buckets.push(Bucket::FIXED);
+        }
+        state.restart_operator(cluster);
+        Ok(state)
+    }
+
+    /// Discards the operator's memory. Its initial list fills the cache, and queues the object or a child's owner.
+    pub(crate) fn restart_operator(&mut self, cluster: &Cluster) {
+        self.cache = self.stored(cluster);
+        self.queued = self
+            .cache
+            .iter()
+            .any(|cached| is_watched(cluster, &cached.object));
+        self.events.clear();
+        (self.reconcile, self.expects_child) = (None, false);
+    }
+
+    /// Sends a request. Its writes become watch events.
+    pub(crate) fn send(&mut self, cluster: &Cluster, by: Actor, request: &Request) -> Response {
+        let mut api = ApiServer::clone(&self.api);
+        let response = cluster.send(&mut api, by, request);
+        let log = api.take_log();
+        if !log.is_empty() {
+            (self.api, self.collector_write) = (api.into(), Rc::default());
+        }
+        for event in log {
+            self.events
+                .push_back((event.change, self.resource(cluster, &event.object)));
+        }
+        response
+    }
+
+    /// An object from the API server, with its current status.
+    pub(crate) fn resource(&self, cluster: &Cluster, object: &Arc<Object>) -> Resource {
+        Resource {
+            object: object.clone(),
+            status: self.status.filter(|_| object.key() == cluster.object),
+        }
+    }
+
+    /// The stored objects, in the order of [`sort`].
+    pub(crate) fn stored(&self, cluster: &Cluster) -> Vec<Resource> {
+        let mut all: Vec<_> = self
+            .api
+            .objects()
+            .map(|object| self.resource(cluster, object))
+            .collect();
+        sort(cluster, &mut all);
+        all
+    }
+
+    pub(crate) fn cached(&self, key: ObjectKey) -> Option<&Resource> {
+        self.cache.iter().find(|cached| cached.object.key() == key)
+    }
+
+    /// Whether the API server has changed or removed the object since this version.
+    pub(crate) fn is_stale(&self, Resource { object, .. }: &Resource) -> bool {
+        let stored = self.api.get(&object.key());
+        stored.is_none_or(|stored| stored.meta.resource_version != object.meta.resource_version)
+    }
+
+    pub(crate) fn collector_write(&self, cluster: &Cluster) -> Option<&Request> {
+        (self
+            .collector_write
+            .get_or_init(|| cluster.next_collector_write(&self.api)))
+        .as_ref()
+    }
+
+    /// States with equal keys have the same possible futures.
+    ///
+    /// Only the equality of resourceVersions, UIDs and bucket IDs affects those futures. The key
+    /// therefore numbers them by first appearance, which also keeps the number of keys finite.
+    pub(crate) fn key(&self, cluster: &Cluster) -> Vec<u8> {
+        let mut key = Key {
+            cluster,
+            bytes: Vec::with_capacity(96),
+            numbered: Vec::with_capacity(16),
+        };
+        let flags = [
+            self.queued,
+            self.expects_child,
+            self.fault_used,
+            self.reconcile.is_some(),
+        ];
+        key.bytes.extend(flags.map(u8::from));
+        let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
+        key.bytes
+            .extend([self.actions_done as u8, self.late_children, failure]);
+        key.list(self.stored(cluster).iter(), Key::resource);
+        key.list(self.cache.iter(), Key::resource);
+        key.list(self.buckets.iter(), Key::bucket);
+        key.list(self.events.iter(), |key, (change, resource)| {
+            key.bytes.push(*change as u8);
+            key.resource(resource);
+        });
+        if let Some(reconcile) = &self.reconcile {
+            key.bytes.push(reconcile.line as u8);
+            key.list(reconcile.object.iter(), Key::resource);
+            key.list(reconcile.child.iter(), Key::resource);
+            key.list(reconcile.bucket.iter(), Key::bucket);
+        }
+        key.bytes
+    }
+}
+
+/// Whether an event for this object queues a reconcile.
+pub(crate) fn is_watched(cluster: &Cluster, object: &Object) -> bool {
+    object.key() == cluster.object || cluster.is_child(object)
+}
+
+/// Puts the reconciled object first, and the others in the order of their creation.
+pub(crate) fn sort(cluster: &Cluster, resources: &mut [Resource]) {
+    let names = &cluster.names().names;
+    // The simulated API server's UIDs ascend.
+    resources.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
+}
+
+struct Key<'a> {
+    cluster: &'a Cluster,
+    bytes: Vec<u8>,
+    numbered: Vec<Identifier>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Identifier {
+    Version(u64),
+    Uid(Name),
+    Bucket(Bucket),
+}
+
+impl Key<'_> {
+    fn list<T>(&mut self, items: impl ExactSizeIterator<Item = T>, write: impl Fn(&mut Self, T)) {
+        self.bytes.push(items.len() as u8);
+        items.for_each(|item| write(self, item));
+    }
+
+    fn number(&mut self, id: Identifier) {
+        let known = self.numbered.iter().position(|&other| other == id);
+        self.bytes.push(known.unwrap_or(self.numbered.len()) as u8);
+        if known.is_none() {
+            self.numbered.push(id);
+        }
+    }
+
+    fn bucket(&mut self, &bucket: &Bucket) {
+        self.bytes.push((bucket == Bucket::FIXED).into());
+        self.number(Identifier::Bucket(bucket));
+    }
+
+    fn resource(&mut self, Resource { object, status }: &Resource) {
+        let (cluster, meta) = (self.cluster, &object.meta);
+        let flags = [
+            object.key() == cluster.object,
+            Some(object.key()) == cluster.child,
+            cluster.is_child(object),
+            meta.is_deleting(),
+            meta.owner_references.is_empty(),
+        ];
+        self.bytes
+            .push(flags.iter().fold(0, |bits, &flag| bits << 1 | u8::from(flag)));
+        self.number(Identifier::Version(meta.resource_version));
+        self.number(Identifier::Uid(meta.uid));
+        self.list(meta.finalizers.iter(), |key, name| {
+            key.bytes.extend((name.index() as u32).to_le_bytes())
+        });
+        self.list(status.iter(), Key::bucket);
+    }
+}

@@ -1,0 +1,171 @@
+//! The text form of programs. A level has few possible lines, so parsing is a lookup among them.
+
+use crate::format::ChildKind;
+use crate::program::{Condition, Exit, Line, MAX_LINES, Program, Reader, Statement, Write};
+use kubeloupe_engine::lesson::LessonError;
+use kubeloupe_formats::error::nearest;
+use std::mem::discriminant;
+
+pub(crate) const INDENT: &str = "  ";
+
+/// The names that appear in a level's lines.
+pub(crate) struct Vocabulary {
+    /// The variable that holds the reconciled object.
+    pub variable: String,
+    /// The name of the reconciled object.
+    pub name: String,
+    pub child: Option<ChildKind>,
+    pub has_bucket: bool,
+}
+
+impl Vocabulary {
+    /// The statements that the level can use.
+    pub(crate) fn statements(&self) -> Vec<Statement> {
+        let mut all = Statement::all();
+        all.retain(|one| {
+            (self.has_bucket || !one.needs_bucket()) && (self.child.is_some() || !one.needs_child())
+        });
+        all
+    }
+
+    /// One statement for each group that differs only in arguments.
+    pub(crate) fn whole_palette(&self) -> Vec<Statement> {
+        let mut palette: Vec<Statement> = Vec::new();
+        for statement in self.statements() {
+            if !palette.iter().any(|&known| is_same_form(known, statement)) {
+                palette.push(statement);
+            }
+        }
+        palette
+    }
+
+    /// The text of a statement, split around its arguments.
+    pub(crate) fn parts(&self, statement: Statement) -> Vec<String> {
+        let (variable, child) = (&self.variable, self.child.map_or("", ChildKind::name));
+        let choose = |flag, yes, no| if flag { yes } else { no };
+        let reader = |reader| choose(reader == Reader::Cache, "cache", "api");
+        let exit = |exit| choose(exit == Exit::Return, "return", "requeue");
+        let finalizer = |write: Write, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
+        let text = match statement {
+            Statement::Get(from) => format!("{variable} = |{}|.Get({})", reader(from), self.name),
+            Statement::Find(from) => format!("child = |{}|.Find({child})", reader(from)),
+            Statement::If(condition) => format!("if |{}|:", self.condition(condition)),
+            Statement::ExitIf(condition, how) => {
+                format!("if |{}|: |{}", self.condition(condition), exit(how))
+            }
+            Statement::Exit(how) => exit(how).to_owned(),
+            Statement::AddFinalizer(write) => finalizer(write, "add"),
+            Statement::RemoveFinalizer(write) => finalizer(write, "remove"),
+            Statement::CreateChild { generate_name, owned } => format!(
+                "api.Create({child}, |{}|, |{}|)",
+                choose(generate_name, "generateName", "fixedName"),
+                choose(owned, "owned", "unowned")
+            ),
+            Statement::DeleteChild { by_uid } => {
+                format!("api.Delete({child}, |{}|)", choose(by_uid, "byUID", "byName"))
+            }
+            Statement::UpdateStatus => format!("api.UpdateStatus({variable}, bucket)"),
+            Statement::CreateBucket { idempotent } => {
+                format!("cloud.|{}|(bucket)", choose(idempotent, "Ensure", "Create"))
+            }
+            Statement::DeleteBucket => "cloud.Delete(bucket)".to_owned(),
+            Statement::Expect => "expectations.Add()".to_owned(),
+        };
+        text.split('|').map(str::to_owned).collect()
+    }
+
+    fn condition(&self, condition: Condition) -> String {
+        let variable = &self.variable;
+        match condition {
+            Condition::Missing => format!("{variable} is missing"),
+            Condition::Terminating(true) => format!("{variable} is Terminating"),
+            Condition::Terminating(false) => format!("{variable} is not Terminating"),
+            Condition::HasFinalizer(true) => format!("{variable} has the finalizer"),
+            Condition::HasFinalizer(false) => format!("{variable} lacks the finalizer"),
+            Condition::StatusSet(true) => format!("{variable}.status.bucket is set"),
+            Condition::StatusSet(false) => format!("{variable}.status.bucket is empty"),
+            Condition::ChildExists(true) => "child exists".to_owned(),
+            Condition::ChildExists(false) => "child is missing".to_owned(),
+            Condition::ExpectationsPending => "expectations are pending".to_owned(),
+        }
+    }
+
+    pub(crate) fn text(&self, statement: Statement) -> String {
+        self.parts(statement).concat()
+    }
+
+    pub(crate) fn lines(&self, program: &Program) -> Vec<String> {
+        let text = |line: &Line| INDENT.repeat(line.nested.into()) + &self.text(line.statement);
+        program.0.iter().map(text).collect()
+    }
+
+    /// The statements that differ from `statement` at most in its part at `index`.
+    pub(crate) fn alternatives(&self, statement: Statement, index: usize) -> Vec<Statement> {
+        let other_parts = |statement| {
+            let mut parts = self.parts(statement);
+            parts.remove(index);
+            parts
+        };
+        let mut all = self.statements();
+        all.retain(|&other| is_same_form(other, statement) && other_parts(other) == other_parts(statement));
+        all
+    }
+
+    /// `field` is the place of the text, for errors.
+    pub(crate) fn parse_statement(&self, text: &str, field: &str) -> Result<Statement, LessonError> {
+        let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
+        let wanted = without_spaces(text);
+        let statements = self.statements();
+        let texts: Vec<String> = statements.iter().map(|&one| self.text(one)).collect();
+        if let Some(index) = texts.iter().position(|known| without_spaces(known) == wanted) {
+            return Ok(statements[index]);
+        }
+        let known: Vec<&str> = texts.iter().map(String::as_str).collect();
+        let line = text.trim();
+        Err(LessonError::new(field, |lang| match nearest(line, &known) {
+            Some(nearest) => tr!(lang, puzzle_misspelled_line, line = line, nearest = nearest),
+            None => {
+                let forms: Vec<String> = self
+                    .whole_palette()
+                    .into_iter()
+                    .map(|one| self.text(one))
+                    .collect();
+                tr!(
+                    lang,
+                    puzzle_unknown_line,
+                    line = line,
+                    examples = forms.join("; ")
+                )
+            }
+        }))
+    }
+
+    /// Any indentation puts a line in a block. `field` is the place of the program, for errors.
+    pub(crate) fn parse(&self, lines: &[String], field: &str) -> Result<Program, LessonError> {
+        if lines.len() > MAX_LINES {
+            return Err(LessonError::new(field, |lang| {
+                tr!(lang, puzzle_too_many_lines, count = lines.len(), max = MAX_LINES)
+            }));
+        }
+        let (mut program, mut is_in_block) = (Program::default(), false);
+        for (index, text) in lines.iter().enumerate() {
+            let field = format!("{field}[{index}]");
+            let statement = self.parse_statement(text, &field)?;
+            let nested = text.starts_with(char::is_whitespace);
+            let opens_block = matches!(statement, Statement::If(_));
+            if nested && (opens_block || !is_in_block) {
+                return Err(LessonError::new(field, |lang| {
+                    tr!(lang, puzzle_bad_indentation, block = opens_block)
+                }));
+            }
+            is_in_block = nested || opens_block;
+            program.0.push(Line { statement, nested });
+        }
+        Ok(program)
+    }
+}
+
+/// Whether two statements differ only in their arguments.
+pub(crate) fn is_same_form(first: Statement, second: Statement) -> bool {
+    discriminant(&first) == discriminant(&second)
+}

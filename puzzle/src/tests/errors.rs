@@ -1,0 +1,126 @@
+//! Errors in puzzle files name their line, their field and a remedy.
+
+use super::{file, source};
+use crate::is_puzzle;
+use crate::level::Level;
+
+/// Replaces `from` in the first level, and asserts that the error is on the line that contains `marker`.
+#[track_caller]
+fn assert_error((from, to): (&str, &str), marker: &str, expected: &str) {
+    let text = file(1).replacen(from, to, 1);
+    let line = text.lines().position(|line| line.contains(marker)).unwrap() + 1;
+    let error = Level::read(source(&text)).err().unwrap().to_string();
+    assert!(
+        error.starts_with(&format!("puzzle.yaml:{line}: {expected}")),
+        "line {line}: {error}"
+    );
+}
+
+#[test]
+fn a_line_of_a_program_is_located() {
+    let typo = "puzzle.program: Unknown line `cloud.Ensur(bucket)`. Did you mean `cloud.Ensure(bucket)`?";
+    assert_error(("cloud.Ensure(", "cloud.Ensur("), "Ensur(", typo);
+    assert_error(
+        ("      db = cache.Get(orders)", "      print(1)"),
+        "print",
+        "puzzle.fixes[0]: Unknown line `print(1)`.",
+    );
+    assert_error(
+        ("db = api.Get", "db = apy.Get"),
+        "apy",
+        "puzzle.wrongFixes[0].program: Unknown line",
+    );
+    assert_error(
+        ("    cloud.Ensure(bucket)", "    expectations.Add()"),
+        "expectations",
+        "puzzle.program: Unknown line",
+    );
+    assert_error(
+        ("    if db is missing", "      if db is missing"),
+        "is missing",
+        "puzzle.program: This line is indented",
+    );
+    assert_error(
+        ("      return", "      if db is missing:"),
+        "      if db is missing:",
+        "puzzle.program: Blocks do not nest",
+    );
+    assert_error(
+        ("    - return", "    - retrun"),
+        "retrun",
+        "puzzle.palette[2]: Unknown line",
+    );
+}
+
+#[test]
+fn a_field_is_located() {
+    assert_error(
+        ("fault:", "faults:"),
+        "faults",
+        "puzzle.faults: unknown field `faults`",
+    );
+    assert_error(
+        ("goal: leakedBucket", "goal: leak"),
+        "goal:",
+        "puzzle.goal: unknown variant `leak`",
+    );
+    assert_error(
+        ("variable: db", "variable: child"),
+        "variable",
+        "puzzle.variable: Use 1 to 12 lowercase letters",
+    );
+    assert_error(
+        ("[delete]", "[delete, reuseName]"),
+        "actions",
+        "puzzle.actions: This value requires `puzzle.child`.",
+    );
+    assert_error(
+        ("[delete]", "[edit, edit, edit, edit, delete]"),
+        "actions",
+        "puzzle.actions: The list has 5 entries",
+    );
+}
+
+#[test]
+fn scenario_fields_without_effect_are_refused() {
+    assert_error(
+        ("objects:", "until: 5s\nobjects:"),
+        "until",
+        "until: This field has no effect in a puzzle.",
+    );
+    assert_error(
+        ("name: orders", "name: Orders"),
+        "- apiVersion",
+        "objects[0]: The API server refuses",
+    );
+    let built_in_kind = ("example.com/v1\n    kind: Database", "v1\n    kind: Secret");
+    assert_error(
+        built_in_kind,
+        "- apiVersion",
+        "objects: A puzzle needs exactly one object",
+    );
+}
+
+#[test]
+fn input_beyond_the_limits_is_refused() {
+    let long = "    return\n".repeat(9) + "  palette:";
+    assert_error(
+        ("  palette:", &long),
+        "db = cache",
+        "puzzle.program: The program has 17 lines, and the limit is 16.",
+    );
+    let large = file(1) + &"#\n".repeat(40_000);
+    assert!(
+        Level::read(source(&large))
+            .err()
+            .unwrap()
+            .to_string()
+            .contains("larger than 64 KiB")
+    );
+}
+
+#[test]
+fn puzzles_are_recognized_in_yaml_and_json() {
+    assert!(is_puzzle(&file(1).replace('\n', "\r\n")) && is_puzzle(r#"{"kubeloupe":"v1","puzzle":{}}"#));
+    assert!(!is_puzzle("title: A puzzle\nlesson:\n  puzzle: 1\n") && !is_puzzle(r#"{"title":"puzzle"}"#));
+}

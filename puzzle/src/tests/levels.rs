@@ -1,0 +1,123 @@
+//! The built-in puzzles, and the checks of `kubeloupe run`.
+
+use super::{built_in, file, level, source};
+use crate::failure::Failure;
+use crate::review;
+use crate::search::Search;
+use kubeloupe_formats::text::Lang;
+
+fn failed_checks(text: &str) -> Vec<String> {
+    let report = review(source(text), Lang::En, false).unwrap();
+    let failed = report["checks"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|check| check["ok"] == false);
+    failed
+        .map(|check| {
+            format!(
+                "{}: {}",
+                check["field"].as_str().unwrap(),
+                check["message"].as_str().unwrap()
+            )
+        })
+        .collect()
+}
+
+#[test]
+fn every_level_breaks_its_fixes_hold_and_its_wrong_fixes_fail() {
+    for text in built_in() {
+        assert_eq!(failed_checks(&text), [""; 0], "{text}");
+        let level = level(&text);
+        assert!(level.spec.goal.is_none() || level.wrong_fixes.len() >= 2 && level.spec.rule.is_some());
+        assert_ne!(level.spec.title.plain(Lang::En), level.spec.title.plain(Lang::Zh));
+    }
+}
+
+#[test]
+fn each_level_has_its_goal_and_par() {
+    use Failure::*;
+    let expected = [
+        (LeakedBucket, 5),
+        (LeakedBucket, 7),
+        (ForeignDeletion, 13),
+        (RecreatedChild, 16),
+        (DuplicateChildren, 12),
+        (DuplicateBuckets, 14),
+        (LeakedChild, 4),
+        (DroppedFinalizer, 5),
+    ];
+    for (text, (goal, par)) in built_in().iter().zip(expected) {
+        let level = level(text);
+        assert_eq!(level.spec.goal, Some(goal));
+        let mut search = Search::new(
+            level.clone(),
+            level.program.clone(),
+            level.start.clone(),
+            Some(goal),
+            Lang::En,
+        );
+        assert_eq!(search.finish().moves.len(), par, "{goal:?}");
+    }
+}
+
+#[test]
+fn a_goal_that_cannot_be_reached_is_reported_with_the_actual_failure() {
+    let failed = failed_checks(&file(1).replace("goal: leakedBucket", "goal: stuck"));
+    assert_eq!(
+        failed,
+        [
+            "puzzle.program: No order causes this failure: “The deletion of the Database never finishes.” \
+          The shortest failure is this one: “The Database is gone, but its bucket stays forever.”"
+        ]
+    );
+}
+
+#[test]
+fn a_fix_that_fails_is_reported_with_its_order() {
+    let failed = failed_checks(&file(2).replacen("        api.Update(db, remove finalizer)\n", "", 1));
+    assert_eq!(failed.len(), 1);
+    assert!(
+        failed[0].starts_with("puzzle.fixes[0]: The deletion of the Database never finishes."),
+        "{failed:?}"
+    );
+    assert!(
+        failed[0].contains("kubectl delete database orders → Deliver the watch event"),
+        "{failed:?}"
+    );
+}
+
+#[test]
+fn a_fix_must_be_possible_with_the_palette() {
+    let failed = failed_checks(&file(3).replace("    - child = cache.Find(Secret)\n", ""));
+    assert_eq!(failed.len(), 1);
+    assert!(
+        failed[0].contains("cannot add `child = cache.Find(Secret)`"),
+        "{failed:?}"
+    );
+}
+
+#[test]
+fn a_level_must_not_offer_more_than_four_moves() {
+    let failed =
+        failed_checks(&file(4).replace("[deleteForeground]", "[deleteForeground, edit]\n  fault: crash"));
+    assert!(
+        failed
+            .iter()
+            .any(|check| check.starts_with("puzzle.actions: Some states offer 5 moves")),
+        "{failed:?}"
+    );
+}
+
+#[test]
+fn the_example_in_the_guide_passes() {
+    let guide = include_str!("../../../docs/puzzles.md");
+    let example = guide
+        .split("```yaml\n")
+        .nth(1)
+        .unwrap()
+        .split("```")
+        .next()
+        .unwrap();
+    assert_eq!(failed_checks(example), [""; 0]);
+}

@@ -1,0 +1,40 @@
+mod errors;
+mod generated;
+mod levels;
+mod play;
+mod search;
+
+use crate::level::Level;
+use kubeloupe_formats::Source;
+use std::rc::Rc;
+
+/// The text of each built-in puzzle, in order.
+fn built_in() -> Vec<String> {
+    let entries = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/puzzles")).unwrap();
+    let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths
+        .iter()
+        .map(|path| std::fs::read_to_string(path).unwrap())
+        .collect()
+}
+
+/// The text of the built-in puzzle with this number.
+fn file(number: usize) -> String {
+    built_in().swap_remove(number - 1)
+}
+
+fn source(text: &str) -> Source<'_> {
+    Source {
+        name: "puzzle.yaml",
+        bytes: text.as_bytes(),
+    }
+}
+
+fn level(text: &str) -> Rc<Level> {
+    Level::read(source(text)).unwrap().into()
+}
+
+fn lines(program: &str) -> Vec<String> {
+    program.lines().map(str::to_owned).collect()
+}

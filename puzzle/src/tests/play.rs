@@ -1,0 +1,126 @@
+//! What the player receives.
+
+use super::{built_in, file, level, lines, source};
+use crate::view::Outcome;
+use crate::{Move, Puzzle, Stage};
+use kubeloupe_engine::picture::Drawing;
+use std::collections::BTreeSet;
+
+const WIDE: Stage = Stage {
+    width: 805.0,
+    height: Some(480.0),
+};
+const NARROW: Stage = Stage {
+    width: 358.0,
+    height: None,
+};
+
+fn open(text: &str, language: &str) -> (Puzzle, Vec<String>) {
+    let level = level(text);
+    (
+        Puzzle::read(source(text), language).unwrap(),
+        level.vocabulary.lines(&level.program),
+    )
+}
+
+fn assert_well_formed(drawing: &Drawing) {
+    let keys = BTreeSet::from_iter(drawing.groups.iter().map(|group| &group.key));
+    assert_eq!(keys.len(), drawing.groups.len());
+    for group in &drawing.groups {
+        let Some(area) = group.bounds() else { continue };
+        let (right, bottom) = (group.x + area.x + area.width, group.y + area.y + area.height);
+        assert!(
+            group.x + area.x >= 0.0 && right <= drawing.width && bottom <= drawing.height,
+            "{}",
+            group.key
+        );
+    }
+}
+
+#[test]
+fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
+    for text in built_in() {
+        for (language, stage) in [("en", WIDE), ("zh-Hans", NARROW)] {
+            let (puzzle, program) = open(&text, language);
+            let (mut moves, mut heights) = (Vec::new(), BTreeSet::new());
+            loop {
+                let turn = puzzle.play(&program, &moves, stage).unwrap();
+                for drawing in turn.clip.drawings() {
+                    assert_well_formed(&drawing);
+                    heights.insert(drawing.height as u32);
+                }
+                if turn.outcome != Outcome::Open {
+                    assert_eq!(turn.outcome, Outcome::Broken);
+                    break;
+                }
+                assert!(!turn.caption.is_empty() && turn.offers.len() <= 4);
+                moves.push(puzzle.search(&program, &moves, true).unwrap().finish().moves[0]);
+            }
+            assert_eq!(heights.len(), 1);
+        }
+    }
+}
+
+#[test]
+fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
+    use Move::*;
+    let (puzzle, program) = open(&file(2), "en");
+    let mut moves = vec![Act, Deliver, Run, Run, Run, Run];
+    let turn = puzzle.play(&program, &moves, WIDE).unwrap();
+    assert_eq!(turn.outcome, Outcome::Open);
+    assert!(
+        turn.caption.contains("This is not the goal yet"),
+        "{}",
+        turn.caption
+    );
+    moves.push(Fail);
+    assert_eq!(
+        puzzle.play(&program, &moves, WIDE).unwrap().outcome,
+        Outcome::Broken
+    );
+}
+
+#[test]
+fn another_failure_ends_the_run_without_reaching_the_goal() {
+    let (puzzle, program) = open(&file(6), "en");
+    // The deletion makes the status update fail, so the cleanup does not know the bucket.
+    let deletion = [Move::Act, Move::Deliver, Move::Deliver];
+    let moves = [&[Move::Run; 6][..], &deletion, &[Move::Run; 6]].concat();
+    assert_eq!(
+        puzzle.play(&program, &moves, WIDE).unwrap().outcome,
+        Outcome::Other
+    );
+}
+
+#[test]
+fn damaged_programs_and_orders_are_refused() {
+    let (puzzle, program) = open(&file(1), "en");
+    let error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();
+    assert!(error(&program, &[Move::Run, Move::Collect]).starts_with("Move 2 is not possible"));
+    assert!(error(&program, &[Move::Run; 201]).contains("at most 200 moves"));
+    assert!(error(&lines("<script>"), &[]).contains("Unknown line `<script>`"));
+}
+
+#[test]
+fn every_statement_has_its_own_text_and_every_argument_can_be_reached() {
+    let level = level(&file(9));
+    let vocabulary = &level.vocabulary;
+    let mut reached = vocabulary.whole_palette();
+    let mut index = 0;
+    while let Some(&statement) = reached.get(index) {
+        assert_eq!(
+            vocabulary
+                .parse_statement(&vocabulary.text(statement), "")
+                .unwrap(),
+            statement
+        );
+        let parts = 0..vocabulary.parts(statement).len();
+        for other in parts.flat_map(|part| vocabulary.alternatives(statement, part)) {
+            if !reached.contains(&other) {
+                reached.push(other);
+            }
+        }
+        index += 1;
+    }
+    assert_eq!(reached.len(), vocabulary.statements().len());
+}

@@ -1,0 +1,173 @@
+//! The search's verdicts, and its state key.
+
+use super::{built_in, file, level, lines};
+use crate::failure::{Failure, Judge};
+use crate::level::Level;
+use crate::moves::{Game, Move};
+use crate::program::{Line, Program, Statement};
+use crate::search::{Search, SearchResult, Verdict};
+use crate::state::State;
+use kubeloupe_core::Map;
+use kubeloupe_core::sim::Random;
+use kubeloupe_formats::text::Lang;
+use std::rc::Rc;
+
+const READ: &str = "db = cache.Get(orders)\nif db is missing: return\n";
+const CLEAN_UP: &str =
+    "if db is Terminating:\n  cloud.Delete(bucket)\n  api.Update(db, remove finalizer)\n  return\n";
+const SET_UP: &str = "api.Update(db, add finalizer)\ncloud.Ensure(bucket)\n";
+
+fn search(level: &Rc<Level>, program: &Program) -> Search {
+    Search::new(
+        level.clone(),
+        program.clone(),
+        level.start.clone(),
+        None,
+        Lang::En,
+    )
+}
+
+/// The verdict for a program in the first level.
+fn verdict(parts: &[&str]) -> Verdict {
+    let level = level(&file(1));
+    search(
+        &level,
+        &level.vocabulary.parse(&lines(&parts.concat()), "").unwrap(),
+    )
+    .finish()
+}
+
+#[test]
+fn a_reconciler_that_avoids_the_work_fails() {
+    let never = "The Database never gets its bucket.";
+    assert_eq!(verdict(&[]).message, never);
+    assert_eq!(verdict(&[READ, CLEAN_UP]).message, never);
+    assert_eq!(verdict(&[READ, "requeue"]).message, never);
+}
+
+#[test]
+fn a_reconciler_that_blocks_the_deletion_fails() {
+    let stuck = "The deletion of the Database never finishes.";
+    assert_eq!(verdict(&[READ, SET_UP]).message, stuck);
+    assert_eq!(
+        verdict(&[READ, "if db is Terminating: requeue\n", SET_UP]).message,
+        stuck
+    );
+}
+
+#[test]
+fn harmful_shortcuts_fail() {
+    let early = verdict(&[READ, CLEAN_UP, "cloud.Delete(bucket)\n", SET_UP]);
+    assert_eq!(
+        early.message,
+        "The operator cleans up although the Database is not being deleted."
+    );
+    let unchecked = verdict(&["db = cache.Get(orders)\n", CLEAN_UP, SET_UP]);
+    assert_eq!(
+        unchecked.message,
+        "A line uses db, which is missing or has not been read."
+    );
+}
+
+#[test]
+fn correct_fixes_that_are_not_listed_hold() {
+    let live_read = READ.replace("cache", "api");
+    let patch = SET_UP.replace("Update", "PatchWithLock");
+    for parts in [
+        [READ, CLEAN_UP, SET_UP, "requeue"],
+        [&live_read, CLEAN_UP, &patch, ""],
+        [
+            READ,
+            "if db is not Terminating:\n  api.Update(db, add finalizer)\n  cloud.Ensure(bucket)\n",
+            CLEAN_UP,
+            "",
+        ],
+    ] {
+        assert_eq!(verdict(&parts).result, SearchResult::Holds, "{parts:?}");
+    }
+}
+
+#[test]
+fn the_search_stops_at_its_limit() {
+    let level = level(&file(1));
+    let mut search = search(&level, &level.fixes[0]);
+    search.max_states = 20;
+    assert_eq!(search.finish().result, SearchResult::TooLarge);
+}
+
+/// What the search uses of a state: its failure, and its moves with the keys of their results.
+type Future = (Option<Failure>, Vec<(Move, Vec<u8>)>);
+
+/// Plays every order of up to `depth` moves without merging states, and asserts that states with equal keys have equal
+/// futures. Returns the length of the shortest failing order.
+fn explore(game: Game<'_>, state: &State, depth: usize, futures: &mut Map<Vec<u8>, Future>) -> Option<usize> {
+    let cluster = &game.level.cluster;
+    let play = |one| {
+        let mut next = state.clone();
+        game.apply(&mut next, one).unwrap();
+        (one, next)
+    };
+    let successors: Vec<_> = game.moves(state).into_iter().map(play).collect();
+    let failure = Judge::default().failure(game, state);
+    let future = (
+        failure,
+        successors
+            .iter()
+            .map(|(one, next)| (*one, next.key(cluster)))
+            .collect(),
+    );
+    if let Some(earlier) = futures.insert(state.key(cluster), future.clone()) {
+        assert_eq!(
+            earlier,
+            future,
+            "{:#?}",
+            game.level.vocabulary.lines(game.program)
+        );
+    }
+    if failure.is_some() || depth == 0 {
+        return failure.map(|_| 0);
+    }
+    successors
+        .iter()
+        .filter_map(|(_, next)| Some(1 + explore(game, next, depth - 1, futures)?))
+        .min()
+}
+
+fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: usize) {
+    let shortest = explore(Game { level, program }, &level.start, depth, &mut Map::default());
+    let verdict = search(level, program).finish();
+    let merged = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
+    assert_eq!(
+        shortest,
+        merged.filter(|&length| length <= depth),
+        "{:#?}",
+        level.vocabulary.lines(program)
+    );
+}
+
+#[test]
+fn merging_states_changes_no_result_in_the_levels() {
+    // Each depth covers the level's par.
+    for (text, depth) in built_in().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
+        let level = level(text);
+        assert_merging_changes_nothing(&level, &level.program, depth);
+        assert_merging_changes_nothing(&level, &level.fixes[0], 8);
+    }
+}
+
+#[test]
+fn merging_states_changes_no_result_after_random_edits() {
+    let level = level(&file(9));
+    let mut statements = level.vocabulary.statements();
+    statements.retain(|statement| !matches!(statement, Statement::If(_)));
+    let mut random = Random::new(1);
+    for _ in 0..8 {
+        let mut program = Program(level.fixes[0].0[..2].to_vec());
+        let line = |_| Line {
+            statement: statements[random.below(statements.len())],
+            nested: false,
+        };
+        program.0.extend((0..3).map(line));
+        assert_merging_changes_nothing(&level, &program, 8);
+    }
+}

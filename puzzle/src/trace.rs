@@ -1,0 +1,116 @@
+//! An order as requests, so that `cargo xtask conformance puzzles` can send them to a real API server.
+
+use crate::cluster::Cluster;
+use crate::go;
+use crate::moves::{Call, Event, Game, Move};
+use crate::state::{Resource, State};
+use kubeloupe_core::Set;
+use kubeloupe_core::apiserver::{Body, Verb};
+use kubeloupe_formats::wire;
+use serde_json::{Value, json};
+
+/// Plays the moves that are possible, in their order, and then fair moves until nothing new happens.
+pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
+    let (level, mut state) = (game.level, game.level.start.clone());
+    let stored =
+        |state: &State| Vec::from_iter(state.stored(&level.cluster).iter().map(|one| object(game, one)));
+    let objects = stored(&state);
+    let (mut moves, mut requests, mut seen) = (Vec::new(), Vec::new(), Set::default());
+    let mut order = order.iter().copied();
+    while let Some(one) = order.next().or_else(|| {
+        let next = game
+            .fair_move(&state)
+            .or(game.moves(&state).into_iter().find(|&one| one == Move::Act));
+        next.filter(|_| seen.insert(state.key(&level.cluster)))
+    }) {
+        let bucket = state.reconcile.as_ref().and_then(|variables| variables.bucket);
+        let previous_status = state.status;
+        let Some(report) = game.apply(&mut state, one) else {
+            continue;
+        };
+        moves.push(one);
+        let Some(call) = &report.call else { continue };
+        let mut request = request(game, &state, call);
+        request["by"] = match report.event {
+            Event::Ran { .. } => "operator",
+            Event::Collected => "collector",
+            _ => "user",
+        }
+        .into();
+        match &call.request.verb {
+            Verb::Update(sent) => {
+                request["body"] = object(
+                    game,
+                    &Resource {
+                        object: sent.clone().into(),
+                        status: previous_status,
+                    },
+                )
+            }
+            Verb::UpdateStatus(sent) => {
+                request["body"] = object(
+                    game,
+                    &Resource {
+                        object: sent.clone().into(),
+                        status: bucket,
+                    },
+                )
+            }
+            Verb::Patch(patch) if patch.touches => {
+                request["body"] = json!({ "spec": { "revision": moves.len() } })
+            }
+            Verb::Create(create) => {
+                let (api_version, kind) = (request["apiVersion"].clone(), request["kind"].clone());
+                let body = &mut request["body"];
+                (body["apiVersion"], body["kind"]) = (api_version, kind);
+                if create.generate_name != Default::default() {
+                    body["metadata"]["generateName"] = level.cluster.text(create.generate_name).into();
+                }
+            }
+            _ => {}
+        }
+        requests.push(request);
+    }
+    json!({
+        "field": field,
+        "program": level.vocabulary.lines(game.program),
+        "go": go::source(level, game.program),
+        "moves": moves,
+        "objects": objects,
+        "requests": requests,
+        "final": stored(&state),
+    })
+}
+
+fn request(game: Game<'_>, state: &State, Call { request, response }: &Call) -> Value {
+    let (cluster, target): (&Cluster, _) = (&game.level.cluster, request.target);
+    let to_json = |one| object(game, &state.resource(cluster, one));
+    let mut output = json!({
+        "verb": if matches!(request.verb, Verb::UpdateStatus(_)) { "updateStatus" } else { wire::verb(&request.verb) },
+        "apiVersion": cluster.text(target.api_version),
+        "kind": cluster.kind(target.key()),
+        "resource": cluster.text(cluster.names().kinds.get(target.kind).resource),
+        "namespace": cluster.text(target.namespace),
+        "name": cluster.text(target.name),
+        "body": wire::body(&cluster.names().names, &request.verb),
+        "code": response.code,
+        "object": response.as_object().map(to_json),
+    });
+    if let Body::List(items) = &response.body {
+        output["items"] = items
+            .iter()
+            .filter(|one| cluster.is_child(one))
+            .map(to_json)
+            .collect();
+    }
+    output
+}
+
+fn object(game: Game<'_>, Resource { object, status }: &Resource) -> Value {
+    let cluster = &game.level.cluster;
+    let mut output = wire::object_metadata_json(&cluster.names(), Default::default(), object);
+    if let Some(bucket) = status {
+        output["status"] = json!({ "bucket": bucket.name(&game.level.vocabulary.name) });
+    }
+    output
+}

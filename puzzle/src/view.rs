@@ -1,0 +1,298 @@
+//! What the player receives. `web/npm/src/puzzle-types.ts` is generated from these types.
+
+use crate::failure::{Judge, unfinished_work};
+use crate::level::Level;
+use crate::moves::{Game, MAX_LAG, Move, Report};
+use crate::picture::Painter;
+use crate::program::{self, MAX_LINES, Program, Statement};
+use crate::search::Search;
+use crate::state::State;
+use crate::{captions, go};
+use kubeloupe_engine::lesson::{Language, LessonError, RichText, Text};
+use kubeloupe_engine::picture::Clip;
+use kubeloupe_formats::Source;
+use kubeloupe_formats::text::Lang;
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+const MAX_MOVES: usize = 200;
+
+/// A level in the reader's language. Its methods take the learner's program and moves, and keep no state.
+pub struct Puzzle {
+    level: Rc<Level>,
+    language: Language,
+}
+
+/// The space for the picture, in CSS pixels.
+#[derive(Clone, Copy, Deserialize)]
+pub struct Stage {
+    pub(crate) width: f64,
+    pub(crate) height: Option<f64>,
+}
+
+/// What a puzzle shows before the first move.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Level"))]
+#[serde(rename_all = "camelCase")]
+pub struct Introduction {
+    #[cfg_attr(test, ts(type = "RichText"))]
+    title: RichText,
+    /// The question that the puzzle answers, for lists.
+    #[cfg_attr(test, ts(type = "RichText | null"))]
+    question: Option<RichText>,
+    /// The situation, in a sentence or two.
+    #[cfg_attr(test, ts(type = "RichText | null"))]
+    story: Option<RichText>,
+    /// A hint for the fix.
+    #[cfg_attr(test, ts(type = "RichText | null"))]
+    hint: Option<RichText>,
+    /// The rule to remember, shown once a fix holds.
+    #[cfg_attr(test, ts(type = "RichText | null"))]
+    rule: Option<RichText>,
+    /// The heading of the program, such as `Reconcile(orders)`.
+    heading: String,
+    /// The initial program. A line in a block starts with two spaces.
+    program: Vec<String>,
+    /// The lines that the learner can add.
+    palette: Vec<Line>,
+    max_lines: usize,
+    max_moves: usize,
+    /// What the search assumes, as sentences.
+    bounds: Vec<String>,
+}
+
+/// A line of a program.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Line {
+    /// The text without indentation.
+    text: String,
+    /// Whether it is in the block of the nearest `if` above. Blocks do not nest, and can be empty.
+    nested: bool,
+    opens_block: bool,
+    /// What the line does.
+    about: String,
+    /// The text in pieces.
+    parts: Vec<Part>,
+}
+
+/// A piece of a line. It is an argument if it has options.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+struct Part {
+    text: String,
+    /// Each value of the argument, including the current one, with the text of the line that results.
+    options: Vec<(String, String)>,
+}
+
+/// The state after a list of moves.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Turn {
+    /// The motion of the last move. Its last drawing is the state.
+    #[cfg_attr(test, ts(type = "Clip"))]
+    pub(crate) clip: Clip,
+    /// What the last move did, and what follows from it.
+    pub(crate) caption: String,
+    /// The failure to cause.
+    goal: String,
+    /// The index of the line that `run` would run.
+    next: Option<usize>,
+    /// The index of the line that the last move ran.
+    last: Option<usize>,
+    /// The possible moves with their labels. The first is the main one. Empty unless the outcome is `open`.
+    pub(crate) offers: Vec<(Move, String)>,
+    pub(crate) outcome: Outcome,
+}
+
+/// `broken`: the goal is reached. `other`: another failure ended the run. `ended`: no move is left.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Outcome {
+    Open,
+    Broken,
+    Other,
+    Ended,
+}
+
+/// The state after an order of moves, and the state before the last move with that move's report.
+type Replay = (State, Option<(State, Report)>);
+
+/// Errors are messages for the reader.
+impl Puzzle {
+    pub fn read(source: Source<'_>, language_tag: &str) -> Result<Self, LessonError> {
+        let level = Level::read(source)?;
+        let language = Language::new(language_tag, &level.spec.lang);
+        Ok(Puzzle {
+            level: level.into(),
+            language,
+        })
+    }
+
+    pub fn introduction(&self) -> Introduction {
+        let Level { spec, vocabulary, .. } = &*self.level;
+        let rich = |text: &Option<Text>| text.as_ref().map(|text| self.language.rich(text));
+        let line = |&statement| {
+            self.line(program::Line {
+                statement,
+                nested: false,
+            })
+        };
+        Introduction {
+            title: self.language.rich(&spec.title),
+            question: rich(&spec.question),
+            story: rich(&spec.story),
+            hint: rich(&spec.hint),
+            rule: rich(&spec.rule),
+            heading: format!("Reconcile({})", vocabulary.name),
+            program: vocabulary.lines(&self.level.program),
+            palette: self.level.palette.iter().map(line).collect(),
+            max_lines: MAX_LINES,
+            max_moves: MAX_MOVES,
+            bounds: captions::bounds(&self.level, self.lang()),
+        }
+    }
+
+    pub fn describe(&self, lines: &[String]) -> Result<Vec<Line>, String> {
+        Ok(self
+            .parse(lines)?
+            .0
+            .into_iter()
+            .map(|line| self.line(line))
+            .collect())
+    }
+
+    pub fn play(&self, lines: &[String], moves: &[Move], stage: Stage) -> Result<Turn, String> {
+        let (program, lang, level) = (self.parse(lines)?, self.lang(), &*self.level);
+        let game = Game {
+            level,
+            program: &program,
+        };
+        let (state, last) = self.replay(game, moves)?;
+        let before = last.as_ref().map_or(&state, |(before, _)| before);
+        let painter = Painter::new(game, stage, &[before, &state], lang);
+        let (clip, mut sentences) = match &last {
+            Some((_, report)) => (
+                painter.motion(before, &state, report, moves.len()),
+                captions::caption(game, &state, report, lang),
+            ),
+            None => (
+                painter.still(&state),
+                vec![tr!(lang, turn_start, name = level.vocabulary.name)],
+            ),
+        };
+        let (goal, mut offers) = (level.goal(&program), game.moves(&state));
+        let (outcome, remark) = match Judge::default().failure(game, &state) {
+            Some(failure) => {
+                let is_goal = goal.is_none_or(|goal| goal == failure);
+                (
+                    if is_goal { Outcome::Broken } else { Outcome::Other },
+                    Some(captions::failure(level, failure, lang)),
+                )
+            }
+            None if offers.is_empty() => (Outcome::Ended, Some(tr!(lang, turn_ended).to_owned())),
+            None if moves.len() == MAX_MOVES => {
+                (Outcome::Ended, Some(tr!(lang, turn_too_long, max = MAX_MOVES)))
+            }
+            None if state.events.len() >= MAX_LAG => {
+                (Outcome::Open, Some(tr!(lang, turn_lag, max = MAX_LAG)))
+            }
+            None if goal.is_some() && unfinished_work(game, &state) == goal => {
+                (Outcome::Open, Some(tr!(lang, turn_not_final).to_owned()))
+            }
+            None => (Outcome::Open, None),
+        };
+        sentences.extend(remark);
+        offers.retain(|_| outcome == Outcome::Open);
+        Ok(Turn {
+            clip,
+            caption: captions::join(&sentences, lang),
+            goal: captions::goal(level, goal, lang),
+            next: game.next_line(&state).filter(|_| outcome == Outcome::Open),
+            last: last.and_then(|(_, report)| report.line()),
+            offers: offers
+                .into_iter()
+                .map(|one| (one, captions::label(game, &state, one, lang)))
+                .collect(),
+            outcome,
+        })
+    }
+
+    /// Searches from the state after `moves`, for the goal or else for any failure.
+    pub fn search(&self, lines: &[String], moves: &[Move], for_goal: bool) -> Result<Search, String> {
+        let program = self.parse(lines)?;
+        let (state, _) = self.replay(
+            Game {
+                level: &self.level,
+                program: &program,
+            },
+            moves,
+        )?;
+        let wanted = self.level.goal(&program).filter(|_| for_goal);
+        Ok(Search::new(
+            self.level.clone(),
+            program,
+            state,
+            wanted,
+            self.lang(),
+        ))
+    }
+
+    pub fn go(&self, lines: &[String]) -> Result<String, String> {
+        Ok(go::source(&self.level, &self.parse(lines)?))
+    }
+
+    fn lang(&self) -> Lang {
+        self.language.labels
+    }
+
+    fn parse(&self, lines: &[String]) -> Result<Program, String> {
+        self.level
+            .vocabulary
+            .parse(lines, "program")
+            .map_err(|error| error.describe(self.lang()))
+    }
+
+    fn replay(&self, game: Game<'_>, moves: &[Move]) -> Result<Replay, String> {
+        if moves.len() > MAX_MOVES {
+            return Err(tr!(self.lang(), turn_too_long, max = MAX_MOVES));
+        }
+        let (mut state, mut last) = (self.level.start.clone(), None);
+        for (index, &one) in moves.iter().enumerate() {
+            let before = state.clone();
+            let impossible = || tr!(self.lang(), turn_impossible, number = index + 1);
+            last = Some((before, game.apply(&mut state, one).ok_or_else(impossible)?));
+        }
+        Ok((state, last))
+    }
+
+    fn line(&self, program::Line { statement, nested }: program::Line) -> Line {
+        let vocabulary = &self.level.vocabulary;
+        let part = |(index, text)| {
+            let option = |other| (vocabulary.parts(other).swap_remove(index), vocabulary.text(other));
+            let options: Vec<_> = vocabulary
+                .alternatives(statement, index)
+                .into_iter()
+                .map(option)
+                .collect();
+            Part {
+                text,
+                options: if options.len() > 1 { options } else { Vec::new() },
+            }
+        };
+        Line {
+            text: vocabulary.text(statement),
+            nested,
+            opens_block: matches!(statement, Statement::If(_)),
+            about: captions::about(&self.level, statement, self.lang()),
+            parts: vocabulary
+                .parts(statement)
+                .into_iter()
+                .enumerate()
+                .map(part)
+                .collect(),
+        }
+    }
+}
