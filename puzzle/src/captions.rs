@@ -238,7 +238,13 @@ fn line_caption(
     Some(match game.program.0[index].statement {
         _ if result == LineResult::NoObject => return None,
         _ if result == LineResult::Error => match call {
-            Some(call) => tr!(lang, ran_refused, line = line, status = status(&call.response)),
+            Some(call) => tr!(
+                lang,
+                ran_refused,
+                line = line,
+                status = status(&call.response),
+                conflict = call.response.code == 409
+            ),
             None => tr!(lang, ran_cloud_error, line = line),
         },
         Statement::Get(reader) => read(

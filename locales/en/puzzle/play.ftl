@@ -73,7 +73,11 @@ ran_read_nothing =
         [yes] Line { $line } finds no { $kind } in the cache.
        *[no] Line { $line } finds no { $kind } on the API server.
     }
-ran_refused = The API server refuses line { $line } with { $status }.
+ran_refused =
+    { $conflict ->
+        [yes] The API server refuses line { $line } with { $status }, because its copy is stale.
+       *[no] The API server refuses line { $line } with { $status }.
+    }
 ran_cloud_error = The cloud returns an error to line { $line }.
 ran_condition =
     { $holds ->

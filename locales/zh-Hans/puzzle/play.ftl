@@ -73,7 +73,11 @@ ran_read_nothing =
         [yes] 第 { $line } 行在缓存中没有找到 { $kind }。
        *[no] 第 { $line } 行在 API 服务器上没有找到 { $kind }。
     }
-ran_refused = API 服务器以 { $status } 拒绝了第 { $line } 行。
+ran_refused =
+    { $conflict ->
+        [yes] API 服务器以 { $status } 拒绝了第 { $line } 行，因为它的副本已过时。
+       *[no] API 服务器以 { $status } 拒绝了第 { $line } 行。
+    }
 ran_cloud_error = 云向第 { $line } 行返回了错误。
 ran_condition =
     { $holds ->

@@ -67,7 +67,12 @@ impl Card {
                 false => note(tr!(lang, note_owner, name = owner), Ink::Heading),
             }];
         } else if rows.is_empty() {
-            rows.push(note(tr!(lang, note_no_finalizers), Ink::Stuck));
+            let ink = if state.buckets.is_empty() {
+                Ink::Heading
+            } else {
+                Ink::Stuck
+            };
+            rows.push(note(tr!(lang, note_no_finalizers), ink));
         }
         rows.extend(
             resource
@@ -140,9 +145,9 @@ impl Card {
             let y = slot.y + slot.height + index as f64 * layout.row;
             let text = shortened(&row.text, 13.0, room);
             if row.is_finalizer {
-                let width = (text_width(&text, 12.5) + 8.0).min(room + 6.0);
+                let width = (text_width(&text, 13.0) + 10.0).min(room + 6.0);
                 group.rect(
-                    Rect::new(x - 3.0, y - 1.0, width, layout.row - 1.0),
+                    Rect::new(x - 3.0, y - 1.0, width, layout.row - 2.0),
                     5.0,
                     Some(Ink::Sunk),
                     None,

@@ -1,6 +1,5 @@
 //! Where the parts of the picture are. Nothing here depends on the state, so the parts stay in place during a run.
 
-use crate::level::Level;
 use crate::view::Stage;
 use kubeloupe_engine::picture::{Point, Rect};
 
@@ -32,27 +31,28 @@ pub(super) struct Layout {
     child_space: f64,
 }
 
+/// The most that a run can show.
+pub(super) struct Content {
+    /// The rows in the box of the reconciled object.
+    pub object_rows: usize,
+    pub children: usize,
+    pub buckets: usize,
+    pub memory_rows: usize,
+}
+
 impl Layout {
-    /// `object_rows` is the most rows that the reconciled object has in the level, and `children` the number of boxes
-    /// below it.
-    pub(super) fn new(
-        level: &Level,
-        stage: Stage,
-        object_rows: usize,
-        children: usize,
-        memory_rows: usize,
-    ) -> Self {
+    pub(super) fn new(stage: Stage, content: Content) -> Self {
         let width = stage.width.clamp(280.0, 4000.0);
         let is_narrow = width < NARROW;
-        let (text, row, padding, heading, top, spacing) = match is_narrow {
-            true => (13.0, 17.0, 6.0, 24.0, 34.0, 14.0),
-            false => (14.0, 20.0, 14.0, 52.0, 58.0, 24.0),
+        let (text, row, padding, heading, mut top, spacing) = match is_narrow {
+            true => (13.0, 17.0, 6.0, 24.0, 36.0, 16.0),
+            false => (14.0, 22.0, 14.0, 54.0, 58.0, 28.0),
         };
-        let object_space = heading + object_rows as f64 * row + 6.0 + spacing;
+        let object_space = heading + content.object_rows as f64 * row + 6.0 + spacing;
         let child_space = heading + row + 6.0 + spacing;
-        let boxes = top + object_space + children as f64 * child_space - spacing + padding;
-        let memory_height = memory_rows as f64 * row + 14.0;
-        let has_cloud = level.spec.bucket.is_some();
+        let boxes = top + object_space + content.children as f64 * child_space - spacing + padding + 10.0;
+        let memory_height = content.memory_rows as f64 * row + 14.0;
+        let has_cloud = content.buckets > 0;
         let (api, cache, cloud, memory, event, event_step, height);
         if is_narrow {
             let column = (width - 10.0) / 2.0;
@@ -64,7 +64,7 @@ impl Layout {
             event = Rect::new(width / 2.0 - 90.0, boxes + 8.0, 180.0, 24.0);
             event_step = Point::new(-10.0, 0.0);
             let below = Rect::new(cache.x, boxes + 40.0, column, memory_height);
-            let cloud_height = top + 2.0 * heading + 12.0 + 2.0 * padding;
+            let cloud_height = top + content.buckets as f64 * (heading + 6.0 + padding);
             cloud = has_cloud.then_some(Rect {
                 x: 1.0,
                 height: cloud_height.max(memory_height),
@@ -81,14 +81,16 @@ impl Layout {
             };
             height = below.y + cloud.unwrap_or(below).height + 1.0;
         } else {
-            let needed = boxes + memory_height + padding + 10.0;
+            let needed = boxes + memory_height + padding;
             height = stage
                 .height
                 .unwrap_or(0.0)
                 .clamp(0.0, 2000.0)
                 .max(needed)
                 .max(330.0);
-            let gap = if width < 760.0 { 84.0 } else { 124.0 };
+            // Spare height moves the boxes towards the middle.
+            top += ((height - needed) * 0.4).min(140.0).round();
+            let gap = if width < 760.0 { 88.0 } else { 116.0 };
             let cloud_width = if has_cloud { (width - gap) * 0.27 } else { 0.0 };
             let column = (width - 2.0 - gap - cloud_width) / 2.0;
             api = Rect::new(1.0, 1.0, column, height - 2.0);
@@ -108,7 +110,7 @@ impl Layout {
                 column - 2.0 * padding,
                 memory_height,
             );
-            event = Rect::new(column + 3.0, top + 44.0, gap - 4.0, 42.0);
+            event = Rect::new(column + 6.0, top + 44.0, gap - 10.0, 42.0);
             event_step = Point::new(0.0, 48.0);
         }
         Layout {

@@ -18,7 +18,7 @@ use kubeloupe_engine::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
 use kubeloupe_formats::text::Lang;
-use layout::Layout;
+use layout::{Content, Layout};
 
 /// The key of the group from which the operator's requests start.
 const MEMORY: &str = "memory";
@@ -80,8 +80,14 @@ impl<'a> Painter<'a> {
         let children = stored
             .chain([usize::from(cluster.child.is_some()) + usize::from(generates_names)])
             .max();
-        let memory_rows = boxes::memory(game, &level.start, lang).len();
-        let layout = Layout::new(level, stage, object_rows, children.unwrap_or(0), memory_rows);
+        let generates_ids = has(|statement| statement == Statement::CreateBucket { idempotent: false });
+        let content = Content {
+            object_rows,
+            children: children.unwrap_or(0),
+            buckets: usize::from(level.spec.bucket.is_some()) + usize::from(generates_ids),
+            memory_rows: boxes::memory(game, &level.start, lang).len(),
+        };
+        let layout = Layout::new(stage, content);
         Painter { game, lang, layout }
     }
 
@@ -251,9 +257,9 @@ impl<'a> Painter<'a> {
             let (top, y) = (layout.api.y + layout.api.height, first.y + first.height / 2.0);
             let line = vec![(left, top), (left, y), (right, y), (right, top + 8.0)];
             group.text(
-                Line::new(watch, layout.width / 2.0, y + 15.0, Ink::Heading)
+                Line::new(watch, right - 10.0, y - 5.0, Ink::Heading)
                     .size(13.0)
-                    .centred(),
+                    .right(),
             );
             (
                 line,
