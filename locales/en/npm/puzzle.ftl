@@ -19,14 +19,14 @@ puzzle_ended = The run ended without a failure.
 puzzle_move_limit = A run can have at most { $moves } moves.
 puzzle_restart = Start again
 puzzle_to_fix = Now fix it
-puzzle_hint_move = Choose “{ $move }”. Moves to the goal, including this one: { $count }.
+puzzle_hint_move = Choose “{ $move }”. Moves left to the goal: { $count }.
 puzzle_hint_undo = The goal cannot be reached from here. Undo your last move.
 puzzle_hint_none = No order of moves reaches the goal with this program.
 puzzle_hint_done = You have reached the goal. Now fix the program.
 
 ## Fix it
 
-puzzle_fix_goal = Goal: no order of moves causes a failure.
+puzzle_fix_goal = Goal: No order of moves causes a failure.
 puzzle_fix_how = Drag a line to move it, or select it and use the buttons. Select an underlined word to change it.
 puzzle_fix_start = Edit the program, then select Check to try every order of moves.
 puzzle_line = Line { $number }: { $text }

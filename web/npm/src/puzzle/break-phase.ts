@@ -5,7 +5,7 @@ import type { MainAction } from "../lesson/navigation.js";
 import type { Move, Turn, Verdict } from "../puzzle-types.js";
 import type { Phase, PhaseContext } from "./phase.js";
 
-/** The usual place of each move's button, so that a repeated click never makes another kind of move. */
+/** The usual place of each move's button, so that the buttons stay put as moves come and go. */
 const SLOTS: Record<Move, number> = { run: 0, deliver: 1, act: 2, collect: 2, crash: 3, fail: 3 };
 
 export class BreakPhase implements Phase {
@@ -44,6 +44,7 @@ export class BreakPhase implements Phase {
       return view.dock.say(messages.puzzle_hint_none(lang));
     else view.dock.say(messages.puzzle_hint_undo(lang));
     this.#offer(move ?? "undo");
+    view.dock.focus();
   }
 
   get #offers(): Turn["offers"] {

@@ -37,6 +37,7 @@ export class Dock {
     this.#buttons.forEach((slotButton, slot) => {
       const action = actions[slot];
       slotButton.hidden = !action || !!action.href;
+      slotButton.className = "";
       if (!action) return;
       const element = action.href ? this.#link : slotButton;
       element.hidden = false;
@@ -55,9 +56,9 @@ export class Dock {
     this.activate(SLOTS - 1);
   }
 
-  /** Focuses the hinted button, or else the main one. */
+  /** Focuses the main button. */
   focus(): void {
     const find = (selector: string) => this.element.querySelector<HTMLElement>(`${selector}:not([hidden])`);
-    (find(".hinted") ?? find(".next") ?? find("button"))?.focus({ preventScroll: true });
+    (find(".next") ?? find("button"))?.focus({ preventScroll: true });
   }
 }

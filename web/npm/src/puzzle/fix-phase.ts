@@ -94,7 +94,7 @@ export class FixPhase implements Phase {
       view.dock.say(verdict.result === "holds" ? messages.puzzle_holds_next(lang) : messages.puzzle_fix_start(lang));
       this.#offer();
     }
-    view.reveal(view.verdict, "start");
+    view.reveal(verdict.result === "fails" ? view.scene.element : view.verdict);
     if (verdict.result === "holds") onComplete();
   }
 

@@ -85,8 +85,13 @@ export class Listing {
     list.scrollTop = Math.max(lowest, Math.min(list.scrollTop, row.offsetTop));
   }
 
-  #row({ nested }: Line, number: HTMLElement, text: (Node | string)[]): HTMLElement {
-    return create("li", nested ? { class: "nested" } : {}, number, create("span", { class: "text" }, ...text));
+  #row({ nested, about }: Line, number: HTMLElement, text: (Node | string)[]): HTMLElement {
+    return create(
+      "li",
+      { class: nested ? "nested" : "", title: about },
+      number,
+      create("span", { class: "text" }, ...text),
+    );
   }
 
   /** A transparent `select` covers the text, which gives the argument its width. Its values are whole lines. */

@@ -107,10 +107,10 @@ export class View {
   }
 
   /** Scrolls a part of the stage out from under the dock, in the layouts that stack it below the program. */
-  reveal(element: HTMLElement, block: ScrollLogicalPosition = "nearest"): void {
+  reveal(element: HTMLElement): void {
     const covered = element.getBoundingClientRect().bottom - this.dock.element.getBoundingClientRect().top;
     element.style.scrollMarginBottom = `${this.dock.element.offsetHeight}px`;
-    if (covered > 0) element.scrollIntoView({ block });
+    if (covered > 0) element.scrollIntoView({ block: "nearest" });
   }
 
   revealProgram(): void {
