@@ -63,7 +63,7 @@ test("the home page and a lesson work without WebAssembly, and what needs it wai
   await button(page, "Delete the Deployment").click();
   await button(page, "Start over").waitFor();
   await page.getByRole("link", { name: "Learn" }).click();
-  await page.locator(".lesson-list a").first().click();
+  await page.locator(".lessons a").first().click();
   const [{ steps, challenge }] = LESSONS;
   await playSteps(page, steps);
   await leave(page, steps.at(-1));
@@ -128,8 +128,8 @@ test("the home page has one button and three entries, and shares its settings wi
 
 test("every lesson can be completed with the keyboard", async (t) => {
   const page = await openApp(browser, t, { ...CONTEXT, hash: "#/learn" });
-  await eventuallyEqual(() => page.locator(".lesson-list li").count(), LESSONS.length);
-  await activate(page, page.locator(".lesson-list a").first());
+  await eventuallyEqual(() => page.locator(".lessons li").count(), LESSONS.length);
+  await activate(page, page.locator(".lessons a").first());
   // One lesson of each view also goes through the slower checks.
   const samples = new Map(LESSONS.map(({ id, view = "deletion" }) => [view, id]));
   for (const [index, { id, title, view = "deletion", steps, challenge }] of LESSONS.entries()) {
@@ -165,7 +165,7 @@ test("the user's own files", async (t) => {
     colorScheme: "dark",
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  const choose = (...files) => page.getByLabel("Open lesson files").setInputFiles(files);
+  const choose = (...files) => page.getByLabel("Open lesson or puzzle files").setInputFiles(files);
   const problem = (hasText) => page.locator(".problem", { hasText }).waitFor();
   const titles = () => page.locator(".lesson-list li b").allInnerTexts();
 
@@ -185,7 +185,7 @@ test("the user's own files", async (t) => {
     const link = await copied(page, /#\/learn\/file\/./);
 
     await page.reload();
-    await problem("Lesson files are not stored");
+    await problem("files are not stored");
     await page.goto(link);
     await atPage(page, 1);
     await page.goto(link.slice(0, -20));
@@ -249,7 +249,7 @@ test("a reload keeps the step, and damaged or blocked storage is ignored", async
   await page.getByText("Page not found: #/learn/nothing").waitFor();
   const damaged = { [`kubeloupe.lesson.${first.id}`]: '{"page":', [`kubeloupe.lesson.${second.id}`]: '{"page":999}' };
   await page.evaluate((items) => void Object.assign(localStorage, items), damaged);
-  await page.locator(".lesson-list a").nth(1).click();
+  await page.locator(".lessons a").nth(1).click();
   await atPage(page, second.steps.length);
   await page.goto(page.url().replace(second.id, first.id));
   await atPage(page, 0);

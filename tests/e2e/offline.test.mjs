@@ -187,7 +187,10 @@ test("the single-file app runs from disk", async (t) => {
   await openFiles(opened, file("mine.yaml", YAML));
   await sourceShown(opened, "mine.yaml");
   await opened.getByRole("link", { name: "Learn" }).click();
-  await opened.locator(".lesson-list a").first().click();
+  await opened.locator(".lessons a").first().click();
   await atPage(opened, 0);
+  await opened.goBack();
+  await opened.locator(".puzzles a").first().click();
+  await opened.getByText("Moves so far: 0").waitFor();
   assert.deepEqual(faults, []);
 });

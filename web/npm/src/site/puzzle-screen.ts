@@ -22,7 +22,7 @@ export class PuzzleScreen implements Screen {
   readonly #puzzle: Puzzle;
   readonly #course: Course | undefined;
   readonly #share = create("div", { class: "share" });
-  readonly #place = playerHost("site-lesson site-puzzle", puzzleStyles);
+  readonly #place = playerHost("site-lesson", puzzleStyles);
   #player: PuzzlePlayer | undefined;
   /** The language of the latest update. */
   #lang = "";
@@ -31,18 +31,16 @@ export class PuzzleScreen implements Screen {
     this.#puzzle = puzzle;
     this.#course = course;
     this.route = route;
+    this.#share.classList.toggle("compact", puzzle.own === undefined);
   }
 
   async update(): Promise<void> {
-    const [lang, { id, own }] = [language(), this.#puzzle];
+    const [lang, { own }] = [language(), this.#puzzle];
     if (lang === this.#lang) return;
     this.#lang = lang;
     const module = await withProgress(this.element, (onProgress) => prepare(lang, onProgress));
     if (lang !== this.#lang) return;
-    // `packLesson` starts its result with the route of a file.
-    const state = () => module.packLesson(JSON.stringify(this.#player?.state))?.slice(LESSON_FILE.length) ?? "";
-    const about = own ? messages.site_link_about(lang) : "";
-    this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
+    this.#offerLink(module);
     if (this.#player !== undefined) return this.#player.setLanguage(lang, labels(this.#puzzle, this.#course));
     this.#player = this.#createPlayer(module);
     this.#player.header.append(this.#share);
@@ -67,6 +65,15 @@ export class PuzzleScreen implements Screen {
     this.#player?.close();
   }
 
+  #offerLink(module: Module): void {
+    const [{ id, own }, hadFocus] = [this.#puzzle, this.#share.matches(":focus-within")];
+    // `packLesson` starts its result with the route of a file.
+    const state = () => module.packLesson(JSON.stringify(this.#player?.state))?.slice(LESSON_FILE.length) ?? "";
+    const about = own ? messages.site_link_about(language()) : "";
+    this.#share.replaceChildren(...shareControls(own ? own.link : `${LEARN}/${id}`, about, state));
+    if (hadFocus) this.#share.querySelector("button")?.focus();
+  }
+
   #createPlayer(engine: Module): PuzzlePlayer {
     const [lang, { id, source }, [, packed]] = [language(), this.#puzzle, splitState(this.route)];
     const reportLink = () => packed && report(messages.site_state_broken(lang));
@@ -76,6 +83,8 @@ export class PuzzleScreen implements Screen {
       saveProgress(id, { page: 0, completed: type === "complete", puzzle });
       if (currentRoute() === this.route) history.replaceState(null, "", this.#puzzle.route);
       this.route = this.#puzzle.route;
+      // This removes "Copied", because that link has an earlier state.
+      this.#offerLink(engine);
     };
     const options = { engine, source: source(engine), lang, start, emit, ...labels(this.#puzzle, this.#course) };
     return resumePuzzle({ ...options, layout: "page" }, reportLink);

@@ -3,13 +3,14 @@
 use super::{Input, Inputs, is_scenario};
 use kubeloupe_engine::lesson;
 use kubeloupe_formats::input::Source;
+use kubeloupe_puzzle::is_puzzle;
 use serde_json::{Value, json};
 
 impl Inputs {
     /// Each file as `{ name, text, isLesson }`, or `None` if the files are a cluster or a plain scenario.
     /// A puzzle counts as a lesson.
     pub fn lessons(&self) -> Option<Value> {
-        let is_played = |file| is_lesson(file) || is_puzzle(file);
+        let is_played = |file| is_lesson(file) || is_puzzle(text(file)) && is_scenario(file);
         let lessons: Vec<bool> = self.files.iter().map(is_played).collect();
         let files = || self.files.iter().zip(&lessons);
         // A folder of dumps stays a cluster even if it has a lesson, unless the lesson references them all.
@@ -39,13 +40,6 @@ fn is_lesson(file: &Input) -> bool {
     text.contains("lesson")
         && (has_json_key(file, "kubeloupeFigure")
             || is_scenario(file) && (text.contains("\nlesson:") || lesson::is_lesson(source)))
-}
-
-/// A scenario with a `puzzle` section, even one with syntax errors.
-fn is_puzzle(file: &Input) -> bool {
-    let text = text(file);
-    (text.starts_with("puzzle:") || text.contains("\npuzzle:") || has_json_key(file, "puzzle"))
-        && is_scenario(file)
 }
 
 fn has_json_key(file: &Input, key: &str) -> bool {
