@@ -30,6 +30,15 @@ fn subject(cluster: &Cluster, key: ObjectKey) -> String {
     format!("{} {}", cluster.kind(key), cluster.text(key.name))
 }
 
+/// The type of a watch event.
+pub(crate) fn change(change: Change) -> &'static str {
+    match change {
+        Change::Added => "ADDED",
+        Change::Modified => "MODIFIED",
+        Change::Deleted => "DELETED",
+    }
+}
+
 /// A status code with its reason, such as `409 Conflict`.
 pub(crate) fn status(response: &Response) -> String {
     match response.reason() {
@@ -55,6 +64,7 @@ pub(crate) fn failure(level: &Level, failure: Failure, lang: Lang) -> String {
             tr!(lang, failure_no_child, kind = kind, child = child)
         }
         Failure::Incomplete => tr!(lang, failure_no_bucket_or_child, kind = kind, child = child),
+        Failure::NeverSettles => tr!(lang, failure_never_settles, kind = kind),
         Failure::Stuck => tr!(lang, failure_stuck, kind = kind),
     }
 }

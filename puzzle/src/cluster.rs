@@ -14,6 +14,7 @@ pub(crate) const FINALIZER: &str = "example.com/cleanup";
 pub(crate) const BACKUP_FINALIZER: &str = "example.com/backup";
 /// Marks the operator's children. Its value is `namespace.name`.
 pub(crate) const OWNER_LABEL: &str = "example.com/owner";
+const MAX_LABEL_VALUE: usize = 63;
 /// The collector needs far fewer steps to write or to become quiescent.
 const MAX_COLLECTOR_STEPS: usize = 1_000;
 
@@ -72,6 +73,10 @@ impl Cluster {
         });
         let names = Arc::make_mut(&mut cluster.names);
         let owner = format!("{}.{}", names.text(object.namespace), names.text(object.name));
+        if owner.len() > MAX_LABEL_VALUE {
+            let too_long = |lang| tr!(lang, puzzle_name_too_long, max = MAX_LABEL_VALUE - 1);
+            return Err(LessonError::new("objects[0].metadata.name", too_long));
+        }
         let prefix = format!("{}-", names.text(object.name));
         Ok(Cluster {
             finalizer: names.intern(FINALIZER),

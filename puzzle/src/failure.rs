@@ -35,19 +35,28 @@ pub(crate) enum Failure {
     Incomplete,
     /// The deletion never finishes.
     Stuck,
+    /// The operator never stops writing, or never stops reconciling an object that is gone.
+    NeverSettles,
 }
 
-/// Finds failures, and remembers how the fair continuation of each state ends.
+impl Failure {
+    pub(crate) fn is_leak(self) -> bool {
+        matches!(self, Failure::LeakedBucket | Failure::LeakedChild)
+    }
+}
+
+/// Finds failures. It caches where each state ends up if only [`Game::fair_move`] is played.
 #[derive(Default)]
 pub(crate) struct Judge {
     endings: Map<Vec<u8>, Ending>,
 }
 
-/// Fair moves lead to a cycle of states. If no move is left, that cycle has one state.
+/// The cycle of states that fair moves reach from a state. If no move is left, the cycle is that last state.
 #[derive(Clone, Copy)]
 struct Ending {
     /// The work that is unfinished in that cycle.
     unfinished: Option<Failure>,
+    /// Whether the starting state is part of the cycle.
     is_in_cycle: bool,
 }
 
@@ -60,13 +69,17 @@ impl Judge {
         let ending = self.ending(game, state);
         // A leak is reported as soon as it is certain. Other work is reported once the operator has given up or repeats
         // itself, so that a replay shows why.
-        let is_leak = matches!(unfinished, Failure::LeakedBucket | Failure::LeakedChild);
-        (ending.is_in_cycle || is_leak && ending.unfinished == Some(unfinished)).then_some(unfinished)
+        let is_certain_leak = unfinished.is_leak() && ending.unfinished == Some(unfinished);
+        ending
+            .unfinished
+            .filter(|_| ending.is_in_cycle || is_certain_leak)
     }
 
     fn ending(&mut self, game: Game<'_>, start: &State) -> Ending {
         let mut state = start.clone();
         let mut path: Vec<(Vec<u8>, Option<Failure>)> = Vec::new();
+        // The length of the path at the last state that had a watch event in transit.
+        let mut last_write = None;
         let (unfinished, cycle_start) = loop {
             let key = state.key(&game.level.cluster);
             match self.endings.get(&key) {
@@ -77,12 +90,22 @@ impl Judge {
                 None => {}
             }
             if let Some(index) = path.iter().position(|(earlier, _)| *earlier == key) {
+                let unfinished = path[index].1;
+                let repeats_work =
+                    last_write > Some(index) || path[index..].iter().any(|step| step.1 != unfinished);
                 break (
-                    path[index..].iter().find_map(|&(_, unfinished)| unfinished),
+                    if repeats_work {
+                        Some(Failure::NeverSettles)
+                    } else {
+                        unfinished
+                    },
                     index,
                 );
             }
             path.push((key, unfinished_work(game, &state)));
+            if !state.events.is_empty() {
+                last_write = Some(path.len());
+            }
             if let Some(next) = game.fair_move(&state) {
                 game.apply(&mut state, next);
             }
@@ -103,12 +126,14 @@ impl Judge {
     }
 }
 
-/// The failure that results if nothing changes any more.
+/// The failure that this state would be if it lasted or recurred forever.
 pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> {
     let (cluster, spec) = (&game.level.cluster, &game.level.spec);
     let has_child = state.api.objects().any(|object| cluster.is_child(object));
     let has_bucket = !state.buckets.is_empty();
-    match state.api.get(&cluster.object).map(|object| &object.meta) {
+    let object = state.api.get(&cluster.object);
+    let is_busy = !state.events.is_empty() || object.is_none() && game.next_line(state).is_some();
+    let unfinished = match object.map(|object| &object.meta) {
         None if has_bucket => Some(Failure::LeakedBucket),
         None => has_child.then_some(Failure::LeakedChild),
         Some(meta) if meta.is_deleting() => {
@@ -120,5 +145,6 @@ pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> 
         }
         Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
             .then_some(Failure::Incomplete),
-    }
+    };
+    unfinished.or(is_busy.then_some(Failure::NeverSettles))
 }

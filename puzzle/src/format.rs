@@ -59,7 +59,7 @@ pub(crate) struct Spec {
     pub program: String,
     /// The lines that the learner can add. The default is all of them.
     pub palette: Option<Vec<String>>,
-    /// Programs that no order may break.
+    /// Correct programs: no sequence of moves may make them fail.
     #[serde(default)]
     pub fixes: Vec<String>,
     /// Programs that look like fixes, but fail.
@@ -123,7 +123,7 @@ pub(crate) enum Action {
     DeleteForeground,
     /// A user changes the object's spec.
     Edit,
-    /// Once the object is gone, a user creates an unrelated object with the child's kind and name.
+    /// Once the object and its child are gone, a user creates an unrelated object with the child's kind and name.
     ReuseName,
     /// A backup controller adds its own finalizer.
     AddFinalizer,
@@ -139,6 +139,12 @@ pub(crate) enum Fault {
     Crash,
     /// A call to the cloud fails without effect.
     CloudError,
+}
+
+impl Action {
+    pub(crate) fn is_deletion(self) -> bool {
+        matches!(self, Action::Delete | Action::DeleteForeground)
+    }
 }
 
 impl ChildKind {

@@ -5,11 +5,11 @@ use crate::level::Level;
 use crate::program::{Condition, Exit, Line, Program, Reader, Statement, Write};
 use serde_json::Value;
 
-/// The file after `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains the word, or if
-/// it names a feature that [`source`] finds. Names that start with `$` are replaced.
+/// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains the
+/// word, or if it names a feature that [`source`] finds. Names that start with `$` are replaced.
 const TEMPLATE: &str = include_str!("go.template");
 
-/// In the groups and the order that gofmt keeps.
+/// The imports, grouped and ordered as gofmt requires.
 const IMPORTS: [&[&str]; 2] = [
     &[r#""context""#, r#""strings""#, r#""sync""#, r#""time""#],
     &[
@@ -83,19 +83,12 @@ pub(crate) fn source(level: &Level, program: &Program) -> String {
     if mentions(KEYWORDS, &variable) || mentions(&reconcile, &variable) {
         variable += "Object";
     }
-    let kind = cluster.kind(cluster.object);
-    let mut type_name: String = kind.chars().filter(char::is_ascii_alphanumeric).collect();
-    if !type_name.starts_with(|first: char| first.is_ascii_uppercase()) {
-        type_name.insert_str(0, "Custom");
-    }
-    let type_meta = [cluster.text(cluster.api_version(cluster.object)), kind];
+    let api_version = Value::from(cluster.text(cluster.api_version(cluster.object)));
+    // Reading a level accepts only kinds that are exported identifiers in Go.
     format!("package controller\n\nimport (\n{})\n\n{code}", imports(&code))
         .replace("$object", &variable)
-        .replace("$Kind", &type_name)
-        .replace(
-            "$typeMeta",
-            &type_meta.map(|text| Value::from(text).to_string()).join(", "),
-        )
+        .replace("$Kind", &cluster.kind(cluster.object))
+        .replace("$apiVersion", &api_version.to_string())
 }
 
 /// Whether the code has this identifier outside its comment lines.
@@ -454,14 +447,15 @@ mod tests {
             "kubeloupe": "v1",
             "kinds": [{ "apiVersion": "example.com/v1", "kind": kind }],
             "objects": [{ "apiVersion": "example.com/v1", "kind": kind, "metadata": { "name": "orders", "namespace": "shop" } }],
-            "puzzle": { "title": "Test", "variable": variable, "bucket": "missing", "child": { "kind": child }, "program": program.join("\n") },
+            "puzzle": { "title": "Test", "variable": variable, "bucket": "missing", "child": { "kind": child }, "program": "return" },
         });
         let level = Level::read(Source {
             name: "test.json",
             bytes: file.to_string().as_bytes(),
         })
         .unwrap();
-        source(&level, &level.program)
+        let lines: Vec<String> = program.iter().map(|&line| line.to_owned()).collect();
+        source(&level, &level.vocabulary.parse(&lines, "").unwrap())
     }
 
     #[test]

@@ -1,25 +1,27 @@
 //! Reads and validates a puzzle file.
 
-use crate::cluster::Cluster;
+use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
 use crate::format::{Action, Fault, Spec};
 use crate::program::{Program, Statement};
 use crate::state::State;
 use crate::syntax::Vocabulary;
+use kubeloupe_core::object::Object;
 use kubeloupe_engine::lesson::{LessonError, parse_at};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::{locate, read_scenario_without_reconcilers, read_tree};
 use kubeloupe_formats::text::Lang;
 use serde::de::IgnoredAny;
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 const MAX_KIB: usize = 64;
 const MAX_ACTIONS: usize = 4;
-/// Applies to `fixes` and to `wrongFixes`.
+/// The maximum length of `fixes`, and of `wrongFixes`.
 const MAX_FIXES: usize = 10;
 const MAX_PALETTE: usize = 20;
-/// The other scenario fields would have no effect.
+/// The top-level fields of a puzzle. The other scenario fields would have no effect.
 const SCENARIO_FIELDS: [&str; 5] = ["kubeloupe", "kubernetes", "kinds", "objects", "puzzle"];
 const RESERVED_WORDS: [&str; 6] = ["api", "bucket", "cache", "child", "cloud", "expectations"];
 
@@ -65,19 +67,19 @@ impl Level {
         let mut no_files = |_: &str| Ok(Vec::new());
         let scenario =
             read_scenario_without_reconcilers(source, &mut no_files, Limits::default(), &Default::default())?;
+        check_programs_are_strings(&tree["puzzle"])?;
         let spec: Spec = parse_at("puzzle", &tree["puzzle"])?;
         validate(&spec)?;
         let cluster = Cluster::new(&scenario, spec.child.map(|child| child.kind))?;
         let start = State::start(&cluster, &scenario.objects[0], &spec)?;
+        check_deletion_can_finish(&spec, &cluster, &scenario.objects[0])?;
         let vocabulary = Vocabulary {
             variable: spec.variable.clone().unwrap_or_else(|| "obj".to_owned()),
             name: cluster.text(cluster.object.name),
             child: spec.child.map(|child| child.kind),
             has_bucket: spec.bucket.is_some(),
         };
-        let parse = |text: &str, field: String| {
-            vocabulary.parse(&Vec::from_iter(text.lines().map(str::to_owned)), &field)
-        };
+        let parse = |text: &str, field: String| vocabulary.parse_text(text, &field);
         let program = parse(&spec.program, "puzzle.program".into())?;
         let palette = match &spec.palette {
             Some(lines) => (lines.iter().enumerate())
@@ -114,6 +116,55 @@ impl Level {
     }
 }
 
+/// The deserializer's error for a list would suggest quotes.
+fn check_programs_are_strings(section: &Value) -> Result<(), LessonError> {
+    let entries = |field: &str| section[field].as_array().into_iter().flatten().enumerate();
+    let fixes = entries("fixes").map(|(index, fix)| (format!("fixes[{index}]"), fix));
+    let wrong =
+        entries("wrongFixes").map(|(index, fix)| (format!("wrongFixes[{index}].program"), &fix["program"]));
+    let mut programs = [("program".to_owned(), &section["program"])]
+        .into_iter()
+        .chain(fixes)
+        .chain(wrong);
+    match programs.find(|(_, program)| program.is_array() || program.is_object()) {
+        Some((field, _)) => Err(LessonError::new(format!("puzzle.{field}"), |lang| {
+            tr!(lang, puzzle_program_not_text).to_owned()
+        })),
+        None => Ok(()),
+    }
+}
+
+/// A finalizer that nobody removes would keep the object, and so hide every leak.
+fn check_deletion_can_finish(spec: &Spec, cluster: &Cluster, object: &Object) -> Result<(), LessonError> {
+    let mut others: Vec<_> = object
+        .meta
+        .finalizers
+        .iter()
+        .filter(|&&name| name != cluster.finalizer)
+        .collect();
+    for action in &spec.actions {
+        match action {
+            Action::AddFinalizer => others.push(&cluster.backup_finalizer),
+            Action::RemoveFinalizer => others.retain(|&&name| name != cluster.backup_finalizer),
+            _ => {}
+        }
+    }
+    match others
+        .first()
+        .filter(|_| spec.actions.iter().any(|action| action.is_deletion()))
+    {
+        Some(&&name) => Err(LessonError::new("puzzle.actions", |lang| {
+            tr!(
+                lang,
+                puzzle_finalizer_stays,
+                finalizer = cluster.text(name),
+                backup = BACKUP_FINALIZER
+            )
+        })),
+        None => Ok(()),
+    }
+}
+
 fn validate(spec: &Spec) -> Result<(), LessonError> {
     let refuse = |field: &str, message: &dyn Fn(Lang) -> String| {
         Err(LessonError::new(format!("puzzle.{field}"), message))
@@ -145,8 +196,7 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
         return needs("actions", "puzzle.child");
     }
-    let deletion =
-        (spec.actions.iter()).position(|action| matches!(action, Action::Delete | Action::DeleteForeground));
+    let deletion = spec.actions.iter().position(|action| action.is_deletion());
     let before_deletion = &spec.actions[..deletion.unwrap_or(spec.actions.len())];
     if before_deletion.contains(&Action::ReuseName) {
         return refuse("actions", &|lang| {
@@ -156,9 +206,9 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     Ok(())
 }
 
-/// Adds the file and the line. A program is one YAML string, so a field such as `puzzle.program[2]` is two lines below
-/// its first.
-pub(crate) fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
+/// Adds the file name and line number to an error. A program is one YAML string, so a field such as `puzzle.program[2]`
+/// means the third line of that string.
+fn locate_error(error: LessonError, source: Source<'_>) -> LessonError {
     let mut error = error.locate(source);
     if let Some((program, index)) = error
         .field

@@ -1,8 +1,13 @@
 //! Puzzles in which the learner breaks and then fixes a small reconciler. `docs/puzzles.md` describes the format.
 //!
-//! The reconciler belongs to an *operator*, which is an ordinary client of the simulated API server. A *move* lets one
-//! actor take one step, and an *order* is a list of moves. [`Puzzle`] plays orders, [`Search`] explores all of them, and
-//! [`review`] checks a file for its author.
+//! [`Puzzle`] plays a file, [`Search`] explores everything that can happen in it, and [`review`] checks it for its
+//! author. These terms are used throughout:
+//!
+//! - A *level* is a validated puzzle file.
+//! - The *operator* runs the reconciler for one custom resource. It is an ordinary client of the simulated API server.
+//! - It manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
+//! - A *move* is one step of the operator, its watch, the garbage collector or a user. An *order* is a list of moves.
+//! - A *fair* move is the next one when no user acts, nothing goes wrong and no event is late.
 
 #[macro_use]
 extern crate kubeloupe_formats;

@@ -90,7 +90,7 @@ impl Game<'_> {
         by_priority.find(|&one| state.failure.is_none() && self.allows(state, one))
     }
 
-    /// The index of the line that [`Move::Run`] runs. A waiting reconcile starts at the first line.
+    /// The index of the line that [`Move::Run`] runs. It is 0 if a reconcile is queued but has not started.
     pub(crate) fn next_line(self, state: &State) -> Option<usize> {
         let line = state.reconcile.as_ref().map(|reconcile| reconcile.line);
         line.or(state.queued.then_some(0))

@@ -209,7 +209,8 @@ impl Operator<'_> {
         };
         let mut response = self.send(self.cluster.object, Verb::UpdateStatus(object.into()));
         if response.is_success() && self.state.status.replace(bucket) != Some(bucket) {
-            // The API server accepted the update, but cannot see that the status differs. This patch causes the write.
+            // The simulated API server does not store this status, so the update changed nothing. This patch forces a new
+            // resourceVersion and a watch event.
             let patch = Patch {
                 status: true,
                 touches: true,
@@ -247,7 +248,7 @@ impl Operator<'_> {
             .filter(|object| self.cluster.is_child(object))
             .count();
         self.fail_if(children > 1, Failure::DuplicateChildren);
-        // No reconciler can prevent one such child, because the deletion can start just before its request.
+        // One late child is allowed, because the deletion can always start just before the request.
         self.fail_if(self.state.late_children > 1, Failure::RecreatedChild);
         Some(LineResult::Done)
     }

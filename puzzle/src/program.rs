@@ -31,7 +31,7 @@ pub(crate) enum Statement {
     DeleteChild {
         by_uid: bool,
     },
-    /// Stores the ID that this reconcile received from the cloud.
+    /// Writes the bucket ID that this reconcile received to `status.bucket`.
     UpdateStatus,
     /// Without `idempotent`, each call creates a bucket with a new ID.
     CreateBucket {
@@ -63,7 +63,7 @@ pub(crate) enum Write {
     PatchWithLock,
 }
 
-/// A `bool` is the value for which the condition is true.
+/// The test of an `if`. `false` negates it: `Terminating(false)` means "is not Terminating".
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Condition {
     Missing,

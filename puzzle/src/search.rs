@@ -20,7 +20,7 @@ const SLICE: usize = 24;
 pub struct Search {
     level: Rc<Level>,
     program: Program,
-    /// The only failure to report. Others end their order.
+    /// If set, only this failure is reported. A state with another failure is not explored further.
     wanted: Option<Failure>,
     lang: Lang,
     judge: Judge,

@@ -26,6 +26,7 @@ pub(crate) struct State {
     /// Whether the object is in the operator's work queue.
     pub queued: bool,
     pub reconcile: Option<Reconcile>,
+    /// Set by `expectations.Add()`, until the ADDED event of a child arrives.
     pub expects_child: bool,
     pub buckets: Vec<Bucket>,
     pub last_bucket_id: u32,
@@ -83,14 +84,11 @@ impl State {
                 Actor::Client,
                 &cluster.request(key, Verb::Create(body.into())),
             );
-            let status = response
-                .as_status()
-                .map(wire::status)
-                .unwrap_or_default()
-                .to_string();
             let refused = || {
-                LessonError::new("objects[0]", |lang| {
-                    tr!(lang, puzzle_object_refused, status = &status)
+                let cause = response.as_status().and_then(|status| status.causes.first());
+                let field = cause.map_or("metadata".into(), |cause| wire::field(cause.field));
+                LessonError::new(format!("objects[0].{field}"), |lang| {
+                    tr!(lang, puzzle_object_refused).to_owned()
                 })
             };
             response.as_object().cloned().ok_or_else(refused)
@@ -109,7 +107,8 @@ impl State {
         Ok(state)
     }
 
-    /// Discards the operator's memory. Its initial list fills the cache, and queues the object or a child's owner.
+    /// Discards the operator's memory. The cache is filled again, and a reconcile is queued if the object or a child
+    /// exists.
     pub(crate) fn restart_operator(&mut self, cluster: &Cluster) {
         self.cache = self.stored(cluster);
         self.queued = self

@@ -4,6 +4,7 @@ use crate::format::ChildKind;
 use crate::program::{Condition, Exit, Line, MAX_LINES, Program, Reader, Statement, Write};
 use kubeloupe_engine::lesson::LessonError;
 use kubeloupe_formats::error::nearest;
+use kubeloupe_formats::text::Lang;
 use std::mem::discriminant;
 
 pub(crate) const INDENT: &str = "  ";
@@ -113,42 +114,83 @@ impl Vocabulary {
 
     /// `field` is the place of the text, for errors.
     pub(crate) fn parse_statement(&self, text: &str, field: &str) -> Result<Statement, LessonError> {
-        let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
-        let wanted = without_spaces(text);
-        let statements = self.statements();
-        let texts: Vec<String> = statements.iter().map(|&one| self.text(one)).collect();
-        if let Some(index) = texts.iter().position(|known| without_spaces(known) == wanted) {
-            return Ok(statements[index]);
-        }
-        let known: Vec<&str> = texts.iter().map(String::as_str).collect();
-        let line = text.trim();
-        Err(LessonError::new(field, |lang| match nearest(line, &known) {
-            Some(nearest) => tr!(lang, puzzle_misspelled_line, line = line, nearest = nearest),
-            None => {
-                let forms: Vec<String> = self
-                    .whole_palette()
-                    .into_iter()
-                    .map(|one| self.text(one))
-                    .collect();
-                tr!(
-                    lang,
-                    puzzle_unknown_line,
-                    line = line,
-                    examples = forms.join("; ")
-                )
-            }
-        }))
+        (self.look_up(text))
+            .ok_or_else(|| LessonError::new(field, |lang| self.explain_unknown(text.trim(), lang)))
     }
 
-    /// Any indentation puts a line in a block. `field` is the place of the program, for errors.
+    fn look_up(&self, text: &str) -> Option<Statement> {
+        let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
+        let wanted = without_spaces(text);
+        self.statements()
+            .into_iter()
+            .find(|&one| without_spaces(&self.text(one)) == wanted)
+    }
+
+    fn explain_unknown(&self, line: &str, lang: Lang) -> String {
+        let mentions = |words: &[&str]| words.iter().any(|word| line.contains(word));
+        let texts: Vec<String> = self.statements().into_iter().map(|one| self.text(one)).collect();
+        let known: Vec<&str> = texts.iter().map(String::as_str).collect();
+        let (start, rest) = line.split_once(':').unwrap_or_default();
+        let remedy = if !self.has_bucket && mentions(&["bucket"]) {
+            tr!(lang, puzzle_needs_field, other = "puzzle.bucket")
+        } else if self.child.is_none() && mentions(&["child", "expectations", "api.Create", "api.Delete"]) {
+            tr!(lang, puzzle_needs_field, other = "puzzle.child")
+        } else if self.look_up(&format!("{start}:")).is_some() && self.look_up(rest).is_some() {
+            tr!(lang, puzzle_needs_block).to_owned()
+        } else if let Some(nearest) = nearest(line, &known) {
+            tr!(
+                lang,
+                puzzle_did_you_mean,
+                nearest = nearest,
+                variable = self.variable
+            )
+        } else {
+            let forms: Vec<String> = self
+                .whole_palette()
+                .into_iter()
+                .map(|one| self.text(one))
+                .collect();
+            tr!(lang, puzzle_examples, examples = forms.join("; "))
+        };
+        tr!(lang, puzzle_unknown_line, line = line, remedy = remedy)
+    }
+
+    /// Parses a program from the player, whose blocks can be empty. `field` is its place, for errors.
     pub(crate) fn parse(&self, lines: &[String], field: &str) -> Result<Program, LessonError> {
+        self.parse_lines(
+            &Vec::from_iter(lines.iter().map(String::as_str).enumerate()),
+            field,
+        )
+    }
+
+    /// Parses a program from a file, which can have comments and blank lines.
+    pub(crate) fn parse_text(&self, text: &str, field: &str) -> Result<Program, LessonError> {
+        let lines = text
+            .lines()
+            .map(|line| line.split('#').next().unwrap_or(line))
+            .enumerate();
+        let lines: Vec<_> = lines.filter(|(_, line)| !line.trim().is_empty()).collect();
+        let program = self.parse_lines(&lines, field)?;
+        let is_empty_block = |&index: &usize| {
+            matches!(program.0[index].statement, Statement::If(_)) && program.after_block(index) == index + 1
+        };
+        match (0..lines.len()).find(is_empty_block) {
+            Some(index) => Err(LessonError::new(format!("{field}[{}]", lines[index].0), |lang| {
+                tr!(lang, puzzle_empty_block).to_owned()
+            })),
+            None => Ok(program),
+        }
+    }
+
+    /// Each line comes with the index that errors give for it. Any indentation puts it in a block.
+    fn parse_lines(&self, lines: &[(usize, &str)], field: &str) -> Result<Program, LessonError> {
         if lines.len() > MAX_LINES {
             return Err(LessonError::new(field, |lang| {
                 tr!(lang, puzzle_too_many_lines, count = lines.len(), max = MAX_LINES)
             }));
         }
         let (mut program, mut is_in_block) = (Program::default(), false);
-        for (index, text) in lines.iter().enumerate() {
+        for (index, text) in lines {
             let field = format!("{field}[{index}]");
             let statement = self.parse_statement(text, &field)?;
             let nested = text.starts_with(char::is_whitespace);

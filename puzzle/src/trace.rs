@@ -1,4 +1,4 @@
-//! An order as requests, so that `cargo xtask conformance puzzles` can send them to a real API server.
+//! Converts an order to API requests, which `cargo xtask conformance puzzles` sends to a real API server.
 
 use crate::cluster::Cluster;
 use crate::go;
@@ -9,7 +9,7 @@ use kubeloupe_core::apiserver::{Body, Verb};
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// Plays the moves that are possible, in their order, and then fair moves until nothing new happens.
+/// Plays `order` without its impossible moves, and then fair moves and the remaining actions until a state repeats.
 pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
     let (level, mut state) = (game.level, game.level.start.clone());
     let stored =

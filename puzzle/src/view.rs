@@ -1,6 +1,6 @@
 //! What the player receives. `web/npm/src/puzzle-types.ts` is generated from these types.
 
-use crate::failure::{Judge, unfinished_work};
+use crate::failure::{Failure, Judge, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, MAX_LAG, Move, Report};
 use crate::picture::Painter;
@@ -120,7 +120,7 @@ pub(crate) enum Outcome {
 /// The state after an order of moves, and the state before the last move with that move's report.
 type Replay = (State, Option<(State, Report)>);
 
-/// Errors are messages for the reader.
+/// An `Err(String)` is a message to show to the learner.
 impl Puzzle {
     pub fn read(source: Source<'_>, language_tag: &str) -> Result<Self, LessonError> {
         let level = Level::read(source)?;
@@ -199,7 +199,7 @@ impl Puzzle {
             None if state.events.len() >= MAX_LAG => {
                 (Outcome::Open, Some(tr!(lang, turn_lag, max = MAX_LAG)))
             }
-            None if goal.is_some() && unfinished_work(game, &state) == goal => {
+            None if goal.is_some_and(Failure::is_leak) && unfinished_work(game, &state) == goal => {
                 (Outcome::Open, Some(tr!(lang, turn_not_final).to_owned()))
             }
             None => (Outcome::Open, None),
@@ -220,7 +220,7 @@ impl Puzzle {
         })
     }
 
-    /// Searches from the state after `moves`, for the goal or else for any failure.
+    /// Searches from the state after `moves`: with `for_goal` for the level's goal, and otherwise for any failure.
     pub fn search(&self, lines: &[String], moves: &[Move], for_goal: bool) -> Result<Search, String> {
         let program = self.parse(lines)?;
         let (state, _) = self.replay(

@@ -13,6 +13,7 @@ failure_no_bucket = The { $kind } never gets its bucket.
 failure_no_child = The { $kind } never gets its { $child }.
 failure_no_bucket_or_child = The { $kind } never gets both its bucket and its { $child }.
 failure_stuck = The deletion of the { $kind } never finishes.
+failure_never_settles = The operator never settles: it keeps making changes, or keeps reconciling after the { $kind } is gone.
 puzzle_holds = No order breaks this reconciler within the bounds. States searched: { $states }.
 puzzle_too_many_states = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
 bound_no_actions = Nobody else changes the objects.

@@ -13,6 +13,7 @@ failure_no_bucket = { $kind } 永远得不到它的存储桶。
 failure_no_child = { $kind } 永远得不到它的 { $child }。
 failure_no_bucket_or_child = { $kind } 永远无法同时拥有存储桶和 { $child }。
 failure_stuck = { $kind } 的删除永远无法完成。
+failure_never_settles = Operator 永远停不下来：它不断做出改动，或在 { $kind } 消失后仍不断调谐。
 puzzle_holds = 在给定范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
 puzzle_too_many_states = 搜索达到 { $max } 个状态的上限，未得出结果。请删除重复做事的行。
 bound_no_actions = 没有其他人修改这些对象。

@@ -35,7 +35,7 @@ fn note(text: impl Into<String>, ink: Ink) -> Note {
 }
 
 impl Card {
-    /// The place of the reconciled object after its removal.
+    /// The placeholder for the reconciled object once it is gone.
     pub(super) fn gone(cluster: &Cluster, lang: Lang) -> Self {
         Card {
             kind: cluster.kind(cluster.object),

@@ -31,7 +31,7 @@ pub(super) struct Layout {
     child_space: f64,
 }
 
-/// The most that a run can show.
+/// The maximum numbers of rows and boxes that a run can show.
 pub(super) struct Content {
     /// The rows in the box of the reconciled object.
     pub object_rows: usize,
@@ -133,7 +133,7 @@ impl Layout {
         }
     }
 
-    /// The heading of a box. Slot 0 is for the reconciled object.
+    /// The rectangle for the kind and name of box `index` in `place`. Slot 0 is for the reconciled object.
     pub(super) fn slot(&self, place: Rect, index: usize) -> Rect {
         let above = index
             .checked_sub(1)

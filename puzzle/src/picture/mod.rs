@@ -1,4 +1,6 @@
 //! Draws a state as the API server, the operator and the cloud, and a move as motion between them.
+//!
+//! Each of those three panels is called a *place*.
 
 mod boxes;
 mod layout;
@@ -13,7 +15,6 @@ use crate::view::Stage;
 use boxes::{Card, Note};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Object, Time};
-use kubeloupe_core::sim::Change;
 use kubeloupe_engine::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
@@ -212,7 +213,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// An object that is not among `resources` gets the first slot for its kind.
+    /// The reconciled object has slot 0. Any other object that is not among `resources` has slot 1.
     fn slot_index(&self, resources: &[Resource], object: &Object) -> usize {
         let main = self.game.level.cluster.object;
         let mut children = resources.iter().filter(|one| one.object.key() != main);
@@ -289,11 +290,7 @@ impl<'a> Painter<'a> {
         group.path(&polyline(&head), Some(Ink::Kind), None);
 
         for (index, (change, Resource { object, .. })) in state.events.iter().enumerate().rev() {
-            let change = match change {
-                Change::Added => "ADDED",
-                Change::Modified => "MODIFIED",
-                Change::Deleted => "DELETED",
-            };
+            let change = captions::change(*change);
             let (kind, step) = (cluster.kind(object.key()), index as f64);
             let key = format!("event-{}", object.meta.resource_version);
             let group = drawing.group(

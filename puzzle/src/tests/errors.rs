@@ -53,6 +53,44 @@ fn a_line_of_a_program_is_located() {
 }
 
 #[test]
+fn each_slip_in_a_program_gets_its_own_remedy() {
+    let one_line = (
+        "    if db is missing: return",
+        "    if db is missing: cloud.Delete(bucket)",
+    );
+    assert_error(
+        one_line,
+        ": cloud",
+        "puzzle.program: Unknown line `if db is missing: cloud.Delete(bucket)`. Only `return`",
+    );
+    let empty_block = (
+        "    if db is missing: return",
+        "\n    # A comment\n    if db is missing: # Another",
+    );
+    assert_error(empty_block, "Another", "puzzle.program: This `if` has no effect.");
+    assert_error(
+        ("  fixes:", "  fixes:\n    - [return]"),
+        "[return]",
+        "puzzle.fixes[0]: A program is one string.",
+    );
+}
+
+#[test]
+fn a_set_up_that_would_mislead_the_search_is_refused() {
+    assert_error(
+        ("[delete]", "[addFinalizer, delete]"),
+        "actions",
+        "puzzle.actions: Nobody removes `example.com/backup`",
+    );
+    let long_name = format!("name: {}", "a".repeat(59));
+    assert_error(
+        ("name: orders", &long_name),
+        "aaa",
+        "objects[0].metadata.name: The name and the namespace have more",
+    );
+}
+
+#[test]
 fn a_field_is_located() {
     assert_error(
         ("fault:", "faults:"),
@@ -72,7 +110,7 @@ fn a_field_is_located() {
     assert_error(
         ("[delete]", "[delete, reuseName]"),
         "actions",
-        "puzzle.actions: This value requires `puzzle.child`.",
+        "puzzle.actions: This requires `puzzle.child`.",
     );
     assert_error(
         ("[delete]", "[edit, edit, edit, edit, delete]"),
@@ -90,8 +128,8 @@ fn scenario_fields_without_effect_are_refused() {
     );
     assert_error(
         ("name: orders", "name: Orders"),
-        "- apiVersion",
-        "objects[0]: The API server refuses",
+        "Orders",
+        "objects[0].metadata.name: The API server refuses",
     );
     let built_in_kind = ("example.com/v1\n    kind: Database", "v1\n    kind: Secret");
     assert_error(

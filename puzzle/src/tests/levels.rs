@@ -35,7 +35,7 @@ fn every_level_breaks_its_fixes_hold_and_its_wrong_fixes_fail() {
 }
 
 #[test]
-fn each_level_has_its_goal_and_par() {
+fn each_goal_takes_the_expected_number_of_moves() {
     use Failure::*;
     let expected = [
         (LeakedBucket, 5),
@@ -82,7 +82,9 @@ fn a_fix_that_fails_is_reported_with_its_order() {
         "{failed:?}"
     );
     assert!(
-        failed[0].contains("kubectl delete database orders → Deliver the watch event"),
+        failed[0].contains(
+            "kubectl delete database orders → Deliver Database MODIFIED → Run program lines 1, 2, 3"
+        ),
         "{failed:?}"
     );
 }

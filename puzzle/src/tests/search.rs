@@ -1,7 +1,7 @@
 //! The search's verdicts, and its state key.
 
 use super::{built_in, file, level, lines};
-use crate::failure::{Failure, Judge};
+use crate::failure::{Failure, Judge, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Line, Program, Statement};
@@ -70,6 +70,24 @@ fn harmful_shortcuts_fail() {
 }
 
 #[test]
+fn a_reconciler_that_never_settles_fails() {
+    let spins = verdict(&[&READ.replace("return", "requeue"), CLEAN_UP, SET_UP]);
+    assert!(
+        spins.message.starts_with("The operator never settles"),
+        "{}",
+        spins.message
+    );
+    let level = level(&file(4));
+    let flaps = "app = api.Get(web)\nif app is missing: return\napi.Update(app, add finalizer)\napi.Update(app, remove finalizer)";
+    let flaps = search(&level, &level.vocabulary.parse(&lines(flaps), "").unwrap()).finish();
+    assert!(
+        flaps.message.starts_with("The operator never settles"),
+        "{}",
+        flaps.message
+    );
+}
+
+#[test]
 fn correct_fixes_that_are_not_listed_hold() {
     let live_read = READ.replace("cache", "api");
     let patch = SET_UP.replace("Update", "PatchWithLock");
@@ -95,46 +113,48 @@ fn the_search_stops_at_its_limit() {
     assert_eq!(search.finish().result, SearchResult::TooLarge);
 }
 
-/// What the search uses of a state: its failure, and its moves with the keys of their results.
+/// What the search uses of a state: its unfinished work, and its moves with the keys of their results.
 type Future = (Option<Failure>, Vec<(Move, Vec<u8>)>);
 
-/// Plays every order of up to `depth` moves without merging states, and asserts that states with equal keys have equal
-/// futures. Returns the length of the shortest failing order.
-fn explore(game: Game<'_>, state: &State, depth: usize, futures: &mut Map<Vec<u8>, Future>) -> Option<usize> {
-    let cluster = &game.level.cluster;
-    let play = |one| {
-        let mut next = state.clone();
-        game.apply(&mut next, one).unwrap();
-        (one, next)
-    };
-    let successors: Vec<_> = game.moves(state).into_iter().map(play).collect();
-    let failure = Judge::default().failure(game, state);
-    let future = (
-        failure,
-        successors
-            .iter()
-            .map(|(one, next)| (*one, next.key(cluster)))
-            .collect(),
-    );
-    if let Some(earlier) = futures.insert(state.key(cluster), future.clone()) {
+/// Plays every order without merging states, and asserts that states with equal keys have equal futures.
+#[derive(Default)]
+struct Explorer {
+    futures: Map<Vec<u8>, Future>,
+    judge: Judge,
+}
+
+impl Explorer {
+    /// Returns the length of the shortest failing order of up to `depth` moves.
+    fn explore(&mut self, game: Game<'_>, state: &State, depth: usize) -> Option<usize> {
+        let has_failed = self.judge.failure(game, state).is_some();
+        if has_failed || depth == 0 {
+            return has_failed.then_some(0);
+        }
+        let (cluster, mut results, mut shortest) = (&game.level.cluster, Vec::new(), None);
+        for one in game.moves(state) {
+            let mut next = state.clone();
+            game.apply(&mut next, one).unwrap();
+            results.push((one, next.key(cluster)));
+            let length = self.explore(game, &next, depth - 1).map(|length| length + 1);
+            shortest = shortest.into_iter().chain(length).min();
+        }
+        let future = (unfinished_work(game, state), results);
+        let earlier = self
+            .futures
+            .entry(state.key(cluster))
+            .or_insert_with(|| future.clone());
         assert_eq!(
-            earlier,
+            *earlier,
             future,
             "{:#?}",
             game.level.vocabulary.lines(game.program)
         );
+        shortest
     }
-    if failure.is_some() || depth == 0 {
-        return failure.map(|_| 0);
-    }
-    successors
-        .iter()
-        .filter_map(|(_, next)| Some(1 + explore(game, next, depth - 1, futures)?))
-        .min()
 }
 
 fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: usize) {
-    let shortest = explore(Game { level, program }, &level.start, depth, &mut Map::default());
+    let shortest = Explorer::default().explore(Game { level, program }, &level.start, depth);
     let verdict = search(level, program).finish();
     let merged = (verdict.result == SearchResult::Fails).then_some(verdict.moves.len());
     assert_eq!(
@@ -147,7 +167,7 @@ fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: u
 
 #[test]
 fn merging_states_changes_no_result_in_the_levels() {
-    // Each depth covers the level's par.
+    // Each depth covers the level's shortest failing order.
     for (text, depth) in built_in().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
         let level = level(text);
         assert_merging_changes_nothing(&level, &level.program, depth);
