@@ -161,10 +161,15 @@ test("the puzzle player", async (t) => {
     assert.match(await caption(), /^Move 1 of \d+\./);
     assert.match(await find(".highlighted").innerText(), /api/);
     await assertAccessibleInBothThemes();
+    const toggleTwice = (toggle) =>
+      [1, 2].map(() => {
+        toggle.click();
+        return toggle.textContent;
+      });
+    assert.deepEqual(await button("Play").evaluate(toggleTwice), ["Pause", "Play"]);
     await button("Play").click();
-    await button("Pause").waitFor();
     await find(".caption")
-      .filter({ hasText: /^Move [3-9] / })
+      .filter({ hasText: /^Move [4-9] / })
       .waitFor();
     await button("Remove the line").click();
     assert.equal(await find(".feedback, .highlighted").count(), 0);

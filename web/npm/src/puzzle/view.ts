@@ -102,6 +102,7 @@ export class View {
 
   showVerdict(verdict: Verdict | undefined): void {
     if (this.verdict.matches(":focus-within")) this.dock.focus();
+    if (verdict?.result === "holds") this.hint.replaceChildren();
     this.element.dataset.verdict = verdict?.result ?? "";
     this.verdict.replaceChildren(...(verdict ? this.#describe(verdict) : []));
   }
