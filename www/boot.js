@@ -3877,7 +3877,8 @@ function placements(draft) {
   return all;
 }
 function add({ program, selected }, text2) {
-  if (opensBlock(text2)) return insert(program, blockEnd(program, selected), [text2]);
+  if (opensBlock(text2) || /^ +(return|requeue)$/.test(program[selected] ?? ""))
+    return insert(program, blockEnd(program, selected), [text2]);
   return insert(program, Math.min(selected + 1, program.length), [indented(text2, continuesBlock(program[selected]))]);
 }
 function remove({ program, selected }) {
@@ -3943,7 +3944,7 @@ var Attempt = class {
 };
 
 // src/puzzle/break-phase.ts
-var SLOTS = { run: 0, deliver: 1, act: 2, collect: 2, crash: 3, fail: 3 };
+var SLOTS = { run: 0, deliver: 1, act: 2, collect: 2, overtake: 3, crash: 3, fail: 3 };
 var BreakPhase = class {
   #context;
   #onFix;

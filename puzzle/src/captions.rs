@@ -1,6 +1,6 @@
 //! The sentences and labels of a puzzle.
 
-use crate::cluster::Cluster;
+use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
 use crate::format::{Action, ChildKind, Fault};
 use crate::level::Level;
@@ -69,6 +69,31 @@ pub(crate) fn failure(level: &Level, failure: Failure, lang: Lang) -> String {
     }
 }
 
+/// The caption for a state that has failed: the cause where the last move does not show it, and otherwise the failure.
+pub(crate) fn explanation(level: &Level, state: &State, found: Failure, lang: Lang) -> String {
+    let (kind, child) = kinds(level);
+    match found {
+        _ if found == Failure::LeakedChild
+            && state
+                .api
+                .objects()
+                .any(|one| state.has_unresolvable_owner(&level.cluster, one)) =>
+        {
+            tr!(lang, cause_unresolvable_owner, kind = kind, child = child)
+        }
+        Failure::LeakedBucket | Failure::LeakedChild => {
+            tr!(
+                lang,
+                cause_leak,
+                kind = kind,
+                cached = state.cached(level.cluster.object).is_some()
+            )
+        }
+        Failure::DroppedFinalizer => tr!(lang, cause_dropped_finalizer, finalizer = BACKUP_FINALIZER),
+        _ => failure(level, found, lang),
+    }
+}
+
 pub(crate) fn goal(level: &Level, goal: Option<Failure>, lang: Lang) -> String {
     match goal {
         Some(goal) => tr!(lang, goal, failure = failure(level, goal, lang)),
@@ -95,7 +120,12 @@ pub(crate) fn bounds(level: &Level, lang: Lang) -> Vec<String> {
             None => tr!(lang, bound_no_fault),
         }
         .to_owned(),
-        tr!(lang, bound_watch, max = MAX_LAG),
+        tr!(
+            lang,
+            bound_watch,
+            max = MAX_LAG,
+            shared = level.spec.child.is_some() && !level.spec.separate_watches
+        ),
         tr!(lang, bound_worker).to_owned(),
     ]
 }
@@ -119,6 +149,14 @@ pub(crate) fn label(game: Game<'_>, state: &State, one: Move, lang: Lang) -> Str
     match one {
         Move::Run => tr!(lang, move_run, line = line),
         Move::Deliver => tr!(lang, move_deliver).to_owned(),
+        Move::Overtake => {
+            let (_, event) = &state.events[state.overtaking_event().unwrap_or_default()];
+            tr!(
+                lang,
+                move_overtake,
+                kind = game.level.cluster.kind(event.object.key())
+            )
+        }
         Move::Collect => tr!(lang, move_collect).to_owned(),
         Move::Act => action_label(game.level, game.level.spec.actions[state.actions_done], lang),
         Move::Crash => tr!(lang, move_crash).to_owned(),
@@ -207,14 +245,13 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &Report, lang: Lang
             )]
         }
         (Event::Acted(action), _) => vec![match action {
-            Action::Delete | Action::DeleteForeground => {
-                tr!(
-                    lang,
-                    acted_delete,
-                    kind = kind,
-                    waits = state.api.get(&cluster.object).is_some()
-                )
-            }
+            Action::Delete => tr!(
+                lang,
+                acted_delete,
+                kind = kind,
+                waits = state.api.get(&cluster.object).is_some()
+            ),
+            Action::DeleteForeground => tr!(lang, acted_delete_foreground, kind = kind),
             Action::Edit => tr!(lang, acted_edit, kind = kind),
             Action::ReuseName => tr!(lang, acted_reuse_name, child = child),
             Action::AddFinalizer => tr!(lang, acted_add_finalizer).to_owned(),
@@ -245,6 +282,12 @@ fn line_caption(
         ),
     };
     let cluster = &game.level.cluster;
+    let is_terminating = || {
+        state
+            .api
+            .get(&cluster.object)
+            .is_some_and(|object| object.meta.is_deleting())
+    };
     Some(match game.program.0[index].statement {
         _ if result == LineResult::NoObject => return None,
         _ if result == LineResult::Error => match call {
@@ -275,6 +318,16 @@ fn line_caption(
             tr!(lang, ran_remove_last_finalizer, line = line, kind = kind)
         }
         Statement::RemoveFinalizer(_) => tr!(lang, ran_remove_finalizer, line = line, done = done),
+        Statement::CreateChild { .. } if done && state.late_children == 1 && is_terminating() => {
+            tr!(
+                lang,
+                ran_create_late_child,
+                line = line,
+                child = child,
+                kind = kind
+            )
+        }
+        Statement::DeleteChild { .. } if call.is_none() => tr!(lang, ran_delete_no_child, line = line),
         Statement::CreateChild { .. } => tr!(lang, ran_create_child, line = line, child = child, done = done),
         Statement::DeleteChild { .. } => tr!(lang, ran_delete_child, line = line, child = child, done = done),
         Statement::UpdateStatus => tr!(lang, ran_update_status, line = line, done = done),

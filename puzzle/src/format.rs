@@ -53,6 +53,9 @@ pub(crate) struct Spec {
     pub actions: Vec<Action>,
     /// What can go wrong, at most once.
     pub fault: Option<Fault>,
+    /// Whether watch events for the object and for the child can overtake each other.
+    #[serde(default)]
+    pub separate_watches: bool,
     /// The failure that the learner must cause. Without it, any failure counts.
     pub goal: Option<Failure>,
     /// The reconciler, one statement on each line.

@@ -193,6 +193,9 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
     if spec.fault == Some(Fault::CloudError) && spec.bucket.is_none() {
         return needs("fault", "puzzle.bucket");
     }
+    if spec.separate_watches && spec.child.is_none() {
+        return needs("separateWatches", "puzzle.child");
+    }
     if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
         return needs("actions", "puzzle.child");
     }

@@ -22,6 +22,8 @@ pub enum Move {
     Run,
     /// The operator receives the oldest watch event.
     Deliver,
+    /// The operator receives an event before older ones, which are for another kind and so come from another watch.
+    Overtake,
     /// The garbage collector makes its next write.
     Collect,
     /// The level's next action happens.
@@ -76,6 +78,7 @@ impl Game<'_> {
         let all = [
             Move::Run,
             Move::Deliver,
+            Move::Overtake,
             Move::Collect,
             Move::Act,
             Move::Crash,
@@ -103,6 +106,7 @@ impl Game<'_> {
         match one {
             Move::Run => self.next_line(state).is_some(),
             Move::Deliver => !state.events.is_empty(),
+            Move::Overtake => spec.separate_watches && state.overtaking_event().is_some(),
             Move::Collect => state.collector_write(cluster).is_some(),
             Move::Act => spec.actions.get(state.actions_done).is_some_and(|&action| {
                 let mut keys = cluster.child.iter().chain([&cluster.object]);
@@ -125,7 +129,8 @@ impl Game<'_> {
         state.fault_used |= matches!(one, Move::Crash | Move::Fail);
         let (event, request) = match one {
             Move::Run | Move::Fail => return Some(operator::run_line(self, state, one == Move::Fail)),
-            Move::Deliver => (self.deliver(state)?, None),
+            Move::Deliver => (self.deliver(state, 0)?, None),
+            Move::Overtake => (self.deliver(state, state.overtaking_event()?)?, None),
             Move::Collect => (
                 Event::Collected,
                 Some((Actor::GarbageCollector, state.collector_write(cluster)?.clone())),
@@ -150,9 +155,9 @@ impl Game<'_> {
         Some(Report { event, call })
     }
 
-    fn deliver(self, state: &mut State) -> Option<Event> {
+    fn deliver(self, state: &mut State, index: usize) -> Option<Event> {
         let cluster = &self.level.cluster;
-        let (change, resource) = state.events.pop_front()?;
+        let (change, resource) = state.events.remove(index)?;
         state
             .cache
             .retain(|cached| cached.object.key() != resource.object.key());

@@ -38,6 +38,8 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
     for (index, program) in level.fixes.iter().enumerate() {
         let field = format!("puzzle.fixes[{index}]");
         reviewer.check_holds(&field, program);
+        // In the level's failing order, a fix may never reach its cleanup.
+        runs.push((format!("{field} (fair order)"), program, Vec::new()));
         runs.push((field, program, order.clone()));
     }
     if level.fixes.is_empty() {

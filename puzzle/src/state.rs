@@ -163,6 +163,22 @@ impl State {
         stored.is_none_or(|stored| stored.meta.resource_version != object.meta.resource_version)
     }
 
+    /// The index of the first event whose kind differs from that of the oldest.
+    pub(crate) fn overtaking_event(&self) -> Option<usize> {
+        let (_, oldest) = self.events.front()?;
+        self.events
+            .iter()
+            .position(|(_, other)| other.object.kind != oldest.object.kind)
+    }
+
+    /// Whether the owner is gone, but the garbage collector cannot tell: the child is cluster-scoped, and its owner was not.
+    pub(crate) fn has_unresolvable_owner(&self, cluster: &Cluster, child: &Object) -> bool {
+        let is_cluster_scoped = child.meta.namespace == Name::EMPTY;
+        is_cluster_scoped
+            && !child.meta.owner_references.is_empty()
+            && self.api.get(&cluster.object).is_none()
+    }
+
     pub(crate) fn collector_write(&self, cluster: &Cluster) -> Option<&Request> {
         (self
             .collector_write

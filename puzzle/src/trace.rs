@@ -6,6 +6,7 @@ use crate::moves::{Call, Event, Game, Move};
 use crate::state::{Resource, State};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Body, Verb};
+use kubeloupe_core::sim::Actor;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
@@ -69,6 +70,16 @@ pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
             }
             _ => {}
         }
+        requests.push(request);
+    }
+    // A failure ends the run, but not the garbage collector's work.
+    while let Some(write) = state.collector_write(&level.cluster).cloned() {
+        let call = Call {
+            response: state.send(&level.cluster, Actor::GarbageCollector, &write),
+            request: write,
+        };
+        let mut request = request(game, &state, &call);
+        request["by"] = "collector".into();
         requests.push(request);
     }
     json!({

@@ -185,13 +185,11 @@ impl Puzzle {
         };
         let (goal, mut offers) = (level.goal(&program), game.moves(&state));
         let (outcome, remark) = match Judge::default().failure(game, &state) {
-            Some(failure) => {
-                let is_goal = goal.is_none_or(|goal| goal == failure);
-                (
-                    if is_goal { Outcome::Broken } else { Outcome::Other },
-                    Some(captions::failure(level, failure, lang)),
-                )
-            }
+            Some(failure) if goal.is_none_or(|goal| goal == failure) => (
+                Outcome::Broken,
+                Some(captions::explanation(level, &state, failure, lang)),
+            ),
+            Some(failure) => (Outcome::Other, Some(captions::failure(level, failure, lang))),
             None if offers.is_empty() => (Outcome::Ended, Some(tr!(lang, turn_ended).to_owned())),
             None if moves.len() == MAX_MOVES => {
                 (Outcome::Ended, Some(tr!(lang, turn_too_long, max = MAX_MOVES)))

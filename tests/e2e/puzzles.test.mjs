@@ -31,7 +31,6 @@ const FIXES = [
     [4, "add", "api.Update(app, remove finalizer)"],
     [5, "add", "return"],
     [6, "add", "api.Update(app, add finalizer)"],
-    [7, "press", "Shift+ArrowDown"],
     [8, "change", "owned", "unowned"],
   ],
   [

@@ -14,8 +14,8 @@ puzzle:
     en: Why does my cleanup run again after the finalizer is gone?
     zh: 为什么 Finalizer 已经移除，我的清理还会再次运行？
   story:
-    en: This part of the operator deletes the Database's Secret. Once both are gone, a colleague creates a Secret with the same name.
-    zh: Operator 的这一部分负责删除 Database 的 Secret。两者都消失后，一位同事会创建一个同名的 Secret。
+    en: This part of the operator deletes the Database's Secret, which it also watches. Once both are gone, a colleague creates a Secret with the same name.
+    zh: Operator 的这一部分负责删除 Database 的 Secret，同时也监视它。两者都消失后，一位同事会创建一个同名的 Secret。
   variable: db
   child: { kind: Secret, start: unowned }
   actions: [delete, reuseName]
@@ -34,8 +34,8 @@ puzzle:
     en: A name can be reused, but a UID cannot. Find the Secret, and delete exactly that one.
     zh: 名称可以重用，UID 不会。先找到 Secret，再只删除那一个。
   rule:
-    en: '**Expect every cleanup to run again on a stale copy.** Delete by UID, so that a repeat cannot hit a new object with the same name.'
-    zh: '**要假定每次清理都会基于过时的副本再运行一遍。** 按 UID 删除，重复执行就不会误伤同名的新对象。'
+    en: '**Expect every cleanup to run again on a stale copy.** Delete by UID, so that a repeat cannot hit a new object with the same name. Reading from the API server avoids this stale copy too, at the cost of a request.'
+    zh: '**要假定每次清理都会基于过时的副本再运行一遍。** 按 UID 删除，重复执行就不会误伤同名的新对象。从 API 服务器读取也能避开这个过时副本，代价是多一个请求。'
   fixes:
     # Delete with a UID precondition.
     - |

@@ -19,6 +19,7 @@ puzzle:
   variable: app
   child: { kind: Pod }
   actions: [edit, delete]
+  separateWatches: true
   goal: duplicateChildren
   program: |
     app = cache.Get(web)
@@ -34,8 +35,8 @@ puzzle:
     en: The cache may not have the Pod that you just created. Either let the API server refuse a second one, or remember that one is on its way.
     zh: 缓存里可能还没有你刚创建的 Pod。要么让 API 服务器拒绝第二个，要么记住已有一个在途中。
   rule:
-    en: '**You cannot count on reading your own writes from the cache.** Use a fixed name, so that a second create is refused. If you need generated names, track expectations, as the ReplicaSet controller does.'
-    zh: '**不要指望能从缓存读到自己刚写入的内容。** 使用固定名称，第二次创建就会被拒绝。如果需要生成名称，就像 ReplicaSet 控制器那样记录期望（expectations）。'
+    en: '**You cannot count on reading your own writes from the cache.** Use a fixed name, so that a second create is refused. If you need generated names, track expectations, as the ReplicaSet controller does. Listing from the API server works too, but costs a request in every reconcile.'
+    zh: '**不要指望能从缓存读到自己刚写入的内容。** 使用固定名称，第二次创建就会被拒绝。如果需要生成名称，就像 ReplicaSet 控制器那样记录期望（expectations）。直接向 API 服务器列举也可行，但每次调谐都要多发一个请求。'
   fixes:
     # The API server refuses a second Pod with the same name.
     - |

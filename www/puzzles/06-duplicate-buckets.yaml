@@ -14,8 +14,8 @@ puzzle:
     en: I record the ID in the status. Why was my external resource created twice?
     zh: 我把 ID 记在状态里了，为什么外部资源还是创建了两次？
   story:
-    en: The cloud gives each new bucket an ID, which this operator records in the status. The operator's own writes also cause watch events.
-    zh: 云为每个新存储桶分配一个 ID，这个 Operator 把它记在状态里。Operator 自己的写入也会产生 Watch 事件。
+    en: This operator lets the cloud choose an ID for the bucket, and records it in the status. The operator's own writes also cause watch events.
+    zh: 这个 Operator 让云为存储桶选择 ID，并把它记在状态里。Operator 自己的写入也会产生 Watch 事件。
   variable: db
   bucket: missing
   actions: [delete]

@@ -35,8 +35,8 @@ puzzle:
     en: 'The garbage collector cannot find a namespaced owner from outside its namespace. Treat the ClusterRole like a bucket: it needs a finalizer and a cleanup block.'
     zh: 垃圾收集器无法从命名空间之外找到命名空间级的属主。把 ClusterRole 当作存储桶：它需要一个 Finalizer 和一段清理代码。
   rule:
-    en: '**A cluster-scoped object cannot have a namespaced owner.** The API server accepts the reference, but the garbage collector never acts on it. Use a finalizer, and delete the object yourself.'
-    zh: '**集群级对象不能有命名空间级的属主。** API 服务器会接受这个引用，但垃圾收集器永远不会处理它。请使用 Finalizer，并自己删除该对象。'
+    en: '**A cluster-scoped object cannot have a namespaced owner.** The API server accepts the reference, but the garbage collector never acts on it. Leave the reference out, use a finalizer, and delete the object yourself.'
+    zh: '**集群级对象不能有命名空间级的属主。** API 服务器会接受这个引用，但垃圾收集器永远不会处理它。请不要设置这个引用，而是使用 Finalizer 并自己删除该对象。'
   fixes:
     # A finalizer instead of the owner reference.
     - |

@@ -14,14 +14,18 @@ failure_no_child = The { $kind } never gets its { $child }.
 failure_no_bucket_or_child = The { $kind } never gets both its bucket and its { $child }.
 failure_stuck = The deletion of the { $kind } never finishes.
 failure_never_settles = The operator never settles: it keeps making changes, or keeps reconciling after the { $kind } is gone.
-puzzle_holds = No order breaks this reconciler within the bounds. States searched: { $states }.
+puzzle_holds = No order breaks this reconciler within the bounds of the search. States searched: { $states }.
 puzzle_too_many_states = The search stopped without a result at its limit of { $max } states. Remove lines that repeat work.
 bound_no_actions = Nobody else changes the objects.
-bound_actions = Others do only this, at any time: { $actions }.
+bound_actions = Others do only this, in this order and at any pace: { $actions }.
 bound_crash = The operator crashes at most once, and no call fails at random.
 bound_cloud_error = At most one call to the cloud fails, and the operator does not crash.
 bound_no_fault = The operator does not crash, and no call fails at random.
-bound_watch = Watch events of all kinds arrive in the order of their writes, and at most { $max } are in transit.
+bound_watch =
+    { $shared ->
+        [yes] At most { $max } watch events are in transit, and they arrive in the order of their writes. In a real cluster, events for different kinds can overtake each other.
+       *[no] At most { $max } watch events are in transit. Those for one kind arrive in the order of their writes.
+    }
 bound_worker = One reconcile runs at a time, and the garbage collector's caches are up to date.
 move_run = Run line { $line }
 move_deliver = Deliver the watch event
@@ -31,6 +35,7 @@ move_fail = Make line { $line } fail
 move_reuse_name = Create another { $child } { $name }
 move_add_finalizer = Add the backup finalizer
 move_remove_finalizer = Finish the backup
+move_overtake = Deliver the { $kind } event first
 turn_start = The operator has started, and { $name } is in its work queue. You decide what happens next.
 turn_ended = Try another order.
 turn_too_long = An order can have at most { $max } moves. Try a shorter one.
@@ -39,8 +44,8 @@ turn_lag = The cache cannot lag by more than { $max } events, so the next one ar
 turn_not_final = This is not the goal yet: if nothing goes wrong, the cleanup still happens.
 reconcile_ends =
     { $queued ->
-        [yes] The reconcile ends, and { $name } is queued for another.
-       *[no] The reconcile ends, and the queue is empty.
+        [yes] The reconcile ends, and { $name } is in the queue again.
+       *[no] The reconcile ends.
     }
 delivered_added = The cache learns that { $object } exists.
 delivered_modified = The cache receives the next version of { $object }.
@@ -51,13 +56,14 @@ collected_finalizer = No dependent blocks the { $kind }, so the garbage collecto
 acted_refused = The API server refuses the request with { $status }.
 acted_delete =
     { $waits ->
-        [yes] The { $kind } has a finalizer, so it becomes Terminating. The cache does not know yet.
-       *[no] The { $kind } has no finalizer, so the API server removes it at once.
+        [yes] A user deletes the { $kind }. It has a finalizer, so it becomes Terminating. The cache does not know yet.
+       *[no] A user deletes the { $kind }. It has no finalizer, so it is gone at once.
     }
 acted_edit = A user edits the { $kind }. The watch event for that is on its way.
 acted_reuse_name = A user creates a new { $child } with the same name. It has another UID.
 acted_add_finalizer = A backup controller adds its own finalizer. The cache does not know yet.
 acted_remove_finalizer = The backup controller is done, and removes its finalizer.
+acted_delete_foreground = A user deletes the { $kind } in the foreground. The API server adds the finalizer foregroundDeletion, and it becomes Terminating.
 crashed =
     { $queued ->
         [yes] The operator restarts with a fresh cache. It has lost its variables, and queues { $name } again.
@@ -122,6 +128,8 @@ ran_delete_bucket =
        *[no] Line { $line } knows of no bucket to delete.
     }
 ran_expect = Line { $line } notes that the watch event for a new { $child } is expected.
+ran_create_late_child = Line { $line } creates a { $child } although the { $kind } is Terminating. That is the first time.
+ran_delete_no_child = Line { $line } sends nothing: the variable child is empty, so there is no UID. A Find line sets it.
 about_get =
     { $cached ->
         [yes] Reads the { $kind } from the operator's cache, which can lag.
@@ -148,9 +156,9 @@ about_finalizer =
         [yes] Adds the operator's finalizer.
        *[no] Removes the operator's finalizer.
     }
-about_update = An update from a stale copy is refused and retried.
+about_update = An update from a stale copy is refused, and the reconcile is requeued.
 about_patch = A merge patch replaces the whole list with that of the copy, even a stale one.
-about_patch_with_lock = The patch includes the resourceVersion, so one from a stale copy is refused and retried.
+about_patch_with_lock = The patch includes the resourceVersion, so one from a stale copy is refused, and the reconcile is requeued.
 about_create_child =
     { $generated ->
         [yes] Creates a { $child } with a new name each time.
@@ -166,7 +174,7 @@ about_delete_child =
         [yes] Deletes the { $child } in the variable child, with its UID as a precondition.
        *[no] Deletes whichever { $child } has the fixed name.
     }
-about_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused and retried.
+about_update_status = Records the ID that the cloud returned in this reconcile. An update from a stale copy is refused, and the reconcile is requeued.
 about_create_bucket =
     { $ensure ->
         [yes] Creates the bucket that is named after the { $kind }, unless it exists.
@@ -174,3 +182,10 @@ about_create_bucket =
     }
 about_delete_bucket = Deletes the bucket in the status, or else the one that Ensure creates.
 about_expect = Makes expectations pending until the cache sees a new { $child }.
+cause_unresolvable_owner = The garbage collector skips the { $child }: it has no namespace, so its reference to a namespaced { $kind } is invalid.
+cause_leak =
+    { $cached ->
+        [yes] No retry can clean up: writes to the { $kind } now fail, and the cache will soon drop it.
+       *[no] Nothing can clean up any more, because the operator finds no { $kind }.
+    }
+cause_dropped_finalizer = The patch replaced the whole list with one from a stale copy, so { $finalizer } is lost.

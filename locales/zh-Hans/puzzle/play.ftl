@@ -14,14 +14,18 @@ failure_no_child = { $kind } 永远得不到它的 { $child }。
 failure_no_bucket_or_child = { $kind } 永远无法同时拥有存储桶和 { $child }。
 failure_stuck = { $kind } 的删除永远无法完成。
 failure_never_settles = Operator 永远停不下来：它不断做出改动，或在 { $kind } 消失后仍不断调谐。
-puzzle_holds = 在给定范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
+puzzle_holds = 在搜索范围内，没有任何顺序能让这个调谐器出错。已搜索的状态数：{ $states }。
 puzzle_too_many_states = 搜索达到 { $max } 个状态的上限，未得出结果。请删除重复做事的行。
 bound_no_actions = 没有其他人修改这些对象。
-bound_actions = 其他人只做这些操作，时机任意：{ $actions }。
+bound_actions = 其他人只按此顺序做这些操作，快慢任意：{ $actions }。
 bound_crash = Operator 最多崩溃一次，调用不会随机失败。
 bound_cloud_error = 对云的调用最多失败一次，Operator 不会崩溃。
 bound_no_fault = Operator 不会崩溃，调用不会随机失败。
-bound_watch = 各种对象的 Watch 事件按写入顺序到达，在途的最多 { $max } 个。
+bound_watch =
+    { $shared ->
+        [yes] 在途的 Watch 事件最多 { $max } 个，并按写入顺序到达。在真实集群中，不同种类对象的事件可能互相超越。
+       *[no] 在途的 Watch 事件最多 { $max } 个。同一种类对象的事件按写入顺序到达。
+    }
 bound_worker = 同一时间只运行一次调谐，垃圾收集器的缓存总是最新的。
 move_run = 运行第 { $line } 行
 move_deliver = 投递 Watch 事件
@@ -31,6 +35,7 @@ move_fail = 让第 { $line } 行失败
 move_reuse_name = 另建一个 { $child } { $name }
 move_add_finalizer = 添加备份 Finalizer
 move_remove_finalizer = 完成备份
+move_overtake = 先投递 { $kind } 的事件
 turn_start = Operator 已启动，{ $name } 在它的工作队列中。接下来发生什么由你决定。
 turn_ended = 请换一种顺序。
 turn_too_long = 一种顺序最多有 { $max } 步。请尝试更短的顺序。
@@ -39,8 +44,8 @@ turn_lag = 缓存最多落后 { $max } 个事件，所以下一个事件现在�
 turn_not_final = 这还不算达成目标：只要不出意外，清理仍会进行。
 reconcile_ends =
     { $queued ->
-        [yes] 本次调谐结束，{ $name } 已入队等待下一次。
-       *[no] 本次调谐结束，队列为空。
+        [yes] 本次调谐结束，{ $name } 再次进入队列。
+       *[no] 本次调谐结束。
     }
 delivered_added = 缓存得知 { $object } 已存在。
 delivered_modified = 缓存收到了 { $object } 的下一个版本。
@@ -51,13 +56,14 @@ collected_finalizer = 没有依赖对象阻塞 { $kind }，于是垃圾收集器
 acted_refused = API 服务器以 { $status } 拒绝了请求。
 acted_delete =
     { $waits ->
-        [yes] { $kind } 有 Finalizer，因此进入 Terminating 状态。缓存还不知道。
-       *[no] { $kind } 没有 Finalizer，因此 API 服务器立即移除了它。
+        [yes] 用户删除了 { $kind }。它有 Finalizer，因此进入 Terminating 状态。缓存还不知道。
+       *[no] 用户删除了 { $kind }。它没有 Finalizer，因此立即消失。
     }
 acted_edit = 用户编辑了 { $kind }。对应的 Watch 事件已在途中。
 acted_reuse_name = 用户创建了一个同名的新 { $child }。它的 UID 不同。
 acted_add_finalizer = 备份控制器添加了自己的 Finalizer。缓存还不知道。
 acted_remove_finalizer = 备份控制器完成工作，移除了自己的 Finalizer。
+acted_delete_foreground = 用户以前台方式删除 { $kind }。API 服务器添加了 Finalizer foregroundDeletion，它进入 Terminating 状态。
 crashed =
     { $queued ->
         [yes] Operator 重启并重建缓存。它丢失了变量，并再次把 { $name } 入队。
@@ -122,6 +128,8 @@ ran_delete_bucket =
        *[no] 第 { $line } 行不知道有哪个存储桶可删。
     }
 ran_expect = 第 { $line } 行记下：正在等待新 { $child } 的 Watch 事件。
+ran_create_late_child = 尽管 { $kind } 处于 Terminating 状态，第 { $line } 行仍创建了一个 { $child }。这是第一次。
+ran_delete_no_child = 第 { $line } 行没有发送请求：变量 child 为空，所以没有 UID。Find 行会为它赋值。
 about_get =
     { $cached ->
         [yes] 从 Operator 的缓存读取 { $kind }，缓存可能滞后。
@@ -148,9 +156,9 @@ about_finalizer =
         [yes] 添加 Operator 的 Finalizer。
        *[no] 移除 Operator 的 Finalizer。
     }
-about_update = 基于过时副本的更新会被拒绝并重试。
+about_update = 基于过时副本的更新会被拒绝，调谐随后重新入队。
 about_patch = 合并补丁用副本中的列表替换整个列表，即使副本已过时。
-about_patch_with_lock = 补丁带有 resourceVersion，因此基于过时副本的补丁会被拒绝并重试。
+about_patch_with_lock = 补丁带有 resourceVersion，因此基于过时副本的补丁会被拒绝，调谐随后重新入队。
 about_create_child =
     { $generated ->
         [yes] 每次都用新名称创建一个 { $child }。
@@ -166,7 +174,7 @@ about_delete_child =
         [yes] 删除变量 child 中的 { $child }，并以其 UID 为前置条件。
        *[no] 删除具有该固定名称的 { $child }，不管它是哪一个。
     }
-about_update_status = 记录云在本次调谐中返回的 ID。基于过时副本的更新会被拒绝并重试。
+about_update_status = 记录云在本次调谐中返回的 ID。基于过时副本的更新会被拒绝，调谐随后重新入队。
 about_create_bucket =
     { $ensure ->
         [yes] 创建以 { $kind } 命名的存储桶，已存在则跳过。
@@ -174,3 +182,10 @@ about_create_bucket =
     }
 about_delete_bucket = 删除状态中记录的存储桶；若没有记录，则删除 Ensure 创建的那个。
 about_expect = 让期望保持待满足，直到缓存看到新的 { $child }。
+cause_unresolvable_owner = 垃圾收集器跳过了 { $child }：它没有命名空间，所以它对命名空间级 { $kind } 的引用无效。
+cause_leak =
+    { $cached ->
+        [yes] 重试也无法完成清理：对 { $kind } 的写入现在都会失败，缓存很快也会丢弃它。
+       *[no] 再也无法清理了，因为 Operator 找不到 { $kind }。
+    }
+cause_dropped_finalizer = 补丁用过时副本中的列表替换了整个列表，{ $finalizer } 因此丢失。

@@ -5,6 +5,7 @@ use crate::cluster::Cluster;
 use crate::moves::Game;
 use crate::program::{Condition, Statement};
 use crate::state::{Resource, State};
+use kubeloupe_core::object::ObjectKey;
 use kubeloupe_engine::picture::{Group, Ink, Line, Pen, Rect, Stroke, Tone, fit, text_width};
 use kubeloupe_formats::text::Lang;
 
@@ -35,11 +36,11 @@ fn note(text: impl Into<String>, ink: Ink) -> Note {
 }
 
 impl Card {
-    /// The placeholder for the reconciled object once it is gone.
-    pub(super) fn gone(cluster: &Cluster, lang: Lang) -> Self {
+    /// The placeholder for an object that is gone.
+    pub(super) fn gone(cluster: &Cluster, key: ObjectKey, lang: Lang) -> Self {
         Card {
-            kind: cluster.kind(cluster.object),
-            name: cluster.text(cluster.object.name),
+            kind: cluster.kind(key),
+            name: cluster.text(key.name),
             tone: Tone::Gone,
             rows: vec![note(tr!(lang, note_gone), Ink::Deleted)],
             ..Card::default()
@@ -64,6 +65,9 @@ impl Card {
             rows = vec![match object.meta.owner_references.is_empty() {
                 true if !cluster.is_child(object) => note(tr!(lang, note_foreign), Ink::Orphaned),
                 true => note(tr!(lang, note_no_owner), Ink::Heading),
+                false if state.has_unresolvable_owner(cluster, object) => {
+                    note(tr!(lang, note_invalid_owner, name = owner), Ink::Deleted)
+                }
                 false => note(tr!(lang, note_owner, name = owner), Ink::Heading),
             }];
         } else if rows.is_empty() {
@@ -175,8 +179,8 @@ pub(super) fn memory(game: Game<'_>, state: &State, lang: Lang) -> Vec<(String, 
     let uses = |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
     let empty = || note("–", Ink::Heading);
     let copy = |resource: Option<&Resource>| match resource {
-        Some(resource) if state.is_stale(resource) => note(tr!(lang, note_stale_copy), Ink::Stuck),
-        Some(_) => note(tr!(lang, note_current_copy), Ink::Text),
+        Some(resource) if state.is_stale(resource) => note(tr!(lang, note_older_version), Ink::Stuck),
+        Some(_) => note(tr!(lang, note_latest_version), Ink::Text),
         None => empty(),
     };
     let queue = match state.queued {

@@ -155,13 +155,19 @@ impl<'a> Painter<'a> {
             } else {
                 tr!(lang, place_cache)
             };
-            if !resources.iter().any(|one| one.object.key() == cluster.object) {
-                let card = Card::gone(cluster, lang);
-                card.draw(
+            let is_child = |one: &&Resource| one.object.key() != cluster.object;
+            if resources.iter().all(|one| is_child(&one)) {
+                let group = drawing.group(format!("{key}-object"), 0.0, 0.0);
+                Card::gone(cluster, cluster.object, lang).draw(layout, title, layout.slot(place, 0), group);
+            }
+            // A child keeps its placeholder only for the move that deleted it.
+            if let (Some(child), None) = (earlier.iter().find(is_child), resources.iter().find(is_child)) {
+                let group = drawing.group(self.key_of(key, &child.object), 0.0, 0.0);
+                Card::gone(cluster, child.object.key(), lang).draw(
                     layout,
                     title,
-                    layout.slot(place, 0),
-                    drawing.group(format!("{key}-object"), 0.0, 0.0),
+                    layout.slot(place, 1),
+                    group,
                 );
             }
             for resource in resources {
@@ -340,6 +346,8 @@ impl<'a> Painter<'a> {
                 Statement::CreateBucket { idempotent: true } => "Ensure",
                 Statement::CreateBucket { idempotent: false } => "Create",
                 Statement::DeleteBucket => "Delete",
+                Statement::Get(_) => return Some(self.cache_read("Get", 0)),
+                Statement::Find(_) => return Some(self.cache_read("Find", 1)),
                 _ => return None,
             };
             let is_refused = result == LineResult::Error;
@@ -374,6 +382,16 @@ impl<'a> Painter<'a> {
             target: layout.slot(layout.api, index),
             from,
         })
+    }
+
+    fn cache_read(&self, text: &str, slot: usize) -> Pill {
+        Pill {
+            text: text.to_owned(),
+            result: None,
+            is_refused: false,
+            target: self.layout.slot(self.layout.cache, slot),
+            from: Some(MEMORY),
+        }
     }
 
     fn draw_pill(&self, drawing: &mut Drawing, pill: &Pill, is_answered: bool, number: usize) {

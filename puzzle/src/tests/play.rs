@@ -93,6 +93,30 @@ fn another_failure_ends_the_run_without_reaching_the_goal() {
 }
 
 #[test]
+fn an_event_for_the_object_can_overtake_one_for_its_child() {
+    let (puzzle, program) = open(&file(5), "en");
+    let moves = [&[Move::Run; 5][..], &[Move::Act, Move::Overtake], &[Move::Run; 5]].concat();
+    assert_eq!(
+        puzzle.play(&program, &moves, WIDE).unwrap().outcome,
+        Outcome::Broken
+    );
+}
+
+#[test]
+fn the_last_caption_gives_the_cause() {
+    for (number, cause) in [
+        (2, "No retry can clean up"),
+        (7, "is invalid"),
+        (8, "example.com/backup is lost"),
+    ] {
+        let (puzzle, program) = open(&file(number), "en");
+        let moves = puzzle.search(&program, &[], true).unwrap().finish().moves;
+        let caption = puzzle.play(&program, &moves, WIDE).unwrap().caption;
+        assert!(caption.contains(cause), "{caption}");
+    }
+}
+
+#[test]
 fn damaged_programs_and_orders_are_refused() {
     let (puzzle, program) = open(&file(1), "en");
     let error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();

@@ -39,7 +39,7 @@ export interface Line {
 }
 
 /** One step of one actor. */
-export type Move = "run" | "deliver" | "collect" | "act" | "crash" | "fail";
+export type Move = "run" | "deliver" | "overtake" | "collect" | "act" | "crash" | "fail";
 
 /** `broken`: the goal is reached. `other`: another failure ended the run. `ended`: no move is left. */
 export type Outcome = "open" | "broken" | "other" | "ended";

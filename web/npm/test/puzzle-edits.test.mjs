@@ -63,6 +63,10 @@ test("a line is added after the selection, and a block after the selected block"
   }
 });
 
+test("a line that is added after a block's return goes below the block", () => {
+  assert.deepEqual(add(draft("if: >a >return* b"), "x"), draft("if: >a >return x* b"));
+});
+
 test("removing a condition keeps its lines out of the block above", () => {
   assert.deepEqual(remove(draft("if: >a else:* >b >c d")), draft("if: >a b* c d"));
   assert.deepEqual(remove(draft("if: >a* >b")), draft("if: >b*"));

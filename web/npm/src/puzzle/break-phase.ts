@@ -6,7 +6,7 @@ import type { Move, Turn, Verdict } from "../puzzle-types.js";
 import type { Phase, PhaseContext } from "./phase.js";
 
 /** The usual place of each move's button, so that the buttons stay put as moves come and go. */
-const SLOTS: Record<Move, number> = { run: 0, deliver: 1, act: 2, collect: 2, crash: 3, fail: 3 };
+const SLOTS: Record<Move, number> = { run: 0, deliver: 1, act: 2, collect: 2, overtake: 3, crash: 3, fail: 3 };
 
 export class BreakPhase implements Phase {
   readonly #context: PhaseContext;

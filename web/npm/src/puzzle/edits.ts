@@ -38,9 +38,13 @@ export function placements(draft: Draft): Draft[] {
   return all;
 }
 
-/** Adds a line after the selected one. A new block starts after the block that holds the selection. */
+/**
+ * Adds a line after the selected one. A new block starts after the block that holds the selection, and so does a line
+ * that could never run because it would follow `return` or `requeue`.
+ */
 export function add({ program, selected }: Draft, text: string): Draft {
-  if (opensBlock(text)) return insert(program, blockEnd(program, selected), [text]);
+  if (opensBlock(text) || /^ +(return|requeue)$/.test(program[selected] ?? ""))
+    return insert(program, blockEnd(program, selected), [text]);
   return insert(program, Math.min(selected + 1, program.length), [indented(text, continuesBlock(program[selected]))]);
 }
 
