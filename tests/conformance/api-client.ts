@@ -1,8 +1,13 @@
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { createInterface } from "node:readline";
-import { text } from "node:stream/consumers";
+import { json, text } from "node:stream/consumers";
 import type { KubeObject } from "./objects.ts";
+
+export interface ApiResponse {
+  code: number;
+  body: unknown;
+}
 
 /** A client for an API server on 127.0.0.1. Starting kubectl for each request of a stand-in would be too slow. */
 export class ApiClient {
@@ -24,6 +29,12 @@ export class ApiClient {
     if (![200, 201, 202, 404, 409].includes(response.statusCode ?? 0)) throw new Error(`${method} ${path}: ${message}`);
   }
 
+  /** Returns the response, whatever its code. A patch is a JSON merge patch. */
+  async request(method: string, path: string, body?: object): Promise<ApiResponse> {
+    const response = await this.#send(method, path, JSON.stringify(body), "merge-patch");
+    return { code: response.statusCode ?? 0, body: await json(response) };
+  }
+
   /** Returns a function that lists the collection from a cache. It throws once the watch has closed. */
   async watch(path: string): Promise<() => KubeObject[]> {
     const cache = new Map<string, KubeObject>();
@@ -43,10 +54,10 @@ export class ApiClient {
     };
   }
 
-  #send(method: string, path: string, body = ""): Promise<IncomingMessage> {
+  #send(method: string, path: string, body = "", patchType = "strategic-merge-patch"): Promise<IncomingMessage> {
     const headers = {
       authorization: `Bearer ${this.token}`,
-      "content-type": method === "PATCH" ? "application/strategic-merge-patch+json" : "application/json",
+      "content-type": method === "PATCH" ? `application/${patchType}+json` : "application/json",
       "content-length": Buffer.byteLength(body),
     };
     return new Promise((resolve, reject) => {

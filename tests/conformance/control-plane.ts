@@ -8,6 +8,7 @@ import { createInterface } from "node:readline";
 import { ApiClient } from "./api-client.ts";
 import { AUDIT_POLICY } from "./audit.ts";
 import type { Binaries } from "./binaries.ts";
+import type { CollectorGate } from "./collector-gate.ts";
 import { type KubeObject, listJson } from "./objects.ts";
 import { kill, run, track, waitFor } from "./processes.ts";
 
@@ -50,14 +51,17 @@ export class ControlPlane {
     return join(this.folder, name);
   }
 
-  /** Starts all components and returns the administrator's client. */
-  async start(): Promise<ApiClient> {
+  /**
+   * Starts all components and returns the administrator's client. With a gate, the controller manager connects through
+   * it, and no scheduler runs, because its writes to Pods would not pass the gate.
+   */
+  async start(gate?: CollectorGate): Promise<ApiClient> {
     rmSync(this.folder, { recursive: true, force: true });
     mkdirSync(this.folder, { recursive: true, mode: 0o700 });
-    const [port, etcdPort, peerPort] = await Promise.all([freePort(), freePort(), freePort()]);
+    const [port, gatePort, etcdPort, peerPort] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
     const etcd = `http://127.0.0.1:${etcdPort}`;
     const peer = `http://127.0.0.1:${peerPort}`;
-    const token = this.#writeCredentials(port);
+    const token = this.#writeCredentials(port, gate ? gatePort : port);
     writeFileSync(this.path("audit-policy.json"), JSON.stringify(AUDIT_POLICY));
     this.#spawn("etcd", [
       `--data-dir=${this.path("etcd")}`,
@@ -86,10 +90,12 @@ export class ControlPlane {
     ]);
     // The API server writes its self-signed certificate first, then the key.
     await this.#waitFor("the certificate", () => existsSync(this.path("apiserver.key")));
-    const client = new ApiClient(port, readFileSync(this.path("apiserver.crt")), token);
+    const certificate = readFileSync(this.path("apiserver.crt"));
+    const client = new ApiClient(port, certificate, token);
     await this.#waitFor("the API server", () => client.isReady());
     const common = ["--secure-port=0", "--bind-address=127.0.0.1", "--leader-elect=false"];
-    this.#spawn("kube-scheduler", [...common, `--kubeconfig=${this.path("scheduler.kubeconfig")}`]);
+    if (gate) await gate.listen(gatePort, port, certificate, readFileSync(this.path("apiserver.key")));
+    else this.#spawn("kube-scheduler", [...common, `--kubeconfig=${this.path("scheduler.kubeconfig")}`]);
     this.#spawn("kube-controller-manager", [
       ...common,
       `--kubeconfig=${this.path("controllers.kubeconfig")}`,
@@ -172,12 +178,13 @@ export class ControlPlane {
   }
 
   /** Returns the administrator's token. */
-  #writeCredentials(port: number): string {
+  #writeCredentials(port: number, controllersPort: number): string {
     const { privateKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" });
     writeFileSync(this.path("signing.key"), privateKey.export({ type: "sec1", format: "pem" }));
     const adminToken = randomUUID();
-    const cluster = { server: `https://127.0.0.1:${port}`, "certificate-authority": this.path("apiserver.crt") };
     for (const [user, identity] of Object.entries(USERS)) {
+      const server = `https://127.0.0.1:${user === "controllers" ? controllersPort : port}`;
+      const cluster = { server, "certificate-authority": this.path("apiserver.crt") };
       const token = user === "admin" ? adminToken : randomUUID();
       const kubeconfig = {
         apiVersion: "v1",

@@ -15,11 +15,13 @@ import { prepareLive, runChecks } from "./live.ts";
 import { compareOutages } from "./nodes.ts";
 import { recordOutages } from "./outages.ts";
 import { pluginChecks } from "./plugin.ts";
+import { findGo } from "./puzzle-go.ts";
+import { checkPuzzles } from "./puzzles.ts";
 import { record } from "./record.ts";
 import { ROUND } from "./targets.ts";
 
-const SUITES = ["deletions", "diagnosis", "nodes", "plugin", "app", "lessons"];
-const USAGE = `cargo xtask conformance [deletions] [diagnosis] [nodes] [plugin] [app] [lessons] [option…]
+const SUITES = ["deletions", "diagnosis", "nodes", "plugin", "app", "lessons", "puzzles"];
+const USAGE = `cargo xtask conformance [deletions] [diagnosis] [nodes] [plugin] [app] [lessons] [puzzles] [option…]
 
 Runs all suites unless some are named.
 
@@ -30,7 +32,7 @@ Runs all suites unless some are named.
   --record-kubectl   record tests/kubectl again; run no suite
   --built DIR        use web/npm/dist and dist/app of this checkout instead of building them
 
-The Kubernetes binaries are taken from KUBE_BIN, or from the PATH.`;
+The Kubernetes binaries are taken from KUBE_BIN, or from the PATH. The puzzles suite also needs Go.`;
 
 function parseOptions() {
   const { values, positionals } = parseArgs({
@@ -83,8 +85,9 @@ async function main(): Promise<boolean> {
     return true;
   }
   const binaries = options["compare-only"] ? undefined : findBinaries();
-  // Report a missing browser before the long steps.
+  // Report a missing browser or Go before the long steps.
   if (suites.includes("app")) await (await launch()).close();
+  if (suites.includes("puzzles")) await findGo();
   const { npmPackage, app } = locateProduct(options.built, suites);
   const recordings = (seed: string) => resolve(options.recordings, `seed-${seed}`);
   const results: boolean[] = [];
@@ -123,6 +126,10 @@ async function main(): Promise<boolean> {
   if (binaries && suites.includes("lessons")) {
     console.log("Replaying the lessons");
     results.push(await withControlPlane(binaries, scratch("lessons"), (plane) => checkLessons(plane, npmPackage)));
+  }
+  if (binaries && suites.includes("puzzles")) {
+    console.log("Replaying the puzzles");
+    results.push(await checkPuzzles(binaries, scratch("puzzles"), npmPackage));
   }
   return results.every(Boolean);
 }

@@ -20,15 +20,22 @@ export async function kill(child: ChildProcess): Promise<void> {
 
 interface RunOptions {
   env?: NodeJS.ProcessEnv;
+  cwd?: string;
+  /** In milliseconds. The default is five minutes. */
+  timeout?: number;
   input?: string;
   /** Exit codes besides 0 that are not failures. */
   exitCodes?: number[];
 }
 
 /** Runs a program to completion and returns its standard output. */
-export function run(program: string, args: string[], { env, input, exitCodes }: RunOptions = {}): Promise<string> {
+export function run(
+  program: string,
+  args: string[],
+  { input, exitCodes, ...options }: RunOptions = {},
+): Promise<string> {
   return new Promise((resolve, reject) => {
-    const child = execFile(program, args, { env, maxBuffer: 2 ** 28, timeout: 300_000 }, (error, stdout) => {
+    const child = execFile(program, args, { maxBuffer: 2 ** 28, timeout: 300_000, ...options }, (error, stdout) => {
       if (error && !exitCodes?.includes(Number(error.code))) reject(error);
       else resolve(stdout);
     });
