@@ -44,7 +44,7 @@ pub enum Caveat {
 pub enum Concern {
     /// The APIService loses its backend, which blocks the deletion of every namespace.
     DiscoveryBroken,
-    /// The claim stays while a pod uses it, and its volume is destroyed afterwards.
+    /// The claim stays terminating while a pod uses it. Its volume is destroyed once the claim is removed.
     DataLossDeferred,
     /// The Namespace is not in the snapshot.
     NamespaceAssumed,
@@ -72,9 +72,10 @@ pub enum Concern {
     HelmWouldKeep,
     /// `helm uninstall` does not delete the object.
     HelmKeeps,
-    /// The object has Helm's resource policy in the cluster, but not in the manifest.
+    /// The object has the `helm.sh/resource-policy` annotation in the cluster but not in the manifest, so Helm ignores
+    /// it.
     HelmIgnoresPolicy,
-    /// Like [`Concern::VolumeUnknown`], because listing claims or volumes is forbidden.
+    /// Like [`Concern::VolumeUnknown`], where the cause is that the user is not allowed to list claims or volumes.
     VolumeForbidden,
     /// The new pod is on a node whose kubelet does not respond.
     NodeUnresponsive,
@@ -90,7 +91,8 @@ pub enum Concern {
     VolumeMayBeLocal,
     /// An operator's finalizer appears to delete the claim.
     OperatorMayDeleteClaim,
-    /// The claim's namespace is stuck before it has deleted the claim. The data is destroyed when it continues.
+    /// The deletion of the claim's namespace is stuck and has not reached the claim yet. The claim's data is destroyed
+    /// when that deletion continues.
     NamespaceStuck,
     /// A new pod needs this ConfigMap or Secret. It is assumed to exist, although the snapshot lists others of its kind
     /// and not this one.
@@ -225,8 +227,8 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
     })
 }
 
-/// Adds the concerns that follow from the outcome for one object. `orphans` means that its object is deleted with the
-/// Orphan policy. The result only allows early returns with `?`.
+/// Adds the concerns that follow from one verdict. `orphans` means that the user deletes the verdict's object with the
+/// Orphan policy. The return value has no meaning: it only allows early returns with `?`.
 fn collect_concerns(
     cx: &mut ReconcileContext<'_>,
     verdict: &Verdict,

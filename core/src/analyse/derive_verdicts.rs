@@ -96,7 +96,8 @@ struct FinalState<'a> {
     initial_uids: Uids,
     /// The objects that only an ownership cycle keeps alive.
     rootless_objects: Set<ObjectKey>,
-    /// If a limit stopped the run, the time at which each pod's kubelet would confirm its termination.
+    /// The time at which each pod's kubelet would confirm its termination. Empty unless the run stopped early, at its
+    /// step limit or time limit.
     kubelet_deadlines: Map<ObjectKey, Time>,
     quiescent: bool,
 }

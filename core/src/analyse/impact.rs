@@ -45,8 +45,8 @@ impl Impact {
         }
     }
 
-    /// Whether the verdict is relevant to the deletion: the deletion causes it, or it is about a target or the content
-    /// of a target Namespace whose deletion was accepted.
+    /// Whether the verdict is relevant to the deletion. It is if the deletion causes it, if its object is a target of
+    /// the deletion, or if its object is in a target Namespace whose delete request was accepted.
     pub fn is_relevant(&self, verdict: &Verdict) -> bool {
         is_relevant(&self.cluster, &self.forecast, verdict)
     }

@@ -19,8 +19,8 @@ pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
     (object.kind, object.meta.namespace, owner)
 }
 
-/// Removes the verdicts that have no net effect, and marks the created and adopted objects. `initial_uids` has the UIDs
-/// of the objects that existed at the start.
+/// Removes the verdicts that have no net effect. Sets the fate of new objects to [`Fate::Created`], and that of adopted
+/// objects to [`Fate::Changed`]. `initial_uids` has the UIDs of the objects that existed at the start.
 pub(super) fn reduce(
     verdicts: &mut Vec<Verdict>,
     world: &World,

@@ -12,7 +12,7 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// Labels of a domain name that are too common to identify an operator.
+/// The dot-separated parts of a domain name that are too common to identify an operator.
 const GENERIC_DOMAIN_LABELS: [&str; 14] = [
     "app",
     "apps",

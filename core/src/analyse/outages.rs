@@ -20,7 +20,7 @@ pub struct Outage {
     pub reason: &'static str,
     /// The referenced object whose absence causes the outage, if that is the cause.
     pub missing: Option<ObjectKey>,
-    /// Whether `missing` is deleted, as opposed to absent from the snapshot.
+    /// `true` if the run deletes `missing`, and `false` if it was never in the snapshot.
     pub is_deleted: bool,
 }
 
@@ -59,7 +59,8 @@ pub(super) fn outages(
     controllers: ControllerSet,
 ) -> Vec<Outage> {
     let mut outages = Vec::new();
-    // The namespaces whose pods were listed, and their workloads that have a ready pod.
+    // `listed` has the namespaces whose pods this loop has already examined. `serving` has the workloads in those
+    // namespaces that have a ready pod.
     let (mut listed, mut serving) = (Set::default(), Set::default());
     for (&key, workload) in changes.disrupted.iter() {
         if cx.is(key.kind, JOB) {
@@ -136,7 +137,8 @@ fn uses_references(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     !is_idle && cx.active(object.key()).is_some() && !cx.is_terminating(object.meta.namespace)
 }
 
-/// Whether the controllers that replace the workload's pods run. A controller is named after its kind.
+/// Whether `controllers` includes every controller that is needed to replace the workload's pods. A workload controller
+/// has the name of the kind that it manages, in lower case.
 fn is_simulated(cx: &ReconcileContext<'_>, workload: ObjectKey, controllers: ControllerSet) -> bool {
     let kind = cx.text(cx.cluster.kinds.get(workload.kind).kind);
     controllers.names().any(|name| name.eq_ignore_ascii_case(kind))

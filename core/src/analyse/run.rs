@@ -69,7 +69,8 @@ impl Default for ForecastLimits {
     }
 }
 
-/// The result of a run that deletes nothing. It identifies the verdicts that a deletion does not cause.
+/// The result of a run that deletes nothing. A forecast is compared with it to find the outcomes that would also occur
+/// without the deletion.
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
     pub(super) fates: Arc<Map<ObjectId, (Fate, Option<Time>)>>,
@@ -168,7 +169,8 @@ impl ForecastRun {
     /// this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
         let is_idle = self.end.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
-        // Limit the copies between two steps. A caller that clones the run between slices would otherwise copy forever.
+        // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied parts
+        // become shared again, and the copying would never end.
         let has_copied = !is_idle && self.copied_parts < 16 && self.world.unshare();
         self.copied_parts += u8::from(has_copied);
         has_copied

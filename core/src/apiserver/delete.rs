@@ -265,7 +265,7 @@ fn pod_grace(object: &Object, requested: Option<i64>) -> i64 {
 fn carry_over_grace_period(options: &mut DeleteOptions, before: &Object, response: &Response) {
     let has_grace = matches!(before.facts, Facts::Pod(_));
     let is_terminating = before.meta.is_deleting();
-    // A terminating pod only supplies its grace period if the options have none and that period is not 0.
+    // The grace period of a pod that is already terminating carries over only if it is not 0 and the options have none.
     if !has_grace
         || is_terminating && (before.meta.grace_period_is_zero() || options.grace_period_s.is_some())
     {

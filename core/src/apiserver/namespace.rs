@@ -134,7 +134,8 @@ impl ApiServer {
         version: u64,
     ) -> ApiResult<Arc<Object>> {
         let Some(stored) = self.get(&target.key()) else {
-            // The request body includes the UID, so older versions report a failed precondition.
+            // The request body includes the namespace's UID, which acts as a precondition. Older Kubernetes versions
+            // therefore return Conflict instead of NotFound.
             let not_found = cx.cluster.has(Switch::ApiPutMissingWithUidNotFound);
             return Err(Response::refused(if not_found {
                 Reason::NotFound

@@ -9,8 +9,8 @@ const DEFAULT_GRACE_PERIOD_S: i64 = 30;
 /// Applies the tolerations and the `pod-deletion-cost` annotation of `sent`, the request body. Returns `None` if the
 /// update is forbidden: it changes the node or the grace period, or removes a toleration.
 ///
-/// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body that sets
-/// none of these fields keeps the whole spec.
+/// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body with no
+/// node, no tolerations and the default grace period keeps the whole stored spec.
 pub(super) fn with_spec(stored: &PodFacts, sent: &PodFacts, adds_defaults: bool) -> Option<Facts> {
     let mut pod = stored.clone();
     let has_spec = sent.node != Name::EMPTY

@@ -65,8 +65,8 @@ impl ControllerSet {
             .map(|index| NAMES[index])
     }
 
-    /// Whether this is what `*` selects: all controllers, or the first 23, which is all that earlier releases had and
-    /// that their permalinks list.
+    /// Whether this set is equivalent to `*`: it has all controllers, or exactly the first 23. Earlier releases had
+    /// only those 23, and their permalinks list them by name instead of using `*`.
     pub(crate) fn is_wildcard(self) -> bool {
         const FIRST_RELEASED: u64 = (1 << 24) - 2;
         self == Self::all() || self.0 == FIRST_RELEASED
@@ -86,7 +86,8 @@ impl Config {
         config
     }
 
-    /// Runs exactly these controllers, starting from a snapshot or from a complete cluster.
+    /// Enables exactly these controllers. `snapshot` is `true` if the initial objects are a snapshot, which may be
+    /// incomplete, and `false` if they are the whole cluster.
     pub fn select(&mut self, controllers: ControllerSet, snapshot: bool) {
         let on = |name| controllers.contains(name);
         self.overrides.controllers = Some(controllers.0);
@@ -124,8 +125,9 @@ impl Config {
         self.selected().is_some_and(|set| set.0 >> FIXED.len() != 0)
     }
 
-    /// Disables the reconcilers, and the default pod startup if only they needed it. `#v1/` permalinks refer to actions
-    /// by index, so they must be replayed without the actions of reconcilers.
+    /// Disables the reconcilers. Also unsets [`Config::pod_start`] if it has its default value and no other controller
+    /// creates pods. `#v1/` permalinks refer to actions by index, so they must be replayed without the actions of
+    /// reconcilers.
     pub fn disable_reconcilers(&mut self) {
         if self.reconcilers_create_pods() && !self.makes_pods() {
             self.pod_start = self.pod_start.filter(|delay| *delay != Config::POD_START);

@@ -14,9 +14,9 @@ use crate::versions::{Switch, Switches};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// An analysis stops requeueing the terminating dependents that block an owner once there are this many. Upstream
-/// requeues them in every attempt on an owner in foreground deletion, although their own attempts do nothing (GC-32).
-/// That takes a quadratic number of steps.
+/// Once this many terminating dependents block an owner, a forecast or diagnosis stops requeueing them. Upstream
+/// requeues them on every attempt to process an owner in foreground deletion, although processing them does nothing
+/// (GC-32). That takes a quadratic number of steps.
 const SKIP_TERMINATING_THRESHOLD: u32 = 1_024;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;

@@ -50,8 +50,8 @@ impl Informers {
         }
     }
 
-    /// Like [`Informers::list`], but the informer that belongs to the watcher `synced` stores the object without an
-    /// event.
+    /// Like [`Informers::list`], except that the informer of the controller `synced` adds the object to its store
+    /// without delivering an event.
     pub(crate) fn list_except(&mut self, synced: Watcher, event: &WatchEvent) {
         self.sequence += 1;
         for number in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
@@ -350,7 +350,8 @@ impl Informers {
         event
     }
 
-    /// Drops an arrived event that matches an [`EventLoss`] injected into the informer.
+    /// Drops and returns the first event that has arrived by `now` and matches an [`EventLoss`] injected into the
+    /// informer.
     pub(crate) fn drop_filtered(&mut self, id: InformerId, now: Time) -> Option<WatchEvent> {
         let position = *self.index.get(&id)?;
         let head = self.informers[position]

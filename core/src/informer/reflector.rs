@@ -76,7 +76,8 @@ pub(super) struct PendingEvent {
 /// An event as the informer's handlers receive it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Delivery {
-    /// `Added` or `Modified` depends on whether the object was cached, not on the type of the watch event.
+    /// Unless the object was deleted, this is `Modified` if it was already cached and `Added` if not, whatever the type
+    /// of the watch event.
     pub change: Change,
     /// The previously cached object.
     pub old: Option<Arc<Object>>,

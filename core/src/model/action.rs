@@ -56,8 +56,8 @@ pub enum Watcher {
 }
 
 impl Watcher {
-    /// Whether this is the node lifecycle or the taint eviction controller. They receive all arrived events
-    /// in one step.
+    /// Whether this is the node lifecycle or the taint eviction controller. For these two, one step delivers all the
+    /// events that have arrived.
     pub fn is_node_controller(self) -> bool {
         matches!(self, Watcher::NodeLifecycle | Watcher::TaintEviction)
     }
@@ -104,7 +104,8 @@ pub struct Injected {
 pub enum Agent {
     /// The kubelet that terminates this pod at the end of its grace period.
     Kubelet(ObjectKey),
-    /// The controller of this finalizer on this object, or a reconciler that syncs it; see [`Action::kind`].
+    /// The controller that removes `finalizer` from the object `key`. This variant also encodes a reconciler's sync of
+    /// `key`; see [`Action::kind`].
     Finalizer { key: ObjectKey, finalizer: Name },
     /// The API server's cleanup of a CustomResourceDefinition's instances.
     CrdCleanup(ObjectKey),
@@ -123,7 +124,7 @@ pub enum Fault {
     Discovery(Option<DiscoveryFailure>),
     /// The list and watch requests of the garbage collector's monitor for a kind start to fail, or recover.
     Monitor { kind: KindId, fails: bool },
-    /// Events of a kind reach the workload controllers late from now on.
+    /// Delays all future watch events of a kind on their way to the workload controllers.
     Lag {
         kind: KindId,
         /// The delay in addition to the watch latency.

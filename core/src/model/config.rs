@@ -68,8 +68,8 @@ pub struct Config {
     pub api_latency: Duration,
     /// The custom finalizers that a controller removes, each with its delay after the deletion starts.
     pub finalizer_controllers: Vec<(Name, Duration)>,
-    /// Whether a namespace sync that stops early because pods remain omits the totals of remaining content and
-    /// finalizers from the conditions, as upstream does (NS-15).
+    /// If `true`, the namespace controller behaves like upstream's: when a sync stops early because pods remain, the
+    /// namespace's conditions omit the totals of remaining content and finalizers (NS-15).
     pub namespace_totals_missing: bool,
     /// The kinds whose garbage collector informers (monitors) never receive an initial list, for example because a
     /// conversion webhook is down (GC-73).
@@ -164,8 +164,8 @@ impl Config {
         self.overrides.taint_during_pass = on;
     }
 
-    /// Makes a world with an even seed turn [`Config::taint_during_pass`] on if it is unset. Scenarios use this with
-    /// the random schedule, which would otherwise almost never produce that order.
+    /// If `on`, an unset [`Config::taint_during_pass`] becomes `true` when the world's seed is even. Scenarios use this
+    /// with the random schedule, which would otherwise almost never taint a node during a health check.
     pub fn set_random_taint_order(&mut self, on: bool) {
         self.overrides.random_taint_order = on;
     }

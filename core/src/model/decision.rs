@@ -45,9 +45,9 @@ pub enum Decision {
     Delete(super::api::Policy),
     /// The object's references are made non-blocking, to break a possible cycle of waiting objects.
     Unblock,
-    /// A waiting object has no blocking dependents left, so this finalizer is removed.
+    /// The object's dependents have been orphaned or no longer block its deletion, so this finalizer is removed.
     RemoveFinalizer(Name),
-    /// A waiting object still has blocking dependents.
+    /// An object in foreground deletion still has blocking dependents.
     WaitForDependents {
         /// The number of blocking dependents.
         blocking: u32,

@@ -252,7 +252,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Returns the finding for an object that is deleted in a cascade, unless a lint already `explained` the deletion.
+    /// Returns the finding for an object that is deleted in a cascade. Returns `None` if `explained` is set, which
+    /// means that an invalid owner reference already explains the deletion.
     fn cascade_finding(&self, object: &Arc<Object>, verdict: &Verdict, explained: bool) -> Option<Finding> {
         let (outcome, at) = self.outcome(Some(verdict));
         if !matches!(outcome, Outcome::WillBeDeleted | Outcome::Slow | Outcome::Stuck) || explained {

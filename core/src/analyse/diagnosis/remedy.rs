@@ -48,7 +48,8 @@ fn root_cause_edits(index: &ObjectIndex<'_>, chain: &Chain) -> Option<Vec<Edit>>
         let edit = edit_for_link(index, link)?;
         push_merged(&mut edits, edit);
     }
-    // Move the deletions to the end, because a deletion removes finalizers that a later patch would restore.
+    // Move the deletions to the end. A DELETE removes the garbage collector's finalizers, and a finalizer patch sent
+    // after it would add them back.
     sort_by_key(&mut edits, |edit| matches!(edit, Edit::Delete { .. }));
     (!edits.is_empty()).then_some(edits)
 }

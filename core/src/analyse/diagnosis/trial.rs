@@ -10,7 +10,7 @@ use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What a fix changes, compared with the baseline. Objects are in their initial state.
+/// What a fix changes, compared with the baseline. Each listed object is the version from the start of the run.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TrialResult {
@@ -22,7 +22,7 @@ pub struct TrialResult {
     pub terminating: Map<ObjectKey, Arc<Object>>,
     /// Objects that are removed or start terminating only in the second stage of [`trial`].
     pub later: Map<ObjectKey, Arc<Object>>,
-    /// Objects that the baseline deletes and the fix keeps.
+    /// Objects that are deleted in the baseline, but not if the fix is applied.
     pub saved: Set<ObjectKey>,
     /// Volumes whose storage is deleted or erased in either stage, but not in the baseline.
     pub destroyed: Vec<Arc<Object>>,

@@ -1,4 +1,4 @@
-//! Former names of renamed public items. Each module re-exports its own from here.
+//! Former names of renamed public items. Each module of the crate re-exports its former names from here.
 //!
 //! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type alias.
 

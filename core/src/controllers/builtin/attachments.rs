@@ -66,7 +66,8 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     claims.into_iter().filter_map(volume).collect()
 }
 
-/// The pods that need the volume with this `spec` on their node, or `None` if the snapshot does not show them all.
+/// The scheduled pods that use the volume `key`, and so need it attached to their nodes. `spec` is the volume's spec.
+/// Returns `None` if the snapshot may omit some of those pods.
 fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a Object>> {
     let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
     let pods_of = |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
@@ -97,8 +98,8 @@ fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Opt
     Some(candidates.filter(uses).collect())
 }
 
-/// Whether the pod is on this node. The scheduler's choice for a pod that is added to a snapshot is unknown, so such a
-/// pod counts as being on every node that it fits.
+/// Whether the pod is on this node. In a run on a snapshot, the node that the real scheduler would choose for a new pod
+/// is unknown, so such a pod counts as being on every node that it fits.
 fn is_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),

@@ -100,7 +100,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .get(key)
             .zip(uid)
             .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
-        // Without a uid, the volume is only reserved for a claim that may not exist yet.
+        // A `claimRef` without a UID only reserves the volume for a claim that may not exist yet.
         let gone = cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);

@@ -105,8 +105,9 @@ fn placements<'a>(
     set: &Object,
     spec: &Value,
 ) -> Option<Map<Name, Vec<&'a Object>>> {
-    // For the DaemonSets and nodes of a snapshot, consider only the nodes that had a pod. That is more reliable than
-    // evaluating the scheduling constraints, which are only partly simulated.
+    // If the DaemonSet and a node both come from a snapshot, the node is a candidate only if it had one of the
+    // DaemonSet's pods. That is more reliable than evaluating the scheduling constraints, which are only partly
+    // simulated.
     let had_pod = cx
         .related_including_deleted(set.key())
         .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))
@@ -180,7 +181,7 @@ fn scaled(value: &Value, total: usize, default: usize) -> usize {
     })
 }
 
-/// The newest ControllerRevision of a DaemonSet in a snapshot. It is created again if it was deleted.
+/// Returns the newest ControllerRevision of a DaemonSet in a snapshot, and recreates that revision if it was deleted.
 fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
         .related_including_deleted(set.key())

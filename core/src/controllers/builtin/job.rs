@@ -80,14 +80,15 @@ pub(crate) fn is_finished(job: &Value) -> bool {
     })
 }
 
-/// Whether the Job's pods lose their tracking finalizer. With `backoffLimitPerIndex`, that happens as soon as the Job
-/// meets a failure condition, even in a terminating namespace, where [`sync_job`] does nothing.
+/// Whether the Job controller removes the tracking finalizer from all of the Job's pods. It does once the Job has
+/// finished. With `backoffLimitPerIndex`, it does as soon as the Job meets a failure condition, even in a terminating
+/// namespace, where [`sync_job`] does nothing.
 fn releases_pods(job: &Value) -> bool {
     is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure_rule(job).is_some()
 }
 
-/// Whether the Job has counted the pod's failure, and keeps its finalizer until a pod with the same index replaces it.
-/// The simulation-only field `status.held` records this.
+/// Whether the Job has counted the pod's failure, and the pod keeps its tracking finalizer until a pod with the same
+/// index replaces it. The pod's simulation-only field `status.held` records this.
 fn awaits_index_replacement(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     cx.fields(pod)["status"]["held"] == true
 }
@@ -100,14 +101,14 @@ pub(crate) fn is_external(job: &Value) -> bool {
     )
 }
 
-/// Whether the Job counts the pod as succeeded or failed.
+/// Whether the Job considers the pod finished, either successfully or not.
 fn has_ended(pod: &Object, job: &Value) -> bool {
     let spec = &job["spec"];
     let waits_for_kubelet = spec["podReplacementPolicy"] == "Failed" || !spec["podFailurePolicy"].is_null();
     pods::has_stopped(pod) || pod.meta.is_deleting() && !waits_for_kubelet
 }
 
-/// Counts a pod that has ended in the status of its Job, and removes its finalizer.
+/// Adds a finished pod to the counts in its Job's status, and removes the pod's tracking finalizer.
 fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let pod = cx
         .get(key)

@@ -38,8 +38,8 @@ fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     Vec::from_iter(cx.self_or_controller(object, JOB))
 }
 
-/// Whether the Job failed rather than succeeded, or `None` if it has not finished. A Job finishes once all its pods
-/// have stopped.
+/// Returns `Some(true)` if the Job failed, `Some(false)` if it succeeded, and `None` if it has not finished. A Job is
+/// not finished until all its pods have stopped.
 fn finished_as_failed(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<bool> {
     let fields = cx.fields(object);
     let (spec, status) = (&fields["spec"], &fields["status"]);

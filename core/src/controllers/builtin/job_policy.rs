@@ -140,7 +140,7 @@ pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     }
 }
 
-/// The first `wanted` indexes that have not ended and have no active pod.
+/// The lowest indexes that have neither completed nor failed and have no active pod, up to `wanted` of them.
 pub(super) fn pending_indexes(
     cx: &ReconcileContext<'_>,
     job: &Value,

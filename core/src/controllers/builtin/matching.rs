@@ -120,8 +120,8 @@ fn can_reach(cx: &mut ReconcileContext<'_>, pod: &Object, volume: &Value) -> boo
             .any(|node| placement::matches_terms(cx, required, node) && placement::may_run_on(cx, pod, node))
 }
 
-/// Whether a pod that is added to a snapshot stays pending because of a claim: an ephemeral one that the pod does not
-/// own, or a new one that nothing provisions and no volume matches.
+/// Whether a new pod stays pending because of one of its claims: an ephemeral claim that the pod does not own, or a new
+/// claim that nothing provisions and no volume matches. Always `false` unless the world started from a snapshot.
 pub(super) fn lacks_volume(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     volumes::mounts(cx, pod).iter().any(|mount| {
         let Some(claim) = cx.get(mount.claim).filter(|_| cx.gaps.is_some()) else {

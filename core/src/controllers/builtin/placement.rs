@@ -139,7 +139,8 @@ fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
 
 /// Whether the scheduler can bind the pod: none of its claims is gone or terminating, and some node fits.
 pub(in crate::controllers) fn is_schedulable(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
-    // A pod that is pending in the snapshot stays pending, because the reason is not simulated.
+    // A pod that is already pending in the snapshot stays pending, because whatever blocks it in the real cluster is
+    // not simulated.
     if cx.is_from_snapshot(pod) {
         return false;
     }

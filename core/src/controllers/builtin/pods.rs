@@ -83,7 +83,7 @@ pub(super) fn has_stopped(pod: &Object) -> bool {
     phase(pod).is_finished() || pod.meta.is_deleting() && pod.meta.grace_period_is_zero()
 }
 
-/// Running, not terminating, and not reported as unready.
+/// Whether the pod is running, is not terminating, and has a Ready condition that is `True` or absent.
 pub fn is_healthy(pod: &Object) -> bool {
     let Facts::Pod(facts) = &pod.facts else {
         return false;
@@ -168,8 +168,8 @@ pub(super) fn claim_pods<'a>(
     eligible: impl Fn(&ReconcileContext<'_>, &Object) -> bool,
 ) -> Option<Vec<&'a Object>> {
     let selector = placement::selector(cx, owner)?;
-    // Do nothing if the selector does not match the template, because its pods would be created and released forever. A
-    // real API server rejects such a workload.
+    // Do nothing if the selector does not match the template's labels, because the workload would create and release
+    // pods forever. A real API server rejects such a workload.
     let fields = cx.fields(owner);
     if !selector.matches(
         &cx.new_object(owner.key(), &fields["spec"]["template"])

@@ -61,13 +61,13 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
     let mut siblings = stalled.get(&controller_of(pod)?.name)?.iter();
     let sibling = siblings.find(|sibling| pods::have_same_template(cx.cluster, pod, sibling))?;
     let scheduled = pods::node(sibling) != Name::EMPTY;
-    // An unscheduled pod may have been blocked by its volume, so a replacement with a new claim is assumed to
-    // start.
+    // If the pod in the snapshot was never scheduled, its volume may have been the cause. A replacement with a new
+    // claim is therefore assumed to start.
     let has_new_claim = |claim: &&Object| !cx.is_from_snapshot(claim) && !pods::is_controlled(claim, pod);
     (scheduled || !claims.iter().any(has_new_claim)).then_some(StartupBlocker::TemplateUnready { scheduled })
 }
 
-/// The volume that a claim is bound to, even if it was deleted.
+/// The volume that a claim is bound to, even if that volume was deleted.
 pub(crate) fn volume_of<'a>(cx: &mut ReconcileContext<'a>, claim: &Object) -> Option<&'a Object> {
     let fields = cx.fields(claim);
     let key = cx.key_named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)?;

@@ -53,7 +53,8 @@ pub(super) fn webhook_may_refuse(
         let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
             any_rule_matches(cx, rules, operation, object) && selects(cx, webhook, object)
         };
-        // Look at the backend last, because that lists the pods of its namespace.
+        // Check whether the webhook is down only after its rules match, because that check lists all pods in the
+        // namespace of its Service.
         let mut failure = None;
         let mut fails = |cx: &mut ReconcileContext<'_>| {
             *failure.get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_down(cx, webhook))
@@ -151,7 +152,7 @@ pub(super) fn quota_may_refuse(cx: &mut ReconcileContext<'_>, changes: &Changes<
 }
 
 /// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
-/// Pods that existed before the label was set keep running.
+/// Such a workload can have running pods, if they were created before the namespace's `enforce` label was set.
 pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Disruption<'_>) -> bool {
     let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
     let has = |path| select(spec, path).into_iter().any(|value| value != false);
@@ -179,7 +180,8 @@ fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, o
     })
 }
 
-/// Evaluates the `namespaceSelector` and `objectSelector` of `matcher`. A Namespace that is not in the snapshot matches.
+/// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If its Namespace is not in the
+/// snapshot, the `namespaceSelector` is assumed to match.
 fn selects(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
     let subjects = [
         ("namespaceSelector", namespace_of(cx, object)),
@@ -193,7 +195,7 @@ fn selects(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> b
     })
 }
 
-/// The Namespace of an object, or the object if it is one.
+/// The Namespace that contains `object`, or `object` itself if it is a Namespace.
 fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Object> {
     let name = if cx.is(object.kind, NAMESPACE) {
         object.meta.name

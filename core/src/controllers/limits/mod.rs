@@ -172,8 +172,8 @@ pub static LIMITS: &[Limit] = &[
                 .values()
                 .map(|workload| workload.object)
                 .filter(|job| {
-                    // A terminating Job counts no pods, so include one only if its status changed before it was
-                    // deleted.
+                    // The Job controller does not count the failed pods of a terminating Job. Include such a Job only
+                    // if its status changed before it was deleted.
                     let fields = cx.fields(job);
                     !select(&fields, "spec.podFailurePolicy.rules.onExitCodes").is_empty()
                         && (cx.active(job.key()).is_some() || fields != cx.initial_fields(job))
@@ -267,8 +267,8 @@ pub static LIMITS: &[Limit] = &[
         "Role, ClusterRole, RoleBinding, ClusterRoleBinding",
         "plugin/pkg/auth/authorizer/rbac",
         Check::Search(|cx, changes| {
-            // RBAC objects that are deleted with a ServiceAccount, Pod or Namespace are assumed to be used
-            // only by it, and are not reported.
+            // If the deletion also removes a ServiceAccount, Pod or Namespace, assume that only that object used the
+            // deleted RBAC objects, and do not report them.
             let has_subject = |object: &&Object| {
                 [SERVICE_ACCOUNT, POD, NAMESPACE]
                     .iter()

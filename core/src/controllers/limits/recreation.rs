@@ -25,7 +25,8 @@ const API_SERVER_OBJECTS: &[[&str; 3]] = &[
     ],
 ];
 
-/// Whether the object is a running Job that keeps its CronJob from starting another.
+/// Whether the deleted object was a running Job whose CronJob has `concurrencyPolicy: Forbid`, so that its deletion
+/// lets the CronJob start another.
 pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is(object.kind, JOB)
         && live_controller(cx, object)

@@ -14,12 +14,12 @@ pub struct Gaps {
     pub assumed: Set<Name>,
     /// Uids of the workloads whose spec, ReplicaSets or pods are missing.
     pub incomplete: Set<Name>,
-    /// Namespaces in which a missing pod may use a claim.
+    /// The namespaces in which the snapshot may omit pods that use PersistentVolumeClaims.
     pub missing_pods: Set<Name>,
     /// The kinds of which the snapshot is known to hold every object.
     pub listed: Set<KindId>,
-    /// The pod templates of which no pod is ready, for a reason that is not simulated. Each is represented by one of
-    /// its pods, keyed by the name of that pod's controller.
+    /// For each pod template that has pods in the snapshot but no ready one, for a reason that is not simulated, one of
+    /// those pods. The key is the name of the pod's controller.
     #[doc(hidden)]
     pub stalled: Map<Name, Vec<Arc<Object>>>,
 }
@@ -44,7 +44,7 @@ pub(super) struct Entry {
     pub(super) object: Arc<Object>,
     /// The interned JSON of the fields that [`fields_read`](crate::controllers::fields_read) lists.
     pub(super) fields: Name,
-    /// Whether it is part of the initial state.
+    /// Whether the object is part of the initial state.
     pub(super) loaded: bool,
     /// When the object was removed, if it was.
     pub(super) deleted: Option<Time>,

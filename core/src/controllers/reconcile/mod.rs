@@ -38,7 +38,7 @@ pub(crate) struct Reconciler {
     pub(crate) keys: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
     /// Further keys to sync when the object changes. Unlike `keys`, this may search the cache.
     pub(crate) fan_out: fn(&mut ReconcileContext<'_>, &Object) -> Vec<ObjectKey>,
-    /// Plans the requests for one key. The result only lets a sync return early with `?`.
+    /// Plans the requests for one key. The return value has no meaning: it only allows early returns with `?`.
     pub(crate) sync: fn(&mut ReconcileContext<'_>, ObjectKey) -> Option<()>,
 }
 

@@ -42,9 +42,9 @@ pub(crate) struct Reconcilers {
     /// For each queued task, its key in `queue`.
     queued: Map<Task, (Time, u64)>,
     sequence: u64,
-    /// The workloads whose pods admission has refused.
+    /// The workloads that had a new pod rejected by admission control.
     refused: Set<ObjectKey>,
-    /// Maps the UID of each object that a reconciler wrote to the object that it was syncing.
+    /// For the UID of each object that a reconciler wrote, the object whose sync caused that write.
     pub(crate) causes: Map<Name, Arc<Object>>,
 }
 
@@ -290,7 +290,7 @@ impl Reconcilers {
         Some(message)
     }
 
-    /// Requeues the workloads whose pods admission rejected.
+    /// Requeues the workloads that had a new pod rejected by admission control.
     pub(crate) fn retry_refused(&mut self, cx: &mut Context<'_>) {
         for key in core::mem::take(&mut self.refused).iter() {
             if let Some(entry) = self.cache.entries.get(key).cloned() {

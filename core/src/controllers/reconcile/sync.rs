@@ -173,8 +173,8 @@ impl<'a> ReconcileContext<'a> {
         self.cache.entries.get(&key).map(|entry| &*entry.object)
     }
 
-    /// The time since which the object is known not to exist. An object that is only missing from a snapshot may still
-    /// exist, so the result is `None`.
+    /// The time since which the object is known not to exist. Returns `None` if it exists, or if it is merely absent
+    /// from a snapshot and so may exist in the real cluster.
     pub(crate) fn gone_since(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
             Some(entry) => entry.deleted,

@@ -132,9 +132,9 @@ impl<'v> Differ<'v> {
 
 /// Which elements of two lists correspond, so that an insertion does not show as a change of every later element.
 struct Pairing {
-    /// For each newer element, the index of the older one.
+    /// For each element of the newer list, the index of the corresponding element of the older list, if any.
     sources: Vec<Option<usize>>,
-    /// For each older element, whether it is paired.
+    /// For each element of the older list, whether it has a corresponding element in the newer list.
     paired: Vec<bool>,
 }
 

@@ -13,7 +13,8 @@ pub const COLLISION_ANNOTATION: &str = "kubeloupe/collides";
 const DIGITS: &[u8; 36] = b"0123456789abcdefghijklmnopqrstuvwxyz";
 /// The number of characters in each half of the value.
 const HALF_LEN: usize = 4;
-/// The number of first halves to store. With 2^32 states, a match takes about 2^14 second halves on average.
+/// The number of candidates for the first half whose hash states are stored. There are 2^32 states, so on average about
+/// 2^14 candidates for the second half are tried before one matches.
 const FIRST_HALVES: u32 = 1 << 18;
 const POSSIBLE_HALVES: u32 = 36 * 36 * 36 * 36;
 /// The size of the hash table. It is at most half full, which keeps probe sequences short.

@@ -17,7 +17,7 @@ impl Decimal {
     /// Changes the scale, rounding away from zero. Returns whether the result is exact.
     pub(super) fn rescale(&mut self, scale: i32) -> bool {
         let previous = core::mem::replace(&mut self.scale, scale);
-        // Return early for zero. The parser does not limit its exponent, so the power of ten could be huge.
+        // Return early for zero. The parser accepts a zero with any exponent, so the power of ten could be huge.
         if self.is_zero() {
             return true;
         }

@@ -18,7 +18,8 @@ pub struct Target {
     pub kind: KindId,
     /// The apiVersion in the path.
     pub api_version: Name,
-    /// The namespace in the path, or empty. For a cluster-scoped kind, a namespace gives 404 without a reason (GC-58).
+    /// The namespace in the path, or empty. If it is set for a cluster-scoped kind, the response is a 404 with no
+    /// `reason` (GC-58).
     pub namespace: Name,
     /// The name in the path. Empty for list, create and deletecollection.
     pub name: Name,
@@ -53,8 +54,8 @@ pub enum Verb {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Create {
     pub object: Object,
-    /// The labels of `spec.template`, sorted like `metadata.labels`. A ReplicationController or Job without labels
-    /// defaults to them.
+    /// The labels of `spec.template`, sorted like `metadata.labels`. A ReplicationController or Job that has no labels
+    /// of its own gets these.
     pub template_labels: List<(Name, Name)>,
     /// `metadata.generateName`: the prefix of the generated name, if the object has none.
     pub generate_name: Name,
@@ -69,7 +70,7 @@ pub struct Patch {
     pub form: PatchForm,
     /// Whether the patch is for the `status` subresource.
     pub status: bool,
-    /// `metadata.name`, empty for `null`. It must match the path.
+    /// `metadata.name`, or the empty name if the patch sets it to `null`. It must match the name in the request path.
     pub name: Option<Name>,
     /// `metadata.namespace`. It must match the path.
     pub namespace: Option<Name>,

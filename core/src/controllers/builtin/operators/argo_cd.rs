@@ -42,7 +42,7 @@ pub(super) fn awaited(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<Obj
     objects.unwrap_or_default()
 }
 
-/// What Argo CD deletes when it finalizes `object`, or `None` if the object lacks its finalizer.
+/// What Argo CD deletes when it finalizes `object`, or `None` if the object does not have Argo CD's finalizer.
 pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     let mut finalizers = object.meta.finalizers.iter();
     let policy = match finalizers.find_map(|one| cx.text(*one).strip_prefix(FINALIZER))? {
@@ -142,8 +142,8 @@ fn application_inventory<'a>(
     inventory
 }
 
-/// The objects without owners that Argo CD tracks for the Application (`GetManagedLiveObjs`). Tracking by
-/// label is approximated with `status.resources`.
+/// The objects that Argo CD tracks for the Application, except those with owner references (`GetManagedLiveObjs`). Argo
+/// CD can also track objects by label, which is approximated here with `status.resources`.
 fn managed_objects<'a>(
     cx: &mut ReconcileContext<'a>,
     application: &Object,
@@ -154,7 +154,8 @@ fn managed_objects<'a>(
     let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
     let is_unlisted = entries.is_empty();
 
-    // The `tracking-id` annotation includes the Application's namespace only if Argo CD runs in another one.
+    // The `tracking-id` annotation includes the Application's namespace only if that differs from the namespace in
+    // which Argo CD runs.
     let (namespace, name) = (application.meta.namespace, application.meta.name);
     let qualified = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
     let is_outside_argo_namespace = fields["status"]["controllerNamespace"]
@@ -219,7 +220,8 @@ fn has_application_options(cx: &ReconcileContext<'_>) -> Option<bool> {
     Some((numbers.next()?.ok()?, numbers.next()?.ok()?) >= (3, 4))
 }
 
-/// Whether the AppProject is known not to exist: it was deleted, or the input has only other AppProjects.
+/// Whether the AppProject is known not to exist: it was deleted, or the snapshot lists other AppProjects but not this
+/// one.
 fn is_project_missing(cx: &ReconcileContext<'_>, project: &str) -> bool {
     !project.is_empty()
         && cx.list_including_deleted(PROJECT, None).next().is_some()

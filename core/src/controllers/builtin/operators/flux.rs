@@ -89,7 +89,7 @@ fn key_of(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> {
     cx.key_named((group, kind), namespace, &name.replace("__", ":"))
 }
 
-/// Removes the objects that Helm does not uninstall.
+/// Removes from `inventory` the objects that Helm leaves in place when it uninstalls a release.
 fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventory<'_>) {
     // The CRDs of a chart's `crds` directory are not part of the release, so they lack Helm's label.
     inventory
@@ -105,7 +105,7 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
         };
         !owners.is_empty() && !owners.iter().any(may_be_helm)
     });
-    // `filterManifestsToKeep` deletes no object that has the annotation, whatever its value.
+    // Helm keeps every object that has the annotation, whatever its value (`filterManifestsToKeep`).
     inventory.exempt(Exemption::HelmPolicy, &mut |one| {
         cx.fields(one)["metadata"]["annotations"][HELM_POLICY].is_string()
     });
@@ -129,7 +129,8 @@ fn missing_account(cx: &mut ReconcileContext<'_>, object: &Object, name: &str) -
         .then_some(Exemption::AccountMissing)
 }
 
-/// Whether Flux's owner labels on `managed` name `owner`; `None` if it has none.
+/// Whether the name and namespace labels that Flux set on `managed` identify `owner`. Returns `None` if `managed` lacks
+/// those labels.
 fn is_labelled(cx: &ReconcileContext<'_>, managed: &Object, owner: &Object) -> Option<bool> {
     let [name, namespace] = if cx.is(owner.kind, HELM_RELEASE) {
         ["helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"]

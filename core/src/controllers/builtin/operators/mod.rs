@@ -61,7 +61,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
 pub enum Exemption {
     /// The live object has Helm's resource policy, and the release's manifest is assumed to have it too.
     HelmPolicy,
-    /// The live object has Helm's resource policy, but another client set it.
+    /// The live object has Helm's resource policy, but a client other than Helm set it.
     HelmPolicyNotFromChart,
     /// The Application has the sync option `Delete=false`, and the version of Argo CD is unknown.
     ApplicationOption,
@@ -75,7 +75,8 @@ pub enum Exemption {
     ProjectInUse,
     /// The ServiceAccount that Flux impersonates does not exist.
     AccountMissing,
-    /// The same deletion removes that ServiceAccount, so the result depends on which goes first.
+    /// The same deletion also removes the ServiceAccount that Flux impersonates, so the result depends on whether Flux
+    /// finishes before the account is removed.
     AccountDeleted,
 }
 
@@ -120,7 +121,8 @@ impl<'a> Inventory<'a> {
         }
     }
 
-    /// Looks up the entries that `owner` lists. `None` is an entry of an unknown kind.
+    /// Builds the inventory of `owner` from the keys of the resources that it lists. An entry is `None` if its kind is
+    /// unknown.
     fn of(cx: &ReconcileContext<'a>, owner: &Object, policy: Policy, entries: &[Option<ObjectKey>]) -> Self {
         let mut inventory = Inventory::empty(policy, entries.is_empty() || entries.contains(&None));
         for &key in entries.iter().flatten() {
