@@ -3,8 +3,9 @@
 //! A [`Run`] plays a scenario and can return to any of its steps. A [`Session`] puts one or more runs on a common
 //! timeline. A view supplies a [`Recorder`], which collects the data that it draws.
 //!
-//! [`kubectl`] turns a command into scenario actions. The modules that are hidden from this documentation exist for
-//! the app and the npm package. Their released items keep working, but their new items can change at any time.
+//! [`kubectl`] turns a command into scenario actions. The modules that are hidden from this documentation exist for the
+//! app and the npm package. Items in them that have been released stay compatible, but items added since then can
+//! change at any time.
 //!
 //! Nothing here reads a clock or blocks: the caller advances a session in slices, and cancels it by dropping it.
 //!

@@ -63,7 +63,7 @@ impl<R: Recorder> Session<R> {
         Ok(waits_for_user || self.is_complete())
     }
 
-    /// Moves every run to a position of the timeline, or to its end.
+    /// Moves every run to a position of the timeline, or to the timeline's end if `position` is too large.
     pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
         self.position = position.min(self.length());
         for index in 0..self.runs.len() {
@@ -95,7 +95,7 @@ impl<R: Recorder> Session<R> {
         }
     }
 
-    /// The last known position.
+    /// The last position of the timeline that has been simulated.
     pub fn length(&self) -> usize {
         self.timeline
             .first()
@@ -120,7 +120,8 @@ impl<R: Recorder> Session<R> {
         times.max().unwrap_or_default()
     }
 
-    /// The first known position at which `reached` is true. It must stay true for all later positions.
+    /// The first simulated position for which `reached` returns true. `reached` must also return true for all later
+    /// positions.
     pub fn find(&self, reached: impl Fn(usize) -> bool) -> Option<usize> {
         let (mut low, mut high) = (0, self.length());
         while low < high {

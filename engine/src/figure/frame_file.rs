@@ -8,8 +8,8 @@ use kubeloupe_formats::text::Lang;
 use serde::Serialize;
 
 const MAX_FRAMES: usize = 120;
-/// About 80 kB with gzip. A larger file is written without animations, and the player interpolates between its
-/// frames.
+/// The size limit of a file with animations, about 80 kB with gzip. A larger file is written without them, and the
+/// player interpolates between its frames.
 const MAX_ANIMATED_BYTES: usize = 1_200_000;
 
 /// The key frames of a scenario in one language.
@@ -101,7 +101,7 @@ struct Motion {
     wide: Vec<Vec<Beat>>,
 }
 
-/// `<` is escaped, so that the text can be pasted into a `script` element.
+/// Serializes `file` with `<` escaped, so that the text can be pasted into a `script` element.
 pub(crate) fn to_json(file: &impl Serialize) -> String {
     serde_json::to_string(file)
         .unwrap_or_default()

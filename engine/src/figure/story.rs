@@ -14,8 +14,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 const MAX_OBJECTS: usize = 5_000;
-/// A run in the deletion view fails as soon as it has more objects. This exceeds the deletion view's limit on boxes, to
-/// allow for hidden Leases and Namespaces.
+/// The most objects that a run in the deletion view can have. This is higher than that view's limit on boxes, to allow
+/// for hidden Leases and Namespaces.
 const MAX_DELETION_OBJECTS: usize = 4 * deletion::MAX_BOXES;
 const MAX_STEPS: u32 = 100_000;
 const STEPS_PER_LIMIT_CHECK: u32 = 50;
@@ -104,7 +104,8 @@ impl Story {
         self.painter.key_frames(&self.events)
     }
 
-    /// Draws the event with this index, or the last one. All drawings of one width have the same height.
+    /// Draws the event with this index, or the last event if the index is too large. All drawings of one width have the
+    /// same height.
     pub fn draw(&self, event: usize, width: Width, lang: Lang) -> Drawing {
         self.draw_in(event, width.into(), lang)
     }

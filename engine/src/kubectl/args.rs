@@ -46,7 +46,7 @@ pub(super) enum FlagType {
     Bool,
     Integer,
     Text,
-    /// The flag has this value unless another one follows `=`.
+    /// The flag's value is optional: `--flag` means this value, and `--flag=VALUE` sets another.
     Optional(&'static str),
 }
 

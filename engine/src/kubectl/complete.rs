@@ -7,7 +7,7 @@ use kubeloupe_core::object::{Name, Object};
 use kubeloupe_core::sorted::SortedSet;
 use kubeloupe_formats::diagnosis::shell_word;
 
-/// These are offered first.
+/// The resource types that are listed first among the completions.
 const COMMON_TYPES: [&str; 5] = ["deployment", "namespace", "node", "pod", "replicaset"];
 
 /// One way to complete the last word of a line.

@@ -72,7 +72,7 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
         client
             .send("patch", object, json!({ "metadata": { "labels": labels } }))
             .map_err(|error| as_client_error(error, changes))?;
-        // kubectl chooses the word by comparing the lengths of the object's JSON.
+        // Without `--overwrite`, kubectl prints "unlabeled" if the patch makes the object's JSON shorter.
         if growth < 0 && !overwrite {
             "unlabeled"
         } else {

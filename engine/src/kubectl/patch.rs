@@ -19,7 +19,7 @@ const METADATA: [&str; 3] = [
     "metadata.ownerReferences",
     "metadata.labels",
 ];
-/// The API server refuses changes to these.
+/// The fields that a patch may contain, but that the API server refuses to change.
 const PRECONDITIONS: [&str; 4] = [
     "metadata.name",
     "metadata.namespace",
@@ -116,7 +116,8 @@ fn check_body_type(client: &Client<'_>, form: &str, patch: &Value) -> Result {
     )))
 }
 
-/// The fields that a patch writes, and those that it reads but the simulation lacks, to a depth of two.
+/// The fields that a patch writes, and those that its `test` and `copy` operations read but `stored` lacks. Paths are
+/// cut to two levels, such as `spec.replicas`.
 fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
     let mut fields = Vec::new();
     for (key, value) in patch.as_object().into_iter().flatten() {

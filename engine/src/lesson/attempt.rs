@@ -92,8 +92,8 @@ impl Attempt {
         })
     }
 
-    /// Runs a kubectl command, and then the cluster: for a second if the challenge has `wait`, and otherwise until
-    /// nothing changes.
+    /// Runs a kubectl command, and then advances the simulation: by a second if the challenge has `wait`, and otherwise
+    /// until nothing changes.
     ///
     /// If the result exceeds a figure's limits, the command fails and the attempt is unchanged.
     pub fn run(&mut self, line: &str, lang: Lang) -> Outcome {
@@ -233,7 +233,8 @@ impl Attempt {
         &self.chosen
     }
 
-    /// The run so far. If the challenge has `wait`, it continues past the reader's clock.
+    /// The run with the reader's changes so far. If the challenge has `wait`, the run can extend past the displayed
+    /// time.
     pub fn story(&self) -> &Story {
         &self.cursor.story
     }

@@ -22,7 +22,7 @@ const MAX_INPUTS: usize = 30;
 pub struct Challenge {
     /// The instructions.
     pub task: Text,
-    /// Shown on request.
+    /// The hint, which is shown when the reader asks for it.
     pub hint: Text,
     /// The explanation that is shown once the challenge is solved.
     pub why: Option<Text>,
@@ -30,7 +30,7 @@ pub struct Challenge {
     pub settings: Vec<Setting>,
     /// At least one solution, as commands or option names.
     pub right: Vec<Vec<String>>,
-    /// Attempts that must miss a goal.
+    /// Wrong solutions. Each must leave at least one goal unmet.
     pub wrong: Vec<Vec<String>>,
     pub(super) goals: Vec<Goal>,
     /// If set, all commands run at this time, instead of after the scenario's actions.
@@ -172,8 +172,8 @@ impl Challenge {
         lines.collect()
     }
 
-    /// Plays a solution. A failed command is an error even in a wrong solution, which would otherwise pass because of
-    /// a typo.
+    /// Plays a solution. A failed command is an error even in a wrong solution. Otherwise, a typo in a command would be
+    /// enough to leave a goal unmet, and the check would pass.
     pub(super) fn try_solution(&self, solution: &[String], lang: Lang) -> Result<Attempt, String> {
         let attempt = Attempt::new(self.clone().into(), self.chosen_by(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;

@@ -136,7 +136,7 @@ pub(super) struct Term {
     pub definition: &'static str,
 }
 
-/// One page. Links are indexes of scenes.
+/// One page of a lesson. `next` and `back` are indexes into the lesson's `scenes`.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct Scene {
@@ -171,7 +171,7 @@ pub(super) struct Scene {
 pub(super) struct GoalState {
     pub text: RichText,
     pub met: bool,
-    /// Whether it can no longer be met.
+    /// Whether the goal can no longer be met.
     #[serde(default, skip_serializing_if = "is_default")]
     pub failed: bool,
     /// If the state changes during the animation, the simulation step at which it does.
@@ -193,7 +193,7 @@ pub(super) struct Question {
 pub(super) struct Answer {
     pub label: RichText,
     pub correct: bool,
-    /// The subject that selects this answer in the picture.
+    /// The object in the picture, such as `Pod shop/web-1`, that the reader can click to select this answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
     /// Shown if the answer is selected but wrong, or correct but not selected.
@@ -205,7 +205,7 @@ pub(super) struct Answer {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(super) struct SceneOption {
     pub label: RichText,
-    /// The subject that offers it, such as `Pod shop/web-1`. That subject may not be drawn.
+    /// What the reader clicks in the picture to see this option, such as `Pod shop/web-1`. It might not be drawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
     /// The commands that it stands for, one on each line.
@@ -229,7 +229,7 @@ pub(super) struct ChallengeIntro {
     pub kubectl: bool,
     /// The namespace of commands without `-n`.
     pub namespace: String,
-    /// The seconds that Wait takes. Absent if the cluster runs until nothing changes after each move.
+    /// The virtual seconds that the Wait button skips. Absent if each move runs the cluster until it is idle.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait: Option<f64>,
 }
@@ -259,12 +259,12 @@ pub(super) struct Move {
     /// The input that performs this move.
     pub id: String,
     pub label: RichText,
-    /// The subject that offers it, such as `Pod shop/web-1`.
+    /// What the reader clicks in the picture to see this move, such as `Pod shop/web-1`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
-    /// The heading of similar moves.
+    /// The heading under which this move is listed, together with similar moves.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<RichText>,
     /// For an option of a setting, whether it is the current one.

@@ -24,8 +24,8 @@ pub(super) struct Cursor {
     pub to: Moment,
     /// Whether the animation first jumps to `from`, because the screen shows something else.
     pub starts_with_jump: bool,
-    /// A later run with the same events so far. It is drawn instead of `story`, so that the layout does not
-    /// change when the user picks an option.
+    /// The run of a later lesson step, which has the same events up to `to`. It is drawn instead of `story`, so that
+    /// the layout does not change when the user picks an option.
     pub layout_story: Option<Rc<Story>>,
     /// How many options have restarted the run by overriding scenario fields.
     pub restarts: usize,

@@ -120,7 +120,7 @@ pub(super) struct StepSpec {
     pub(super) count: Option<Pattern>,
     /// The reader predicts the detail of the next match.
     pub(super) detail: Option<Pattern>,
-    /// Limits the prediction to the events before this one.
+    /// Limits the prediction to the events before the next match of this pattern.
     pub(super) before: Option<Pattern>,
     /// The possible answers. For `all` and `next`, the default is the subjects in the picture.
     #[serde(default, deserialize_with = "answers")]
@@ -154,7 +154,7 @@ pub(super) struct OptionSpec {
     /// For a move, the name that solutions refer to.
     pub(super) name: Option<String>,
     pub(super) label: Text,
-    /// The subject in the picture that offers it. In a move, `*` is a wildcard, and `$name` is the subject's name.
+    /// What the reader clicks to see this option. In a move, `*` is a wildcard, and `$name` is the clicked name.
     // YAML 1.1 reads the key `on` as `true`.
     #[serde(alias = "true")]
     pub(super) on: Option<String>,
@@ -170,7 +170,7 @@ pub(super) struct OptionSpec {
     pub(super) set: Overrides,
     /// Delays the commands and actions, such as by `1s`.
     pub(super) after: Option<String>,
-    /// The command that the reader sees. The default is `kubectl`.
+    /// The command that the reader sees. By default, the commands in the `kubectl` field are shown.
     pub(super) command: Option<String>,
     /// For an option, entries as in the scenario's `expect.objects`, which must hold at the end of its run.
     pub(super) expect: Option<Vec<Map<String, Value>>>,
@@ -208,7 +208,7 @@ pub(super) struct ChallengeSpec {
     /// Settings that the reader chooses instead of typing kubectl commands.
     #[serde(default)]
     pub(super) settings: Vec<SettingSpec>,
-    /// Shown on request.
+    /// A hint, which is shown when the reader asks for it.
     pub(super) hint: Text,
     /// Shown when the challenge is solved.
     pub(super) why: Option<Text>,
@@ -227,7 +227,7 @@ pub(super) struct MistakeSpec {
     /// The solution.
     #[serde(rename = "do")]
     pub(super) inputs: Vec<String>,
-    /// Shown to a reader who does the same.
+    /// The explanation that is shown to a reader who tries this wrong solution.
     pub(super) why: Option<Text>,
 }
 
@@ -250,7 +250,7 @@ pub(super) struct GoalSpec {
     pub(super) times: Option<Scalar>,
     /// Counts only events at these times, such as `"< 2m"`.
     pub(super) at: Option<String>,
-    /// Counts only events before the first match of this one.
+    /// Counts only events before the first match of this pattern.
     pub(super) before: Option<Pattern>,
     /// In a challenge, shown once the goal can no longer be met.
     pub(super) why: Option<Text>,

@@ -230,7 +230,7 @@ pub(super) fn read_expectations(
         .expectations)
 }
 
-/// Checks expectations after at most `steps` steps.
+/// Checks entries of `expect.objects` against the state after at most `steps` simulation steps.
 pub(super) fn check_expectations(
     scenario: &Scenario,
     expectations: &[Expectation],

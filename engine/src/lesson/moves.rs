@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 pub(super) struct AuthoredMove {
     pub name: String,
     pub label: Text,
-    /// The subject that offers the move, such as `Pod shop/web-1`. `*` is a wildcard.
+    /// What the reader clicks in the picture to see the move, such as `Pod shop/web-1`. `*` is a wildcard.
     pub on: Option<String>,
     pub action: UserAction,
 }

@@ -64,7 +64,7 @@ impl Player {
         self.answers.len()
     }
 
-    /// Moves to a page, or to the last one. Answers are kept.
+    /// Moves to a page, or to the last page if `page` is too large. Answers are kept.
     pub fn go_to(&mut self, page: usize) {
         self.page = page.min(self.pages() - 1);
     }
@@ -92,7 +92,8 @@ impl Player {
         self.prediction().is_some() && !self.answers[self.page].checked
     }
 
-    /// Toggles a choice of an unchecked prediction. If only one can be selected, this selects it.
+    /// Toggles a choice of an unchecked prediction. If the prediction has a single answer, the choice replaces the
+    /// current selection instead.
     pub fn toggle(&mut self, choice: usize) {
         let open = self
             .prediction()

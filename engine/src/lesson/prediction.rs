@@ -148,7 +148,8 @@ impl Prediction {
     }
 }
 
-/// Applies the author's labels and reasons. In a question with one answer, they replace the reason from the run.
+/// Applies the author's labels and reasons. If a question with one answer has any reason from the author, all reasons
+/// that were generated from the run are dropped.
 fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
     let keeps_generated = multiple || specs.iter().all(|spec| spec.why.is_none());
     for (choice, spec) in choices.iter_mut().zip(specs) {

@@ -50,8 +50,8 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
     warnings
 }
 
-/// The warnings that may explain why an event never happens. If there are none, it reports a workload whose
-/// controller is off. That is not a warning otherwise, because many lessons do it on purpose.
+/// The warnings that may explain why an event never happens. If there are none, it reports a workload whose controller
+/// is off. [`run_warnings`] does not report that, because many lessons turn a controller off on purpose.
 pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let (mut causes, cluster) = (run_warnings(draft, scenario), &scenario.cluster);
     let idle = scenario.objects.iter().find_map(|object| {

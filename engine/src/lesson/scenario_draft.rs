@@ -49,8 +49,7 @@ impl ScenarioDraft {
         self.tree["until"] = time.to_string().into();
     }
 
-    /// Adds an action of the reader. If the run would end before `at`, it is extended to end `until` after the
-    /// action.
+    /// Adds an action of the reader. If the scenario's `until` is earlier than `at`, it becomes `at + until`.
     pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
         action["at"] = at.to_string().into();
         self.add_action(origin, action);

@@ -63,7 +63,7 @@ impl Script {
         Self::build(source, view).map_err(|error| error.locate(source))
     }
 
-    /// The scenario of a scene's run, as JSON. An index that is too large means the last.
+    /// The scenario of a scene's run, as JSON. An index that is too large selects the last scene or variant.
     pub fn scenario(&self, scene: usize, variant: usize) -> &str {
         let pictures = &self.scenes[scene.min(self.scenes.len() - 1)].pictures;
         &pictures[variant.min(pictures.len() - 1)].story.file().text

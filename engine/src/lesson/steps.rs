@@ -21,7 +21,7 @@ const MAX_STEPS: usize = 100;
 const MAX_OPTIONS: usize = 6;
 const MAX_DEPTH: usize = 3;
 
-/// One page of a lesson. Links are indexes of scenes.
+/// One page of a lesson. `next` and `back` are indexes into [`Resolved::scenes`].
 pub(super) struct Scene {
     /// The caption or the question.
     pub text: Text,
@@ -52,7 +52,7 @@ impl Scene {
 /// An option of a choice.
 pub(super) struct Branch {
     pub label: Text,
-    /// The subject that offers the option, such as `Pod shop/web-1`.
+    /// What the reader clicks in the picture to see the option, such as `Pod shop/web-1`.
     pub on: Option<String>,
     pub action: UserAction,
     /// Its first scene.
@@ -410,7 +410,7 @@ fn advance_to_just_before(cursor: &mut Cursor, now: Time) {
     if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
         cursor.to = Moment::of_event(passed);
     }
-    // Countdowns and Leases must not stand still while another variant's clock runs.
+    // Also advance this variant's clock, so that its countdowns and Lease ages keep pace with the other variants.
     if cursor.to != cursor.story.last_moment() && now - cursor.event().time > Duration::from_secs(1) {
         cursor.to = cursor.story.moment_at(Time(now.0 - 1));
     }

@@ -141,7 +141,7 @@ impl Language {
         self.rich(text).spans.into_iter().map(|span| span.text).collect()
     }
 
-    /// Whether the reader gets two texts in the same language.
+    /// Whether the translations of `first` and `second` that are chosen for this reader are in the same language.
     pub(super) fn agrees(&self, first: &Text, second: &Text) -> bool {
         primary(&self.rich(first).lang) == primary(&self.rich(second).lang)
     }

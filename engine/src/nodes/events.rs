@@ -15,15 +15,15 @@ use kubeloupe_formats::text::{Lang, describe_request, zone_name};
 /// Formats a caption from the language, a Pod's name, and the number of Pods that the event has happened to.
 type PodCaption = fn(Lang, &str, usize) -> String;
 
-/// Collects the events of the nodes view. The default records every event, as lessons and figures need.
+/// Collects the events of the nodes view. `NodeEvents::default()` records every event, which lessons and figures need.
 #[derive(Default)]
 pub(crate) struct NodeEvents {
     pub(crate) timeline: Timeline,
     faults: FaultEvents,
     breaker_open: bool,
-    /// Omits heartbeats and the readiness of Pods.
+    /// Whether to omit the events for heartbeats and for Pods that become not ready.
     is_condensed: bool,
-    /// If set, the Pods of one step share an event.
+    /// If `Some`, the Pod events with the same name in one step are merged into one event.
     batches: Option<Vec<PodBatch>>,
 }
 
@@ -40,8 +40,8 @@ pub(super) fn node_subject(step: &RecordedStep<'_>, node: Name) -> String {
 }
 
 impl NodeEvents {
-    /// Records only the events that the interactive app shows. `batches_pods` keeps their number small in a large
-    /// cluster.
+    /// Records only the events that the interactive app shows. `batches_pods` merges the Pod events of each step, which
+    /// keeps the number of events small in a large cluster.
     pub(super) fn condensed(batches_pods: bool) -> Self {
         NodeEvents {
             is_condensed: true,

@@ -17,10 +17,10 @@ const INTERVALS_UNTIL_BEHIND: i64 = 3;
 pub(super) struct FaultEvents {
     /// The last known state of each kubelet, to detect faults that change nothing. Such faults produce no event.
     kubelets: Map<Name, Kubelet>,
-    /// When each kubelet is due next, and whether it renewed its Lease the last time.
+    /// The time of each kubelet's next heartbeat, and whether its last heartbeat renewed its Lease.
     heartbeats: Map<Name, (Time, Option<bool>)>,
     has_heartbeat: bool,
-    /// When the Lease cache stalled, until that has been reported as `cacheBehind`.
+    /// The time at which the Lease cache stalled. It is cleared once the `cacheBehind` event has been reported.
     stalled_at: Option<Time>,
 }
 

@@ -156,7 +156,7 @@ impl NodeHistory {
         self.renewal(node, &self.leases.get(node)?[0], self.moment_at(time))
     }
 
-    /// The last renewal of a node's Lease, in the API server or in the cache. If it was up to date when the clock
+    /// The last renewal of a node's Lease, in the API server or in the cache. If `copy` was up to date when the clock
     /// jumped to the end of the run, the skipped renewals are extrapolated.
     pub(crate) fn renewal(&self, node: usize, copy: &Track<Time>, moment: Moment) -> Option<Time> {
         let (sampled, interval) = (*copy.at(moment.position)?, self.renew_interval);

@@ -285,8 +285,8 @@ impl NodeRecorder {
         }
     }
 
-    /// Like the controller, this counts a renewal when `renewTime` advances, and records the time at which it
-    /// observed that.
+    /// Records Lease renewals. As in the node lifecycle controller, a Lease counts as renewed when its `renewTime`
+    /// advances, and the recorded time is that of the observation.
     fn sample_leases(&mut self, world: &World, informer: InformerId) {
         let cache = world.informers().get(informer);
         for (index, latest) in self.renew_times.iter_mut().enumerate() {

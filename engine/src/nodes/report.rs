@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// An event that follows another within this time belongs to the same key step.
 pub(crate) const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
-/// After each fault, playback stops at each taint, up to this many.
+/// After each fault, playback stops at the first taints, up to this number.
 const MAX_TAINT_STEPS: usize = 3;
 /// A caption gets a second event only if it stays within this many bytes.
 const MAX_CAPTION_BYTES: usize = 230;
@@ -104,7 +104,8 @@ impl NodeReport {
         self.steps.iter().map(|step| self.log[step.end - 1].time)
     }
 
-    /// Describes the key step at `time`. Between key steps, it names the next taint or the last event.
+    /// Describes the key step at `time`. Between key steps, the caption names the next node to be tainted, or else
+    /// repeats the last event.
     pub fn caption(&self, time: Time, lang: Lang) -> String {
         let past = self.log.partition_point(|event| event.time <= time);
         let Some(last) = self.log[..past].last() else {

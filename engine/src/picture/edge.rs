@@ -9,7 +9,7 @@ pub struct EdgeStyle {
     pub blocks: bool,
     /// The reference or its dependent no longer exists.
     pub removed: bool,
-    /// The edge is not an owner reference.
+    /// The edge is drawn dotted, because it is a relation other than an owner reference.
     pub dotted: bool,
     /// The label, and the colour of both label and edge.
     pub label: Option<(&'static str, Ink)>,

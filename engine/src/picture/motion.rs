@@ -30,7 +30,7 @@ pub(crate) struct Beat {
     pub(crate) groups: Vec<usize>,
     /// The real time that the transition takes.
     millis: u32,
-    /// Whether virtual time elapses. Motion is then linear, numbers in text count, and other changes come at the end.
+    /// Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last.
     elapses: bool,
     /// The position on the timeline.
     position: usize,
@@ -41,7 +41,7 @@ pub(crate) struct Beat {
 /// How a drawing is reached. Both variants hold real milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Transition {
-    /// Something happens. Text and colours change at the start, and motion is eased.
+    /// The state changes. Text and colours change at the start, and motion is eased.
     Change(u32),
     /// Virtual time elapses. Motion is linear, numbers in text count up or down, and other changes come at the end.
     Elapse(u32),
@@ -53,7 +53,8 @@ impl Transition {
     /// A change in place.
     pub const CHANGE: Self = Self::Change(350);
 
-    /// Compresses idle time: 1 s takes 0.7 s, 30 s take 2.1 s, and 5 minutes take 3.3 s.
+    /// The transition for an idle period of virtual time. It plays 1 s in 0.7 s of real time, 30 s in 2.1 s, and 5
+    /// minutes in 3.3 s.
     pub fn elapse(duration: Duration) -> Self {
         let seconds = duration.0.max(0) as f64 / 1e9;
         Self::Elapse((300.0 + 520.0 * seconds.ln_1p()).min(4000.0) as u32)

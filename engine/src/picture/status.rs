@@ -69,7 +69,8 @@ impl ReferenceStatus<'_> {
             .flat_map(|object| &object.meta.owner_references);
         let reference = references.find(|reference| reference.uid == self.owner);
         let label = match self.state {
-            // A worker can classify a reference and remove it in one step. That step shows the reason.
+            // A worker can classify a reference and remove it in one step. In that step, the label shows the
+            // classification instead of "removed".
             _ if reference.is_none() && !self.just_classified => self
                 .dependent
                 .map(|_| (tr!(lang, picture_removed), Ink::Orphaned)),

@@ -40,7 +40,7 @@ impl<R: Recorder> Run<R> {
             })
     }
 
-    /// Moves to another branch, at the same position or at its end.
+    /// Moves to the same position on another branch, or to that branch's end if it is shorter.
     pub fn switch(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.switch(branch, self.position)?;
         self.frontier = self.length();
@@ -57,7 +57,8 @@ impl<R: Recorder> Run<R> {
         self.seek(self.history.position())
     }
 
-    /// Reads the last known state of a branch, and whether it is the end, without moving the position.
+    /// Calls `read` with the world after the last simulated step of `branch`, the recorder, and whether the branch was
+    /// simulated to its end. The position does not move.
     pub fn at_end_of<T>(
         &mut self,
         branch: BranchId,

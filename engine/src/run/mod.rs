@@ -31,7 +31,7 @@ pub struct Run<R> {
     scenario: Option<Arc<Scenario>>,
     branch_data: Vec<BranchData>,
     position: usize,
-    /// The position from which [`advance`](Run::advance) continues.
+    /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
     frontier: usize,
     /// The number of actions that [`starting_with`](Run::starting_with) set.
     initial_requests: usize,
@@ -118,7 +118,8 @@ impl<R: Recorder> Run<R> {
         Ok(self)
     }
 
-    /// Simulates up to `steps` further steps without moving the position. Returns whether there are no more.
+    /// Simulates up to `steps` further steps without moving the position. Returns `true` if the schedule has no further
+    /// step to take.
     pub fn advance(&mut self, steps: u32) -> Result<bool, HistoryError> {
         if self.keeps_history {
             self.history.seek(self.frontier)?;
@@ -140,7 +141,8 @@ impl<R: Recorder> Run<R> {
         Ok(false)
     }
 
-    /// Moves the position forward by one known or new step, unless that would pass `until`. Returns whether it moved.
+    /// Moves the position forward by one step, unless that would pass `until`. The step is replayed if it is already
+    /// recorded, and simulated otherwise. Returns whether the position moved.
     pub fn step(&mut self, until: Until) -> Result<bool, HistoryError> {
         self.history.seek(self.position)?;
         let mut progress = self.progress();
@@ -159,9 +161,10 @@ impl<R: Recorder> Run<R> {
         self.apply_and_move(&action, progress).map(|()| true)
     }
 
-    /// Takes a step that the user chose at the position. If it differs from the known step, it starts a branch.
+    /// Takes a step that the user chose at the position. If a different step is already recorded there, this starts a
+    /// branch.
     ///
-    /// If it is the scenario's own action that is due now, the scenario does not perform it again.
+    /// If `action` is the scenario's next action and is due now, the scenario does not perform it again.
     pub fn act(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         let before = self.progress();
@@ -187,7 +190,8 @@ impl<R: Recorder> Run<R> {
         Ok(())
     }
 
-    /// Takes an additional step at the position. If it differs from the known step, all later steps are discarded.
+    /// Takes an additional step at the position. If a different step is already recorded there, that step and all later
+    /// ones are discarded.
     pub fn overwrite(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         if self
@@ -216,7 +220,7 @@ impl<R: Recorder> Run<R> {
         Ok(())
     }
 
-    /// Moves to the state after `position` steps, or after the last known one.
+    /// Moves to the state after `position` steps, or after the last recorded step if there are fewer.
     pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
         let position = position.min(self.length());
         self.history.seek(position.saturating_sub(1))?;
@@ -256,12 +260,12 @@ impl<R: Recorder> Run<R> {
         self.position
     }
 
-    /// The number of known steps.
+    /// The number of steps that have been simulated on the current branch.
     pub fn length(&self) -> usize {
         self.history.len()
     }
 
-    /// Whether the known steps reach the end.
+    /// Whether the current branch has been simulated to its end.
     pub fn is_complete(&self) -> bool {
         self.current_data().complete
     }

@@ -102,9 +102,8 @@ impl<R: Recorder> Run<R> {
             .collect()
     }
 
-    /// The API requests and discovery changes that the user made on the current branch, with their times.
-    /// `initial` includes those of
-    /// [`starting_with`](Run::starting_with).
+    /// The API requests and discovery changes that the user made on the current branch, with their times. If `initial`
+    /// is true, the actions from [`starting_with`](Run::starting_with) are included.
     pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
         (if initial {
             0
@@ -116,8 +115,10 @@ impl<R: Recorder> Run<R> {
             .filter(|(_, action)| matches!(action, Action::Client(_) | Action::Fault(Fault::Discovery(_))))
     }
 
-    /// Visits the steps up to the position that `schedule` would not have taken, each with the run just before it.
-    /// Together with the schedule, they reproduce the position.
+    /// Finds the steps before the current position that differ from what `schedule` would have chosen. These steps and
+    /// the schedule are enough to reproduce the current state. For each one, `describe` receives the run just before
+    /// the step, and the step's action. Returns the positions with their descriptions, or `None` if `describe` returns
+    /// `None` or the run cannot be replayed.
     pub fn deviations<T>(
         &self,
         schedule: Schedule,

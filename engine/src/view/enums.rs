@@ -48,7 +48,7 @@ string_views! {
         NothingToDeliver, NoGraphChange, QueueEmpty, NoSuchWorker, WorkerBusy, NoCall, NothingDue, AgentIdle,
         NodesIdle, TimePassed,
     }
-    /// The health of a zone (ZN-3). The controller can also leave an empty string (ZN-12).
+    /// The health of a zone (ZN-3). It can be an empty string if the controller counted no node in the zone (ZN-12).
     ZoneState(nodes::ZoneState, "PascalCase") { Initial, Normal, PartialDisruption, FullDisruption, Empty = "" }
     /// Why a health check skipped a node (NL-7).
     SkipReason(nodes::SkipReason, "camelCase") { Stale, Lookup, RetriesExhausted, Other }

@@ -136,7 +136,7 @@ struct_view! {
 }
 
 derive_view! {
-    /// A step of the node controllers or kubelets. The values from `beat` on process a single item.
+    /// A step of the node controllers or kubelets. `beat` and the values after it each process a single item.
     #[serde(rename_all = "camelCase")]
     pub enum NodeStep {
         Deliver, Heartbeats, NodeWork, PodWork, EvictionWork, EvictionTimers, TaintTick, Pass, Beat, Node, Pod,

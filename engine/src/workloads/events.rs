@@ -95,7 +95,7 @@ fn add_sync_events(
     let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
     let uses_expectations = step.world.config().expectations;
     // A retry after a rejected request does not start a new phase (see `Timeline`), so that playback does not stop at
-    // each one. Neither do the repeated deletions of a controller without expectations.
+    // each one. Repeated deletions by a controller without expectations do not start one either.
     let is_repeated = own.find(|earlier| earlier.scales()).is_some_and(|earlier| {
         earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
     });

@@ -1,4 +1,5 @@
-//! The key steps, captions and outcome of a run, and optionally of the same run without expectations.
+//! The steps at which playback stops, the captions and the outcome in the expectations view. A session has one run, and
+//! optionally a second run of the same scenario without expectations.
 
 use super::recording::{Recording, RequestKind};
 use super::scene::Scene;

@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::{Expected, Verdict, WorkloadEffect, WorkloadWhat,
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// A longer pause between two steps is idle time.
+/// A pause of at least this much virtual time between two steps counts as idle time.
 const MIN_IDLE: Duration = Duration::from_millis(200);
 
 /// The ReplicaSet controller's work in one run.
@@ -34,8 +34,8 @@ pub struct Recording {
     pub(super) created: Map<Name, (usize, usize)>,
     /// The position, UID and resource version of each lost watch event.
     pub(super) lost: Vec<(usize, Name, u64)>,
-    /// The positions that an animation should pass through, in order: before idle time, and around each sync that
-    /// scales.
+    /// The positions that an animation should pass through, in order: before idle time, and before and after each sync
+    /// that creates or deletes Pods.
     pub(crate) waypoints: Vec<usize>,
     /// The time after the last step.
     time: Time,
@@ -189,7 +189,8 @@ impl Recording {
         recording
     }
 
-    /// The focused ReplicaSet, or the first one while none has replicas.
+    /// The ReplicaSet that `focus` names. While `focus` is empty, because no ReplicaSet has replicas yet, this is the
+    /// first ReplicaSet.
     pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
         let names = &world.cluster().names;
         let focus = self.focus.split_once('/');

@@ -28,7 +28,8 @@ pub struct Scene {
     pub quota: Option<u32>,
     /// The Pod watch events that will be dropped.
     pub losses: Vec<EventLoss>,
-    /// Lost events that the cache still lacks, and then pending events in order of arrival.
+    /// The watch events to draw: first the lost events whose change has not reached the cache, and then the pending
+    /// events in order of arrival.
     pub(crate) events: Vec<PodEvent>,
     /// How many of the next events will be dropped, whatever their type.
     pub(crate) drops: u32,

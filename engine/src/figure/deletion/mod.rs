@@ -30,7 +30,7 @@ use layout::{CollectorParts, LayoutCache};
 use model::Model;
 use state::State;
 
-/// An animation reads this many steps at each end of its range, and skips those between.
+/// An animation shows this many steps at the start and at the end of its range, and skips those between.
 const STEPS_AT_EACH_END: usize = 120;
 
 /// The simulation at one position, which is the number of steps taken.
@@ -49,7 +49,7 @@ pub struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
-    /// A world before playback.
+    /// The step for a world whose playback has not started.
     pub fn before(world: &'a World) -> Self {
         Step {
             world,
@@ -103,7 +103,7 @@ pub struct Marks<'a> {
     pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
     /// The selected object. The list layout for large graphs, which omits most edges, shows those of this object.
     pub selected: Option<Name>,
-    /// Draws only the garbage collector, with the items of the whole cluster.
+    /// Whether to draw only the garbage collector. Its queues then show the items of the whole cluster.
     pub collector_only: bool,
 }
 

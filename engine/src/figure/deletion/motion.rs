@@ -21,11 +21,11 @@ const FADE_OUT_MS: u32 = 180;
 /// The maximum length of the whole animation, and of the idle time in it.
 const MAX_CLIP_MS: u32 = 5_500;
 const MAX_IDLE_MS: u32 = 3_300;
-/// Beats are dropped rather than played at more than twice their speed.
+/// A long clip is sped up by at most this factor. If it is still too long, beats are dropped.
 const MAX_SPEED_UP: u32 = 2;
 /// The maximum number of *brief* steps, which are shown as one beat each instead of being split.
 const MAX_BRIEF_STEPS: usize = 14;
-/// Shorter idle time is not shown.
+/// The shortest interval of virtual time between two steps that is animated.
 const MIN_IDLE: Duration = Duration::from_millis(500);
 
 /// Appends the motion from the first state to the last.
@@ -34,8 +34,8 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     let Some((first, later)) = steps.split_first() else {
         return;
     };
-    // The caption describes the last step, so it keeps all its beats. The first `brief` steps get at most one each, and
-    // `brief` grows until the clip is short enough.
+    // The last step keeps all its beats, because the caption describes it. The first `brief` steps get at most one
+    // each, and `brief` grows until the clip is short enough.
     let mut brief = if later.len() > 3 * MAX_BRIEF_STEPS {
         later.len() - 1
     } else {

@@ -13,7 +13,7 @@ pub(super) enum Presence {
     /// The object is created later, and is not drawn yet.
     #[default]
     Future,
-    /// An owner that never exists.
+    /// An owner that appears only in owner references, and is not stored at any step.
     Absent,
     Stored,
     Deleted,
@@ -29,7 +29,7 @@ pub(super) enum Row {
     Countdown(Countdown),
     /// The data of a volume is destroyed, or will be.
     DataLoss,
-    /// A volume keeps its data without its claim.
+    /// The volume's claim was deleted, but its `Retain` reclaim policy keeps the data.
     DataKept,
     /// A key that selects the text in the Fluent message `deletion_warning`.
     Warning(&'static str),
@@ -77,7 +77,8 @@ pub(super) struct State {
 }
 
 impl State {
-    /// With `whole_cluster`, the collector also shows the items that have no box.
+    /// Reads the state at `step`. With `whole_cluster`, the garbage collector's queues also include the objects that
+    /// are not drawn.
     pub(super) fn read(model: &Model, step: Step<'_>, whole_cluster: bool) -> Self {
         let is_involved = |uid| {
             step.key_steps
@@ -123,7 +124,7 @@ impl State {
         }
     }
 
-    /// Whether anything counts down.
+    /// Whether an object has a running countdown, or a queue has a delayed item.
     pub(super) fn has_countdown(&self) -> bool {
         let mut rows = self.objects.iter().flat_map(|object| &object.rows);
         rows.any(|row| matches!(row, Row::Countdown(countdown) if countdown.end > self.time))

@@ -113,7 +113,7 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
     }
 }
 
-/// The parts of the collector that the options allow and the run uses.
+/// The parts of the garbage collector to draw: those that are enabled in `options` and used during the run.
 fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     let is_used = |lane: Lane| states.iter().any(|state| !state.queues[lane as usize].is_empty());
     let [delete, orphan] = [Lane::Delete, Lane::Orphan].map(|lane| options.queues && is_used(lane));

@@ -10,8 +10,8 @@ use kubeloupe_core::hash::safe_encode;
 const ALL_DIGITS: &str = "0123456789";
 
 impl Steps<'_> {
-    /// Draws each digit of the sum above its character, each in a small box, a tile. A tile's key includes its text,
-    /// so that a changed tile is animated as a new one.
+    /// Draws the digits of the sum and, below them, the characters of the hash. Each is in a small box (a tile). A
+    /// tile's key includes its text, so that a changed tile is animated as a new one.
     pub(super) fn tiles(&self, drawing: &mut Drawing) {
         let (layout, lang) = (self.layout, self.lang);
         let sum = self.pipeline.sum.to_string();

@@ -5,7 +5,7 @@ use crate::picture::Rect;
 
 /// The most digits that a 32-bit sum has.
 pub(super) const DIGITS: usize = 10;
-/// From this width, headings have a column of their own.
+/// In a viewport at least this wide, headings have a column of their own.
 const MIN_WIDTH_FOR_HEADING_COLUMN: f64 = 540.0;
 const MAX_ZOOM: f64 = 1.8;
 const MIN_SET_WIDTH: f64 = 200.0;

@@ -8,10 +8,10 @@ use kubeloupe_core::hash::{Template, Value};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-/// More fields, or longer excerpts, do not fit into any picture.
+/// The limits on the template fields and on the characters of an excerpt that are kept. No picture has room for more.
 const MAX_FIELDS: usize = 12;
 const MAX_EXCERPT_CHARS: usize = 600;
-/// Bounds the search for a field in the hashed text.
+/// The most occurrences of a field's value that are checked when searching the hashed text for that field.
 const MAX_OCCURRENCES: usize = 200;
 
 /// How a pod template becomes the name of a ReplicaSet or ControllerRevision.

@@ -7,7 +7,7 @@ use super::steps::Progress;
 use crate::picture::{Drawing, Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use kubeloupe_formats::text::Lang;
 
-/// More replicas are shown only as a number.
+/// The most replicas that are drawn as circles. A larger count is shown as a number.
 const MAX_PODS: i32 = 5;
 
 /// If `is_searching` is set, the controller has not found the ReplicaSet with the current template yet, so that one

@@ -81,7 +81,7 @@ impl Steps<'_> {
             true => tr!(lang, hash_figure_bytes, count = self.pipeline.bytes),
             false => String::new(),
         };
-        // A long kind goes on the second line.
+        // In the wide layout, the kind goes on a second line of the heading, because it can be long.
         let name = self.name_heading();
         let (name, kind) = match self.pipeline.kind {
             Some(kind) if layout.is_wide => (tr!(lang, hash_figure_name_only), kind),

@@ -39,7 +39,7 @@ pub(super) struct Layout {
     pub zone: Size,
     /// The area of a zone's nodes, relative to the zone.
     pub body: Rect,
-    /// `None` if nodes are only counted.
+    /// `None` if there are too many nodes to draw, so that each zone shows a count for each state.
     pub tiles: Option<TileLayout>,
     pub legend: Legend,
     top: f64,

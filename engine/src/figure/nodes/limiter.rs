@@ -167,7 +167,8 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
     }
 }
 
-/// A ring that fills until the next token, which is then drawn inside it.
+/// Draws the rate limiter as a ring that fills up as the next token approaches. An available token is drawn inside the
+/// ring.
 fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64) {
     let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
     let width = if scene.layout.is_roomy() { 5.0 } else { 3.5 };

@@ -15,7 +15,7 @@ const MAX_MILLIS: u32 = 6_000;
 const MAX_LAYERED_CHANGES: usize = 4;
 /// Of the changes that are not shown layer by layer, at most this many get a beat.
 const MAX_SINGLE_BEAT_CHANGES: usize = 8;
-/// Shorter intervals are skipped without animation.
+/// The shortest interval of virtual time that is animated.
 const MIN_ELAPSED: Duration = Duration::from_millis(300);
 /// The longest interval in which each Lease renewal is shown. In a longer one, they would only flicker.
 const MAX_RENEWALS_SHOWN: Duration = Duration::from_secs(65);
@@ -92,8 +92,8 @@ fn millis(transition: Transition) -> u32 {
     millis
 }
 
-/// The minimum real time between two drawings. Larger drawings get fewer beats. So do figures and lessons, whose
-/// animations are precomputed and downloaded.
+/// The minimum real time between two drawings. It is longer, which means fewer beats, if there are many nodes and Pods.
+/// It is also longer in figures and lessons, whose animations are precomputed and downloaded.
 fn min_drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     let (history, layout) = (picture.history, &picture.layout);
     let cost = (history.nodes.len() * 3 + history.pods.len() / 2).min(2_000) as u32;

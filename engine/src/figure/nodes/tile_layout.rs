@@ -9,7 +9,7 @@ use crate::picture::{Point, Rect, Size, fit, text_width};
 const MAX_POD_GROUPS: usize = 240;
 /// The minimum height of a tile that shows its Lease.
 const MIN_LEASE_HEIGHT: f64 = 22.0;
-/// Pods that would be smaller at the start are not drawn.
+/// Pods are not drawn if the initial Pods would need a smaller radius than this to fit in their tiles.
 const MIN_POD_RADIUS: f64 = 3.0;
 /// The minimum width and height of a Pod with its name and state.
 const LABELLED_POD_SIZE: (f64, f64) = (76.0, 60.0);
@@ -239,7 +239,8 @@ impl PodGrid {
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
             / 2.0;
-        // New Pods can fill up a node. If the initial Pods fit, allow a smaller radius instead of omitting all Pods.
+        // Pods that are created during the run can crowd a tile. If the initial Pods fit, allow a smaller radius
+        // instead of omitting all Pods.
         let initial = history.pods.iter().filter(|pod| !pod.is_new);
         let initial = initial.filter_map(|pod| Some(pod.place?.1 + 1)).max();
         let has_room = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;

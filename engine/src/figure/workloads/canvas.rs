@@ -105,7 +105,8 @@ pub(super) fn pill(pen: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink,
     pen.text(centred_on(text, x, y, size, ink).bold().centred());
 }
 
-/// Formats the time left in whole seconds, so that the number can be animated. Less than a second is not rounded.
+/// Formats the time left in whole seconds, so that the number can be animated. A time below one second is formatted as
+/// a fraction of a second or in milliseconds instead.
 pub(super) fn countdown(lang: Lang, left: Duration) -> String {
     const SECOND: i64 = 1_000_000_000;
     if (1..SECOND).contains(&left.0) {

@@ -8,7 +8,7 @@ use crate::picture::Rect;
 
 /// A narrower picture has the sync below the expectations instead of beside them.
 const MIN_WIDE_WIDTH: f64 = 560.0;
-/// Any further height is left unused, because it would only widen the gaps.
+/// The most height that the picture uses beyond its minimum. More would only widen the gaps.
 const MAX_EXTRA_HEIGHT: f64 = 280.0;
 
 #[derive(Clone, Copy, Debug)]

@@ -124,7 +124,8 @@ fn deliver(scene: &mut Scene, target: &Scene) {
     }
 }
 
-/// Shows the observed creations and deletions moving to the counters, unless a sync has reset those.
+/// Shows the observed creations and deletions moving to the counters, unless a sync starts or sends requests before
+/// `target`, which also changes the counters.
 fn observe(scene: &mut Scene, target: &Scene) {
     if let (Some(now), Some(later)) = (scene.counters.expected, target.counters.expected)
         && scene.requests.sync == target.requests.sync
@@ -140,7 +141,8 @@ fn lower_counters(scene: &mut Scene, target: &Scene) {
     }
 }
 
-/// A sync that scales sets its expectations before it sends a request.
+/// Shows the decision of a new sync that creates or deletes Pods, and the expectations that it sets before its first
+/// request.
 fn decide(scene: &mut Scene, target: &Scene) {
     let requests = &target.requests;
     if scene.requests.sync == requests.sync {

@@ -297,7 +297,7 @@ impl PodStyle {
         tr!(lang, ex_state, state = self.id())
     }
 
-    /// The colours are those of the outline and the fill.
+    /// Returns the symbol, the outline colour and the fill colour.
     fn symbol_and_colours(self) -> (&'static str, Ink, Ink) {
         match self {
             Self::Ready => ("✓", Ink::Kept, Ink::KeptBg),
@@ -309,7 +309,7 @@ impl PodStyle {
         }
     }
 
-    /// A Pod of the second ReplicaSet has a second ring.
+    /// Draws a Pod. `is_second` adds an outer ring, which marks the Pods of the second ReplicaSet.
     fn draw(self, pen: &mut Group, x: f64, radius: f64, is_second: bool) {
         let (symbol, ink, fill) = self.symbol_and_colours();
         let dash = if self == Self::Terminating { 4.0 } else { 0.0 };

@@ -159,7 +159,8 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// A lost event stays just before the end of the track, but makes room for a later event of its Pod.
+/// The `y` of a watch event on its way from the API server to the cache. A lost event stops just before the cache, and
+/// moves aside if a later event of its Pod would overlap it.
 fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.track_end());
     let progress = match event.due {

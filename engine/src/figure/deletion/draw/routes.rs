@@ -91,8 +91,8 @@ impl Route {
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
     }
 
-    /// The point at the fraction `t` of the first or last curve that is not just a vertical piece of at most `STEM_LENGTH`
-    /// pixels.
+    /// The point at the fraction `t` of the first curve if `at_start` is set, or else of the last curve, measured from
+    /// its end. Vertical pieces of at most `STEM_LENGTH` pixels are skipped.
     pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
         let is_long =
             |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM_LENGTH;

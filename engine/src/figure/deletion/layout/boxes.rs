@@ -26,7 +26,7 @@ struct Variant {
     metrics: Metrics,
     max_width: f64,
     max_rows: usize,
-    /// The largest width of a tile, if siblings are grouped.
+    /// The largest width of a tile, or `None` if siblings are not grouped.
     tile_width: Option<f64>,
 }
 
@@ -199,7 +199,8 @@ impl Variant {
         for (&row, &height) in arranged.rows.iter().zip(&heights) {
             row_heights[row] = height.max(row_heights[row]);
         }
-        // Rows need a gap for edges and their labels only where an edge ends.
+        // A row needs a gap below it, for edges and their labels, only if an edge crosses that gap or has both ends in
+        // the row.
         let is_linked = |row: usize| {
             let mut ends = edges
                 .iter()

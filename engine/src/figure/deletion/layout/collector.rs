@@ -29,7 +29,7 @@ impl CollectorParts {
         self.lanes[Lane::Changes as usize]
     }
 
-    /// Removes from a state what these parts do not show.
+    /// Removes the queue items and graph builder activity of the hidden parts from `state`.
     pub(in crate::figure::deletion) fn hide_unused(self, state: &mut State) {
         for (items, _) in state
             .queues
@@ -116,7 +116,7 @@ impl CollectorLayout {
         (area, layout)
     }
 
-    /// Moves compact rows below the graph, once its height is known.
+    /// Moves the panel below the graph, unless the panel is a column. Call this once the graph's height is known.
     pub(super) fn move_below(&mut self, graph: Rect) {
         if !self.is_column && !self.tracks.is_empty() {
             self.panel.y = graph.bottom() + 6.0;

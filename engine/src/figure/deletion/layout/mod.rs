@@ -66,7 +66,7 @@ impl Metrics {
 pub(super) struct Place {
     /// The space that the object needs when its box is largest.
     pub rect: Rect,
-    /// The most rows that a box shows, or `None` for a tile, which shows only the name.
+    /// The most text rows that a box shows below its name, or `None` for a tile, which shows only the name.
     pub max_rows: Option<usize>,
     /// The index of the frame that it shares with its siblings. Its edges end at that frame.
     pub frame: Option<usize>,

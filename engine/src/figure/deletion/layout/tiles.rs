@@ -66,7 +66,8 @@ impl Grid {
     }
 }
 
-/// Lists the objects in columns, as few as possible. If they do not fit, the largest kinds become squares without names.
+/// Lists the objects in columns, as few as possible. If they do not fit, the kinds with the most objects are drawn as
+/// squares without names.
 pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
     let max_columns = (((area.width - 2.0 * BORDER_PADDING + COLUMN_GAP) / (MIN_COLUMN_WIDTH + COLUMN_GAP))
         as usize)
