@@ -175,7 +175,7 @@ pub enum Effect {
     EventRecorded(EventRecord),
     /// An effect of a workload controller.
     Workload(Box<WorkloadEffect>),
-    /// A controller backs off within an attempt.
+    /// A controller backs off while it processes a queue item, without requeueing the item.
     Waits { by: Actor, delay: Duration, rule: Rule },
     /// An effect of the node controllers or the kubelets.
     Nodes {
@@ -192,7 +192,8 @@ pub enum Effect {
     MonitorStarted { kind: KindId, rule: Rule },
     /// The garbage collector stopped watching a kind. Its nodes stay in the graph.
     MonitorStopped { kind: KindId, rule: Rule },
-    /// An injected fault made a monitor's list and watch requests fail, or ended if `fails` is `false`.
+    /// An injected fault started (`fails` is `true`) or stopped (`false`) making a monitor's list and watch requests
+    /// fail.
     MonitorBroke { kind: KindId, fails: bool },
     /// The garbage collector's workers started after waiting for its monitors.
     WorkersStarted {

@@ -54,7 +54,7 @@ pub enum QueueReason {
     UnmappedKind,
     /// The attempt succeeded.
     Done,
-    /// The item is a virtual node that has since been observed or removed from the graph.
+    /// The item was queued as a virtual node, but has since been observed or removed from the graph.
     StaleVirtual,
     /// The object is already being deleted.
     AlreadyDeleting,

@@ -42,7 +42,7 @@ pub(super) struct Findings {
     pub(super) estimate_s: i64,
     /// Whether pods remain that are still within their grace period.
     pub(super) in_grace_period: bool,
-    /// The number of remaining pods, if they stopped the pass before it reached other resources.
+    /// The number of remaining pods, if the pass skipped all other resources because pods must be deleted first.
     pub(super) stopped_at_pods: Option<u32>,
     /// Whether the conditions omit the counts of remaining objects and finalizers (NS-15).
     pub(super) omit_totals: bool,

@@ -9,7 +9,7 @@ pub(super) struct Resource {
     pub(super) kind: KindId,
     /// The most preferred version for which discovery succeeded.
     pub(super) api_version: Name,
-    /// Pods are special: they have a grace period and may be deleted first.
+    /// Whether this is the `pods` resource. Pods have a grace period, and from 1.33 are deleted before other content.
     pub(super) is_pods: bool,
 }
 

@@ -38,7 +38,8 @@ pub struct NodeKinds {
 pub struct NodeContext<'a> {
     pub cluster: &'a Cluster,
     pub kinds: NodeKinds,
-    /// The controller's clock, which can run ahead of the world's within a step.
+    /// The controller's clock. It can run ahead of the simulation's clock within a step, to account for time spent
+    /// working.
     pub now: Time,
     pub stores: &'a mut dyn NodeStores,
     pub client: &'a mut dyn NodeClient,

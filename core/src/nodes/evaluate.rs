@@ -284,8 +284,8 @@ impl NodeLifecycle {
         result
     }
 
-    /// Checks that the Lease on the API server is missing or has the same version as the expired one, `seen`. Otherwise
-    /// the cache is stale, and the circuit breaker trips (CB-6).
+    /// Reads the node's Lease from the API server. Succeeds if it is missing or has the same version as `seen`, the
+    /// expired Lease from the cache. If the versions differ, the cache is stale, and the circuit breaker trips (CB-6).
     fn check_live_lease(
         &mut self,
         cx: &mut NodeContext<'_>,
@@ -417,7 +417,7 @@ fn seen_lease(stores: &dyn NodeStores, node: Name) -> Option<SeenLease> {
     })
 }
 
-/// Returns `false` if either time is missing (NL-11).
+/// Whether `left` is earlier than `right`. Returns `false` if either time is missing (NL-11).
 fn is_before(left: Option<Time>, right: Option<Time>) -> bool {
     matches!((left, right), (Some(left), Some(right)) if left < right)
 }

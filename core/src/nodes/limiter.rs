@@ -26,8 +26,8 @@ impl Limiter {
         }
     }
 
-    /// The rate that upstream's `QPS()` returns. It is 1 for `Never` and `Always`, so a swap from either of them to a
-    /// rate of 1 has no effect (RQ-6).
+    /// The rate that upstream's `QPS()` returns. It is 1 for `Never` and `Always`, so setting a queue's rate to 1 does
+    /// not replace either of them (RQ-6).
     pub fn qps(&self) -> f32 {
         match self {
             Limiter::Bucket { qps, .. } => *qps,

@@ -90,7 +90,8 @@ impl NodeLifecycle {
         }
     }
 
-    /// The known nodes that are no longer listed. Like upstream, this only searches if the counts differ (NL-5).
+    /// The known nodes that are no longer listed. Like upstream, this searches only if the numbers of known and `added`
+    /// nodes do not add up to the number of listed nodes (NL-5).
     fn deleted(&self, nodes: &[Arc<Object>], added: usize, names: &Names) -> Vec<Name> {
         if self.known.len() + added == nodes.len() {
             return Vec::new();

@@ -53,7 +53,8 @@ pub struct TaintEviction {
     /// The pod queue, with the node of each pod. `queued_pods` holds the same items, for deduplication.
     pod_items: VecDeque<(PodId, Name)>,
     queued_pods: Set<(PodId, Name)>,
-    /// Immediate deletions that have been started but have not run yet.
+    /// The pods to evict without delay, whose deletion has been started (upstream: in a goroutine) but has sent no
+    /// request yet.
     started: VecDeque<PodId>,
     /// The number of pods deleted (ME-7).
     deletions: u64,
@@ -208,7 +209,8 @@ impl TaintEviction {
         });
     }
 
-    /// Removes the pod's work entry (upstream: `CancelWork`, TE-8). A running deletion continues, and is not reported.
+    /// Removes the pod's work entry (upstream: `CancelWork`, TE-8). A deletion that is already running continues, and
+    /// no cancellation is reported for it.
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
     fn cancel(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
@@ -313,7 +315,7 @@ impl TaintEviction {
         self.pod_items.iter().copied()
     }
 
-    /// The immediate deletions that have been started but have not run yet, in order.
+    /// The pods to evict without delay, whose deletion has been started but has sent no request yet, in order.
     pub fn started(&self) -> impl ExactSizeIterator<Item = PodId> {
         self.started.iter().copied()
     }

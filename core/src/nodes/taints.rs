@@ -32,7 +32,7 @@ pub(super) fn swap(
 }
 
 /// Upstream: `AddOrUpdateTaintOnNode`. An existing taint is updated in place with the new `timeAdded`. The write is
-/// skipped only if the times are equal to the nanosecond.
+/// skipped only if the stored and the new `timeAdded` are equal to the nanosecond.
 fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool {
     if taints.is_empty() {
         return true;

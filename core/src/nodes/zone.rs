@@ -9,7 +9,8 @@ pub struct ZoneMetrics {
     pub size: u32,
     /// The number of those nodes that are not ready.
     pub unhealthy: u32,
-    /// Whether the zone's state was cleared because it had no counted nodes. Its health is then reported as 100%.
+    /// Whether the zone's state was cleared because no node counted towards its health. Its health is then reported as
+    /// 100%.
     pub absent: bool,
     /// The number of nodes tainted through the zone's queue.
     pub evictions: u64,

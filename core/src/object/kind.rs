@@ -34,8 +34,8 @@ pub enum KindSource {
     Crd,
     /// Listed by discovery, or in a scenario's `kinds`.
     Stated,
-    /// Inferred from objects of the kind. Its scope is assumed, and so is that it is served. Analyses report these
-    /// assumptions.
+    /// Inferred from objects of the kind. Its scope is a guess, and the API server is assumed to serve it. Analyses
+    /// report these assumptions.
     Objects,
 }
 
@@ -120,7 +120,8 @@ impl Kinds {
         id
     }
 
-    /// Declares the additional kinds of `later`, a newer copy of this table, under the same IDs.
+    /// Calls [`Kinds::declare`] for each kind that only `later`, a newer copy of this table, has. Each gets the same ID
+    /// as in `later`.
     pub fn declare_later(&mut self, later: &Kinds) {
         for kind in later.table.get(self.table.len()..).unwrap_or_default() {
             self.declare(kind.clone());

@@ -29,7 +29,7 @@ pub enum SyncError {
     Delete(Box<ApiError>),
     /// The template has no labels (RS-19).
     NoTemplateLabels,
-    /// Adoption of the identified orphan failed (CR-6).
+    /// The controller could not adopt the orphan that these fields identify (CR-6).
     CannotAdopt {
         kind: KindId,
         namespace: Name,
@@ -91,7 +91,8 @@ pub enum SyncError {
     },
 }
 
-/// The reason why the check before an adoption fails (CR-6). Kinds, namespaces and names identify the controller.
+/// The reason why the check before an adoption fails (CR-6). The `kind`, `namespace` and `name` fields identify the
+/// controller, not the orphan.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CannotAdopt {
     /// The controller is being deleted.

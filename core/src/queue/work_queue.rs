@@ -106,8 +106,8 @@ pub struct RateLimited {
 pub struct Delayed<K> {
     pub item: K,
     pub due: Time,
-    /// The item's failure count at its last delayed add, even if it was reset since. 0 if that add was not
-    /// rate-limited.
+    /// The item's failure count at its last delayed add, or 0 if that add was not rate-limited. A later `forget` does
+    /// not reset this value.
     pub failures: u32,
 }
 

@@ -39,8 +39,8 @@ impl World {
             ActionKind::LoseNext { kind, loss } => {
                 self.informers.lose_matching_events(informer_of(kind), loss)
             }
-            // An extended action is encoded as a client request, which the caller should have resolved into a real one.
-            // If it has not, the API server refuses the request.
+            // An extended action is encoded as a placeholder client request, which the caller should have replaced with
+            // a real request. If the placeholder gets here, the API server refuses it.
             ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
         }
         self.update_discovery(fx);

@@ -93,7 +93,8 @@ impl World {
             .min()
     }
 
-    /// The initial lists of new monitors arrive at `lists_due`. If that is `None`, the caller sends them.
+    /// Runs one round. The initial lists of new monitors arrive at `lists_due`. If that is `None`, the caller sends
+    /// them.
     fn run_discovery_round(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
         self.mark_synced_monitors();
         let found = deletable_resources(&self.cluster);
@@ -128,7 +129,8 @@ impl World {
         self.discovery_state.started = true;
     }
 
-    /// Runs after every step. Ends completed waits, and schedules a round if discovery has changed.
+    /// Runs after every step. Ends the collector's wait for its monitors if they have synced, and schedules a round if
+    /// discovery has changed.
     pub(super) fn update_discovery(&mut self, fx: &mut Effects) {
         if !self.config.garbage_collector {
             return;
@@ -137,7 +139,7 @@ impl World {
         let unfinished = self.discovery_state.sync.is_resyncing();
         if is_waiting || unfinished || !self.discovery_state.started {
             let synced = self.informers.are_synced(Watcher::GarbageCollector);
-            // A start that does not have to wait is not reported as an effect.
+            // If the workers start without having waited for the monitors, no effect is reported.
             let is_immediate_start = !self.discovery_state.started && !self.discovery_state.waited;
             if is_waiting && synced {
                 self.mark_synced_monitors();

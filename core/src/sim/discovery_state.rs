@@ -12,7 +12,7 @@ pub struct DiscoveryState {
     pub(super) mapper: RestMapper,
     /// The resource that each kind's monitor (the collector's informer for it) watches.
     pub(super) monitors: SortedMap<KindId, Resource>,
-    /// The revision of the kinds and the discovery failure that the last round saw.
+    /// The [`discovery_fingerprint`] at the time of the last discovery round.
     pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
     /// The time of the next round, if it can find a change. Other rounds are skipped.
     pub(super) due: Option<Time>,
@@ -75,7 +75,8 @@ impl DiscoveryState {
     }
 }
 
-/// The revision of the kinds and the current discovery failure. Discovery's result changes only if these do.
+/// The change counter of the table of kinds, and the current discovery failure. Discovery's result changes only if
+/// these do.
 pub(super) fn discovery_fingerprint(cluster: &Cluster) -> (u64, Option<DiscoveryFailure>) {
     (cluster.kinds.revision(), cluster.discovery_failure.clone())
 }

@@ -7,15 +7,16 @@ use crate::object::ObjectKey;
 use alloc::sync::Arc;
 
 impl World {
-    /// Makes `requests` for `object` fail with an internal error. If there is a `source`, its deletion ends the hold.
+    /// Makes `requests` for `object` fail with an internal error. If `source` names an object, the requests stop
+    /// failing once that object is deleted.
     pub fn hold(&mut self, object: ObjectKey, requests: HeldRequest, source: Option<ObjectKey>) {
         let holds = Arc::make_mut(&mut self.api.holds);
         holds.entry(object).or_default().push(Hold { requests, source });
         self.hold_sources.extend(source);
     }
 
-    /// If `event` deletes the source of a hold, notifies the controllers of each held object again. Kubelets and
-    /// reconcilers would otherwise not retry their failed requests.
+    /// If `event` deletes the source of a hold, reports each object whose requests were failing to the controllers as
+    /// modified. Kubelets and reconcilers would otherwise not retry their failed requests.
     pub(super) fn retry_released(&mut self, event: &WatchEvent) {
         let source = event.object.key();
         if event.change != Change::Deleted || !self.hold_sources.contains(&source) {

@@ -53,7 +53,7 @@ impl World {
     }
 
     /// Publishes the writes of a node action. Only the node controllers receive events for heartbeats. Where possible,
-    /// the caches of other controllers are updated silently.
+    /// the caches of other controllers are updated without an event.
     fn publish_node_writes(&mut self, writes: &NodeWrites) {
         if !writes.heartbeats {
             self.publish_events(&writes.events);

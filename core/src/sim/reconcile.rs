@@ -43,7 +43,7 @@ impl World {
         self.controllers.reconcilers.causes.get(&uid)
     }
 
-    /// Reads the reconcilers' cache.
+    /// Calls `read` with the reconcilers' view of their cache, and returns its result.
     pub(crate) fn inspect<T>(&mut self, read: impl FnOnce(&mut ReconcileContext<'_>) -> T) -> T {
         let fx = &mut Effects::off();
         let (controllers, mut cx) = self.split(fx);
@@ -104,8 +104,9 @@ impl World {
         }
     }
 
-    /// Refuses a controller's new pod if its ServiceAccount, PriorityClass or RuntimeClass is missing from a snapshot.
-    /// A scenario need not define these objects.
+    /// In a world that started from a snapshot, returns the Forbidden response to a controller's request to create a
+    /// pod whose ServiceAccount, PriorityClass or RuntimeClass is missing. Other worlds skip this check, because a
+    /// scenario need not define these objects.
     pub(super) fn admission_refusal(
         &mut self,
         by: Actor,
@@ -201,8 +202,8 @@ impl World {
         self.record_change();
     }
 
-    /// Ends the discovery failure of an APIService that `event` removes. If `apiservice-availability` runs, that is
-    /// left to its sync.
+    /// If `event` removes an APIService, stops discovery of its group version from failing. Does nothing if the
+    /// `apiservice-availability` reconciler runs, because that reconciler then ends the failure.
     pub(super) fn unregister_api_service(&mut self, event: &WatchEvent) -> Option<()> {
         let is_removed = matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))
             && event.change == Change::Deleted
@@ -222,7 +223,7 @@ impl World {
     }
 }
 
-/// The fields after a PUT. It never changes the status, and a body without a spec keeps the stored spec.
+/// The fields after a PUT. A PUT never changes the status, and a body without a spec keeps the stored spec.
 fn updated_fields(stored: &Value, sent: &Value) -> Value {
     let mut fields = sent.as_object().cloned().unwrap_or_default();
     fields.remove("status");

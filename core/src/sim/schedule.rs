@@ -252,7 +252,8 @@ impl World {
             })
     }
 
-    /// The time of the next timer, if many futile retries have run and only more of them would run until then.
+    /// The time to which an analysis can skip ahead: that of the next timer. Returns `None` unless `SKIP_AHEAD_RETRIES`
+    /// retries have had no effect, and only such retries would run before that timer.
     pub(crate) fn idle_until(&self) -> Option<Time> {
         if self.futile_retries < SKIP_AHEAD_RETRIES || !self.is_settled() || self.awaits_discovery() {
             return None;

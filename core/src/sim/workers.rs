@@ -14,7 +14,8 @@ impl World {
         Ok(())
     }
 
-    /// Starts the worker on the head of its queue. Returns the item, its attempt key and the current change count.
+    /// Starts the worker on the head of its queue. Returns the item, its [`AttemptKey`] and the current value of
+    /// `changes`.
     fn start_attempt(
         &mut self,
         worker: WorkerId,

@@ -343,7 +343,7 @@ impl World {
     }
 
     /// Copies one large part of the world that is still shared with a clone, and returns whether there was one. Parts
-    /// are copied on write, so without this one step might have to copy all of them.
+    /// are otherwise copied on write, so a single step might have to copy all of them.
     pub(crate) fn unshare(&mut self) -> bool {
         self.api.unshare()
             || self.informers.unshare()

@@ -5,15 +5,16 @@ use super::{COMPARED_MINORS, Gate, GateState, Switch, Switches};
 pub struct Overrides {
     on: Switches,
     off: Switches,
-    /// The value of `Config::steps_by_request`.
+    /// Whether each API request of a worker is a separate step (`Config::steps_by_request`).
     pub(crate) step_by_request: bool,
-    /// The bits of the `ControllerSet` that `Config::select` stored.
+    /// The controllers to run, as the bits of the `ControllerSet` passed to `Config::select`.
     pub(crate) controllers: Option<u64>,
-    /// The value of `Config::is_snapshot`.
+    /// Whether the initial objects are a snapshot of a running cluster (`Config::is_snapshot`).
     pub(crate) snapshot: bool,
-    /// The value of `Config::taint_during_pass`.
+    /// Whether one node is still tainted during the health check that stops its zone's evictions
+    /// (`Config::taint_during_pass`).
     pub(crate) taint_during_pass: Option<bool>,
-    /// The argument of `Config::set_random_taint_order`.
+    /// Whether the seed decides `taint_during_pass` if that is `None` (`Config::set_random_taint_order`).
     pub(crate) random_taint_order: bool,
 }
 
@@ -36,7 +37,7 @@ pub enum GateRefused {
     },
     /// The gate is locked to its default, or was removed.
     Fixed(GateState),
-    /// The gate is enabled but depends on this gate, which is disabled.
+    /// The gate is enabled, but the gate that it depends on, given here, is disabled.
     Needs(Gate),
 }
 

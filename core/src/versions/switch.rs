@@ -115,8 +115,8 @@ impl Row {
 
 macro_rules! switches {
     ($($(#[$doc:meta])* $id:ident = $row:expr;)*) => {
-        /// A behaviour that differs between minor versions. A switch that is on selects the newer behaviour, unless it
-        /// is [`OnIn::Until`] some version.
+        /// A behaviour that differs between minor versions. A switch that is on selects the newer behaviour, except
+        /// that a switch with [`OnIn::Until`] selects the older one.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Switch { $($(#[$doc])* $id),* }
 
@@ -177,7 +177,7 @@ switches! {
     /// Malformed `DeleteOptions` return 400. When off, they return 500.
     ApiBadDeleteOptions400 = Row::new("api_bad_delete_options_400", Since(35), Requests, ApiServer, &["API-5"])
         .read_in("core/src/apiserver/delete.rs");
-    /// If a generated name is in use, the server tries again, up to eight names in total.
+    /// If a name generated from `generateName` is in use, the API server tries again, up to eight names in total.
     ApiGenerateNameRetries = Row::new("api_generate_name_retries", Since(31), Requests, ApiServer, &["RS-19"])
         .read_in("core/src/apiserver/generate_name.rs")
         .gate(Gate::RetryGenerateName);
@@ -370,7 +370,8 @@ impl Switch {
         self.row().part
     }
 
-    /// Whether the switch comes from the comparison of 1.29 and later, or from older releases.
+    /// [`Evidence::Compared`] if the switch was found by comparing the source of 1.29 and later, and
+    /// [`Evidence::Older`] if the change predates 1.29.
     pub fn evidence(self) -> Evidence {
         self.row().evidence
     }

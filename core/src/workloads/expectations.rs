@@ -120,7 +120,7 @@ impl TrackingExpectations {
         self.counters.delete(key).is_some()
     }
 
-    /// The pods whose deletion is still expected. The set remains after it becomes empty (EX-9).
+    /// The pods whose deletion is still expected. Once all have been observed, this is an empty set, not `None` (EX-9).
     pub fn tracked(&self, key: Name) -> Option<&SortedSet<PodKey>> {
         self.tracked.get(&key)
     }

@@ -10,7 +10,7 @@ use core::cmp::Ordering;
 #[derive(Clone, Debug)]
 pub struct RankedPod {
     pub pod: Arc<Object>,
-    /// The number of active related pods on the same node (RS-22).
+    /// The number of active pods on the same node, among those of all ReplicaSets with the same controller (RS-22).
     pub rank: u32,
 }
 
@@ -186,7 +186,8 @@ pub fn bucket(now: Time, then: Time) -> i32 {
     let bits = age.to_bits();
     let exponent = i32::try_from(bits >> 52).unwrap_or(0) - 1023;
     // Just below a power of two, the logarithm is about `exponent + 1 - gap / ln 2`, where `gap` is the relative
-    // distance to that power. Floats just below 33 to 63 are 2^-47 apart, so a small enough gap rounds up.
+    // distance to that power. Between 32 and 64, `f64` values are 2^-47 apart, so a small enough gap makes the
+    // logarithm round up to `exponent + 1`.
     let gap_ulps = (1_u64 << 52) - (bits & ((1 << 52) - 1));
     let rounds_up = (32..63).contains(&exponent) && gap_ulps * 1000 <= 32 * 693;
     exponent + i32::from(rounds_up)

@@ -2,7 +2,8 @@ use super::{EdgeStates, KeyEvent, KeySteps};
 use crate::recorder::{RecordedStep, Recorder};
 use kubeloupe_core::sim::{BranchId, World};
 
-/// Collects every deletion event of a run with one branch, and formats its captions. For large runs, use [`KeySteps`].
+/// Collects every deletion event of a run whose history has a single branch, and formats each event's captions. For
+/// large runs, use [`KeySteps`].
 #[derive(Clone, Debug)]
 pub struct EventLog {
     events: Vec<KeyEvent>,

@@ -28,7 +28,8 @@ pub fn names() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// Whether a subject or detail matches a pattern, in which `*` stands for any characters. An empty one matches all.
+/// Whether a subject or detail matches a pattern, in which `*` stands for any characters. An empty pattern matches any
+/// text.
 pub(crate) fn matches_wildcard(pattern: &str, text: &str) -> bool {
     let mut parts = pattern.split('*');
     let (Some(first), Some(last)) = (parts.next(), parts.next_back()) else {
@@ -89,7 +90,7 @@ impl KeyEvent {
         }
     }
 
-    /// The state before the first step.
+    /// The `start` event, which stands for the state before the first step.
     pub fn start() -> Self {
         KeyEvent::new(0, Time::START, "start", String::new(), String::new(), |lang| {
             tr!(lang, event_start).to_owned()

@@ -104,7 +104,8 @@ impl Timeline {
             .map(|(entry, (count, important))| entry.event(count, important))
     }
 
-    /// The important events, and the last of any simultaneous events with the same name and detail.
+    /// The events without repeats: of simultaneous events with the same name and detail, only the important ones and
+    /// the last one are kept.
     pub(crate) fn condensed(&self) -> Vec<KeyEvent> {
         let (mut events, mut seen) = (Vec::<KeyEvent>::new(), Vec::new());
         let entries: Vec<_> = self.with_importance().collect();

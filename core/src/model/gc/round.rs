@@ -14,6 +14,6 @@ pub enum Round {
     TimedOut,
     /// The new set of resources was accepted.
     Accepted,
-    /// No round is due.
+    /// Nothing was done, because no round was due or no wait for monitors was in progress.
     Resting,
 }

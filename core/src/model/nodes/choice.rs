@@ -27,8 +27,8 @@ pub enum NodeChoice {
     /// The node lifecycle controller begins a *monitor pass*, which checks the health of all nodes. Any other action
     /// can run before the pass ends (ND-4).
     BeginPass,
-    /// A worker starts to check this node. It passes the circuit breaker for Lease reads, so it finishes the check even
-    /// if another worker trips the breaker (ND-8).
+    /// A worker starts to check this node. It gets past the circuit breaker, which skips nodes while the Lease cache is
+    /// stale, so it finishes the check even if another worker then trips the breaker (ND-8).
     TakeUp(Name),
     /// The pass evaluates this node next (ND-1).
     Evaluate(Name),

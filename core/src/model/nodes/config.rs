@@ -1,7 +1,8 @@
 use super::flags::{NodeFlags, ZoneOrder};
 use crate::object::Duration;
 
-/// The settings of the node controllers and kubelet heartbeats. All of them are disabled by default.
+/// The settings of the node controllers and kubelet heartbeats. By default, neither the controllers nor the heartbeats
+/// run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodesConfig {
     /// Whether the node lifecycle controller runs.
@@ -14,8 +15,8 @@ pub struct NodesConfig {
     pub flags: NodeFlags,
     /// The order in which the node lifecycle controller's periodic health check visits the zones.
     pub zone_order: ZoneOrder,
-    /// The most nodes, pods or events to process in one step. The rest follow in later steps, with the same result. Use
-    /// it to keep a UI responsive.
+    /// The most nodes, pods or events to process in one step. The rest follow in later steps, with the same result. A
+    /// low limit keeps a UI responsive.
     pub most_at_once: u32,
     /// Whether the controllers are assumed to have been running before the objects were loaded. They then know the
     /// existing nodes, their last heartbeats, their taints and how long pods have tolerated those. Otherwise they start

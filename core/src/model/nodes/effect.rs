@@ -45,7 +45,7 @@ pub enum NodeEffect {
         /// The eviction rate, in nodes per second.
         qps: Rate,
     },
-    /// A zone's state was cleared, because this pass counted no node in it (ZN-6).
+    /// A zone's state was cleared, because no node counted towards its health in this monitor pass (ZN-6).
     ZoneForgotten { zone: ZoneKey },
     /// A zone's state or rate limiter changed (ZN-6).
     ZoneChanged {
@@ -63,7 +63,7 @@ pub enum NodeEffect {
     },
     /// No zone has a ready node, so evictions stop and NoExecute taints are removed (ZN-8).
     MasterDisruptionEntered,
-    /// A zone has a ready node again (ZN-9).
+    /// After no zone had a ready node, at least one has again, so evictions resume (ZN-9).
     MasterDisruptionLeft,
     /// The controller set a node's Ready condition to `Unknown` (NL-14).
     ReadyWritten {

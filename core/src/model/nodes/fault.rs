@@ -9,9 +9,9 @@ pub enum NodeFault {
     Node { node: Name, down: bool },
     /// All nodes of a zone go down or come back up.
     Zone { zone: ZoneKey, down: bool },
-    /// A kubelet stops or resumes renewing its Lease. Status reports are not affected.
+    /// A kubelet stops renewing its Lease, or resumes if `stops` is `false`. Status reports are not affected.
     Lease { node: Name, stops: bool },
-    /// A kubelet stops or resumes posting its status. Lease renewals are not affected.
+    /// A kubelet stops posting its status, or resumes if `stops` is `false`. Lease renewals are not affected.
     Status { node: Name, stops: bool },
     /// From now on, a node's clock lags the cluster's by `behind`.
     Clock { node: Name, behind: Duration },

@@ -18,7 +18,8 @@ const PASS_WORKERS: usize = 8;
 const NODE_WORKERS: usize = 8;
 /// The number of workers of the pod queue (NL-1).
 const POD_WORKERS: usize = 4;
-/// The most zones without counted nodes whose place in the visiting order is varied (ND-3).
+/// A zone is absent if a monitor pass counted no node towards its health. The listed zone orders vary the position of
+/// at most this many absent zones (ND-3).
 const MAX_ABSENT_ZONES: usize = 4;
 
 impl Nodes {
@@ -57,7 +58,8 @@ impl Nodes {
         actions
     }
 
-    /// The zones that the due or running taint loop can still process.
+    /// The zones that the taint loop has yet to process in its current run or, if it is not running, in a run that is
+    /// due now.
     fn zones_to_process(&self, now: Time) -> Vec<ZoneKey> {
         if !self.pending_zones.is_empty() {
             return self.pending_zones.clone();
@@ -102,8 +104,8 @@ impl Nodes {
                 choices.push(NodeChoice::EvaluateBriefly(name));
             }
         }
-        // Offer to claim only nodes whose Lease will be read from the API server, because only that read can trip the
-        // circuit breaker.
+        // List `TakeUp` only for nodes whose Lease will be read from the API server, because only that read can trip
+        // the circuit breaker.
         let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
         let lease_readers: Vec<Name> = remaining
             .iter()

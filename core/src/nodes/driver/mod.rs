@@ -47,13 +47,14 @@ pub struct Nodes {
     next_pass: Time,
     /// The current monitor pass, if one is in progress.
     pass_progress: Option<PassProgress>,
-    /// The value of [`Config::taint_during_pass`].
+    /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
+    /// ([`Config::taint_during_pass`]).
     taint_during_pass: bool,
     /// See [`Nodes::avoided_taints`].
     avoided_taints: Vec<(Time, ZoneKey)>,
     /// The number of completed monitor passes.
     passes: u64,
-    /// When the node state last changed. Routine heartbeats do not count.
+    /// When a node, pod or zone last changed. Routine heartbeats do not count.
     last_change: Time,
     /// The number of such changes.
     changes: u64,

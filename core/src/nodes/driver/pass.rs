@@ -22,11 +22,12 @@ pub(super) struct PassProgress {
     pub(super) spent: Duration,
     /// The zone states at the start of the pass.
     initial_zone_states: Vec<(ZoneKey, Option<ZoneState>)>,
-    /// Whether the taint loop gets to run before the pass stops a zone's evictions. Cleared once that has happened.
+    /// Whether the taint loop gets to run before the pass stops a zone's evictions. Reset to `false` once the pass has
+    /// waited for the loop.
     lets_taint_loop_run: bool,
     /// A zone whose evictions the pass stops, but in which the taint loop could still taint a node.
     racing_zone: Option<ZoneKey>,
-    /// The time of the taint loop's run that the pass waits for.
+    /// If the pass cannot end until the taint loop has run, the time of that run.
     pub(super) open_until: Option<Time>,
 }
 

@@ -8,8 +8,8 @@ use crate::object::{Duration, Time};
 /// The period of the taint loop, which adds NoExecute taints to queued nodes (K-8). Each run is a tick.
 pub(super) const TAINT_LOOP_PERIOD: Duration = Duration::from_millis(100);
 
-/// The time allowed after a grace period for the controller to detect the timeout. It takes one pass, or two if an old
-/// Lease is counted again as a heartbeat (NL-11a).
+/// The time allowed after a node's grace period for the controller to detect the missing heartbeat. Detection takes one
+/// monitor pass, or two if an old Lease is counted again as a heartbeat (NL-11a).
 const GRACE_MARGIN: Duration = Duration::from_secs(30);
 
 impl Nodes {
@@ -114,8 +114,8 @@ impl Nodes {
         Some(())
     }
 
-    /// Whether only heartbeats and monitor passes without effect remain: no work is pending, and the last change is
-    /// older than the time for which any heartbeat stays valid.
+    /// Whether further heartbeats and monitor passes will change nothing: no work is pending, and enough time has
+    /// passed since the last change for the controller to have detected any missing heartbeat.
     pub fn is_quiescent(&self, now: Time) -> bool {
         let flags = &self.config.flags;
         let grace = flags.monitor_grace_period.max(flags.startup_grace_period);

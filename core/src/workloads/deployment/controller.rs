@@ -24,7 +24,8 @@ pub struct DeploymentConfig {
     pub cut_names: bool,
     /// The `DeploymentReplicaSetTerminatingReplicas` feature gate (1.35 and later).
     pub terminating_replicas: bool,
-    /// Whether every pod deletion enqueues a `Recreate` Deployment, not only the last one (1.37 and later).
+    /// If `true` (1.37 and later), a `Recreate` Deployment is enqueued whenever one of its pods is deleted. If `false`,
+    /// it is enqueued only when its last pod is.
     pub pod_deletion_enqueues: bool,
 }
 

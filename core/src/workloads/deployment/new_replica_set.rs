@@ -52,8 +52,8 @@ impl DeploymentSync<'_, '_> {
         sets.iter().filter_map(revision).fold(0, i64::max)
     }
 
-    /// Updates the annotations of an existing new ReplicaSet or, if they are current, the Deployment's revision and
-    /// `Progressing` condition.
+    /// Handles a new ReplicaSet that already exists. Updates its annotations and `minReadySeconds` if they are out of
+    /// date, and otherwise the Deployment's revision and `Progressing` condition.
     fn update_new(&mut self, new: &Arc<Object>, next_revision: i64) -> Result<Arc<Object>, Stop> {
         let Some(current) = set_facts(new) else {
             return Ok(new.clone());

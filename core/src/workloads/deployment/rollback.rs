@@ -75,7 +75,7 @@ impl DeploymentSync<'_, '_> {
             annotations::after_rollback(self.cx.cluster, &self.facts.annotations, &set.annotations);
     }
 
-    /// `LastRevision`: the second-highest revision. If two ReplicaSets share the highest one, returns that.
+    /// `LastRevision`: the second-highest revision. If two ReplicaSets share the highest revision, returns the highest.
     fn last_revision(&self, sets: &[Arc<Object>]) -> i64 {
         let (mut highest, mut second) = (0, 0);
         for set in sets {

@@ -22,10 +22,10 @@ pub struct HistoryConfig {
     /// The kind ControllerRevision.
     pub revisions: KindId,
     pub pods: KindId,
-    /// Whether this is the DaemonSet controller.
+    /// `true` for the DaemonSet controller, `false` for the StatefulSet controller.
     pub is_daemon: bool,
-    /// The `StatefulSetSemanticRevisionComparison` feature gate: whether the latest revision is also compared with the
-    /// template after defaulting.
+    /// The `StatefulSetSemanticRevisionComparison` feature gate: whether the latest revision is also reused if it
+    /// equals the template once the API server's defaults are applied to the revision.
     pub by_meaning: bool,
 }
 

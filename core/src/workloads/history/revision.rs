@@ -87,8 +87,8 @@ impl Parent {
             .all(|(key, value)| labels.get(key) == Some(value))
     }
 
-    /// Whether this is the revision's controller. With [`Switch::HistoryByOwnerIndex`], compares kind and name as well
-    /// as the UID (HS-26).
+    /// Whether this StatefulSet or DaemonSet is the revision's controller. With [`Switch::HistoryByOwnerIndex`],
+    /// compares kind and name as well as the UID (HS-26).
     pub(super) fn owns(&self, revision: &Revision) -> bool {
         if self.switches.has(Switch::HistoryByOwnerIndex) {
             revision.controller.as_ref() == Some(&self.reference)

@@ -55,7 +55,8 @@ pub fn adopt_orphans(
 }
 
 /// `getStatefulSetRevisions` (HS-24): reuses a revision that equals the template, or creates one. With
-/// `semantic_comparison`, the latest revision is also reused if it equals the template after defaulting.
+/// `semantic_comparison`, the latest revision is also reused if it equals the template once the API server's defaults
+/// are applied to the revision.
 ///
 /// # Errors
 /// Fails if a call fails.
@@ -150,7 +151,7 @@ fn create(
 }
 
 /// `truncateHistory` (HS-26): deletes the oldest revisions that exceed the history limit. The current and update
-/// revisions and those that pods use are exempt. This also runs if [`choose`] failed, with `chosen` set to `None`.
+/// revisions and those that pods use are exempt. If [`choose`] failed, this still runs, and `chosen` is `None`.
 ///
 /// # Errors
 /// Stops at the first failed call.

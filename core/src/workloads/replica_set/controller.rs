@@ -33,7 +33,8 @@ pub struct ReplicaSetConfig {
     pub sidecar_restarts: bool,
     /// Whether the key is requeued for the exact time at which a pod becomes available (1.34 and later).
     pub exact_availability: bool,
-    /// Whether a pod is available after exactly `minReadySeconds`, not only later (1.34 and later).
+    /// If `true` (1.34 and later), a pod is available once it has been ready for `minReadySeconds`. If `false`, it must
+    /// have been ready for strictly longer.
     pub available_at_boundary: bool,
     /// Whether a pod's controller reference must match by kind and name as well as by UID (1.34 and later).
     pub owner_index: bool,

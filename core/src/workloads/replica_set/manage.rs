@@ -84,7 +84,8 @@ fn create_pods(
                         cx.emit(SyncAction::Records(PodEvent::Created(pod.meta.name)));
                     }
                 }
-                // A terminating namespace counts as a success, so the expectations are not lowered (RS-15, RS-16).
+                // A creation that is refused because the namespace is terminating counts as a success, so the
+                // expectations are not lowered (RS-15, RS-16).
                 Some(error) if error.is_namespace_terminating() => {}
                 Some(error) => {
                     let error = SyncError::from(error);

@@ -25,8 +25,8 @@ pub struct SyncInput {
     pub verdict: Verdict,
     /// The ReplicaSet's pods and the orphaned pods in its namespace.
     pub pods: Vec<Arc<Object>>,
-    /// The number of active related pods per node (RS-22). `None` if the ReplicaSet has no controller (RS-21) or no
-    /// surplus pods.
+    /// The number of active pods per node, among those of all ReplicaSets with the same controller (RS-22). `None` if
+    /// the ReplicaSet has no controller (RS-21) or no surplus pods.
     pub related: Option<Map<Name, u32>>,
 }
 

@@ -1,4 +1,5 @@
-//! The objects that a run changes. A picture reserves room for them without replaying the run.
+//! The objects that a run changes. They are recorded so that a picture can reserve room for them without replaying the
+//! run.
 
 use super::extract::finalizers;
 use crate::recorder::RecordedStep;
@@ -9,10 +10,10 @@ use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::{Effect, World};
 use std::sync::Arc;
 
-/// This is several times the number of objects that a picture can show.
+/// The maximum number of records. It is several times the number of objects that a picture can show.
 const MAX_RECORDS: usize = 1_000;
 
-/// An object with the relations that it has from `position` (a number of steps) onwards.
+/// An object with the relations (owners, node and storage) that it has from step `position` onwards.
 #[derive(Clone, Debug)]
 pub(crate) struct ObjectRecord {
     pub position: usize,

@@ -9,7 +9,8 @@ use kubeloupe_core::sim::{
     Action, ClassReason, Decision, Effect, Item, QueueName, QueueReason, ReferenceClass, WorkerId,
 };
 
-/// Bounds the memory of a large run. Later attempts that span several steps are not drawn.
+/// The maximum length of the [`AttemptLog`], which bounds its memory in a large run. Once the log is full, attempts
+/// that span several steps are not drawn.
 const MAX_ENTRIES: usize = 50_000;
 /// How many entries a lookup searches, from the newest.
 const SEARCH_LIMIT: usize = 2_000;
@@ -108,7 +109,8 @@ impl Check {
     }
 }
 
-/// The checks of the steps after which a worker's attempt is still unfinished, each with its step number.
+/// The [`Check`]s of attempts that span several steps, each with its step number and worker. The step that finishes an
+/// attempt is not logged.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Check)>);
 

@@ -131,8 +131,8 @@ fn outcome([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> Str
         })
 }
 
-/// Follows what `object` waits for. Returns the last object of that chain, the `reason` argument of the Fluent
-/// message `event_end_blocker`, and its finalizer.
+/// Follows the chain of objects that delay the removal of `object`. Returns the last object of that chain, the `reason`
+/// argument of the Fluent message `event_end_blocker`, and that object's first finalizer.
 fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'static str, Name) {
     let names = &world.cluster().names;
     let mut blocking: Map<Name, &Object> = Map::default();
@@ -174,8 +174,9 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
     (object, "cycle", Name::EMPTY)
 }
 
-/// An object that `object` waits for: the content of a Namespace or CRD or, for a claim, a Pod that uses it and that
-/// no kubelet stops. Terminating pods come first, because other content waits for them.
+/// An object that delays the removal of `object`. For a Namespace, that is an object in it, and for a CRD, a custom
+/// resource. For a PersistentVolumeClaim, it is a terminating Pod that uses the claim and remains because kubelets are
+/// not simulated. In a Namespace, terminating Pods are preferred, because other content waits for them.
 fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object> {
     let content = match &object.facts {
         Facts::Namespace(facts) if facts.spec_finalizers.contains(&Name::KUBERNETES) => {

@@ -41,7 +41,7 @@ pub(super) struct Event {
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
-    /// For an important event, the number of other objects that the step affects in the same way.
+    /// For the event that describes its step, the number of other objects that the step affects in the same way.
     pub(super) similar_count: usize,
 }
 
@@ -147,7 +147,7 @@ impl Event {
     }
 }
 
-/// `None` for the queues of workload controllers.
+/// The queue's name in an event's `detail`, or `None` for the queues of workload controllers.
 fn queue_name(queue: QueueName) -> Option<&'static str> {
     match queue {
         QueueName::GraphChanges => Some("graphChanges"),

@@ -31,8 +31,8 @@ pub struct KeySteps {
 }
 
 impl KeySteps {
-    /// For a run that starts in a cluster whose controllers have already caught up. It skips the retries and
-    /// deletions that were already in progress, unless the user's actions affect them.
+    /// Creates a recorder for a run that starts in a cluster whose controllers have already caught up. It ignores the
+    /// retries and deletions that were already in progress, unless the user's actions affect them.
     pub fn without_background() -> Self {
         KeySteps {
             skips_earlier_work: true,
@@ -125,8 +125,9 @@ impl KeySteps {
                 }
                 _ => repeat_key(event).is_none_or(|key| !self.reported.contains_key(&key)),
             };
-            // Skip unrelated steps, and unaffected objects that are kept. The informers' initial list can queue an
-            // object whose owners all exist.
+            // Skip steps that do not follow from the user's actions. Also skip the collector's decision to keep an
+            // object that the run has not affected: the informers' initial list can queue an object whose owners all
+            // exist.
             if !is_related || event.consequence == Consequence::Kept && !self.involved.contains_key(&uid) {
                 continue;
             }
@@ -154,7 +155,8 @@ impl KeySteps {
         (events, best.map(|best| best.1))
     }
 
-    /// Whether the event only keeps the graph in sync with an unaffected object, as during the initial list.
+    /// Whether the event only updates the garbage collector's graph for an object that the run has not affected, as
+    /// during the informers' initial list.
     fn is_routine(&self, event: &Event, world: &World) -> bool {
         let is_sync = match event.kind {
             Kind::Queued(QueueName::GraphChanges, QueueReason::Observed)
@@ -253,7 +255,8 @@ impl Recorder for KeySteps {
     }
 }
 
-/// Identifies an event that is important only the first time.
+/// The key by which a repeat of this event is recognized, so that only its first occurrence is a key step. `None` if
+/// repeats are not suppressed this way.
 fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
     match event.kind {
         Kind::Blocked(_) => Some((event.subject.uid, Kind::Blocked(0))),

@@ -106,7 +106,7 @@ pub(super) struct Attempt {
     pub lane: Lane,
     /// What the worker has done so far (requests, classifications and decisions), each with the name of its object.
     pub checks: Vec<(Check, String)>,
-    /// The number of checks from earlier steps, or `None` if this step took the item.
+    /// The number of `checks` from earlier steps, or `None` if the worker took the item from its queue in this step.
     pub resumed_at: Option<usize>,
     pub is_finished: bool,
 }
@@ -181,7 +181,7 @@ impl Activity {
         activity
     }
 
-    /// What remains after the step: only an attempt that is still in progress.
+    /// The activity to draw between this step and the next. It contains only an attempt that is still in progress.
     pub(super) fn between_steps(&self) -> Self {
         let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
         Activity {

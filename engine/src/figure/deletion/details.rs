@@ -25,7 +25,7 @@ pub(crate) enum Detail {
     Status,
 }
 
-/// Adds rows to the states of one run. They must be passed to it in order.
+/// Adds rows to the states of one run. The states must be passed to it in step order.
 pub(super) struct Annotator<'a> {
     details: &'a [Detail],
     /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.

@@ -157,7 +157,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The key of the drawing's group from which a new item starts its animation.
+    /// The key of the [`Group`] at whose position a newly queued item starts its animation.
     fn source_of(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
         let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
         match (self.model.find(item.uid), &state.activity.graph_change) {

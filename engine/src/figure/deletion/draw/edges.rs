@@ -106,7 +106,7 @@ impl Scene<'_> {
             || edge.relation == Relation::Owns && to == item
     }
 
-    /// `None` for an edge that is not drawn in this state.
+    /// The style of the edge with this index, or `None` if it is not drawn in this state.
     fn edge_style(&self, state: &State, index: usize) -> Option<Style> {
         let (edge, lang) = (self.model.edges[index], self.lang);
         let (owner, dependent) = (&state.objects[edge.from], &state.objects[edge.to]);
@@ -148,7 +148,8 @@ impl Scene<'_> {
             .rposition(|(check, _)| matches!(check, Check::Classified(owner, ..) if owner.uid == owner_uid));
         let is_just_classified =
             classified_at.is_some() && classified_at >= attempt.and_then(|attempt| attempt.resumed_at);
-        // During the attempt that removes a reference or its dependent, keep the classification, which explains why.
+        // During the attempt that removes a reference or its dependent, keep showing the reference's classification,
+        // because it is the reason for the removal.
         let label = match (reference, dependent.presence) {
             (Some(_), _) if class.is_none() && dependent.controller == Some(owner_uid) => {
                 Some(("controller", Ink::Kind))
@@ -183,7 +184,7 @@ impl Scene<'_> {
         }
     }
 
-    /// For example, `edge:<owner's UID>:<dependent's UID>`.
+    /// The key of the drawing group for an edge or its label, such as `edge:<owner's UID>:<dependent's UID>`.
     fn edge_key(&self, prefix: &str, edge: Edge) -> String {
         let [from, to] =
             [edge.from, edge.to].map(|entity| &self.model.entities[entity].id["object:".len()..]);
@@ -214,7 +215,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Puts each label beside or on its edge, where it covers the least.
+    /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
     pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
         let font = self.font();
         let page = self.layout.area.expanded(3.0);

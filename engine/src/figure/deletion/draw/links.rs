@@ -48,7 +48,8 @@ fn attachment_x(links: &[Link], index: usize, end: usize) -> f64 {
     (own.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * own.width / count).min(40.0)).round()
 }
 
-/// The route from `edge.from` to `edge.to`. An arrowhead on top of a box ends `badge_overhang` above it, clear of the badge.
+/// The route from `edge.from` to `edge.to`. An arrow that points at the top of a box ends `badge_overhang` above the
+/// box, clear of its badge.
 pub(super) fn route(
     links: &[Link],
     index: usize,

@@ -16,8 +16,8 @@ const MAX_PILLS: usize = 6;
 const OVERLAP: f64 = 5.0;
 
 impl Scene<'_> {
-    /// Draws each request beside its object, and returns their rectangles. If there is no room, a request is drawn
-    /// only while it travels to the object.
+    /// Draws each request beside its object, and returns the requests' rectangles. If there is no room, a request is
+    /// drawn only while it travels to the object.
     pub(super) fn draw_requests(
         &self,
         state: &State,
@@ -66,7 +66,7 @@ impl Scene<'_> {
             };
             pills.push(rect);
 
-            // Each step has its own keys, so that a repeated request travels again.
+            // The key includes the step, so that a request that a later step repeats is animated again.
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
             let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
