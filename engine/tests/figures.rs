@@ -77,7 +77,7 @@ fn frames_of_the_other_views_equal_a_live_run_and_are_legible() {
         "two-sets",
         "collision",
     ];
-    // A narrow figure stacks zones and ReplicaSets.
+    // These views may be taller, because a narrow figure stacks their zones and ReplicaSets vertically.
     check_frames(names.into_iter(), 480.0);
 }
 

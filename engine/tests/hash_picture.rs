@@ -5,7 +5,7 @@ use kubeloupe_engine::figure::{Story, Width};
 use kubeloupe_engine::picture::Shape;
 use kubeloupe_formats::text::Lang;
 
-/// The number of events with this name, and how many of them are frames.
+/// The number of events with this name, and how many of them are important, and so get a frame of their own.
 fn count(story: &Story, name: &str) -> (usize, usize) {
     let events = || story.events().iter().filter(|event| event.name == name);
     (events().count(), events().filter(|event| event.important).count())

@@ -13,7 +13,7 @@ const WORKBENCH: Viewport = Viewport {
     interactive: true,
 };
 
-/// The number of events with this name, and how many of them are frames.
+/// The number of events with this name, and how many of them are important, and so get a frame of their own.
 fn count(story: &Story, name: &str) -> (usize, usize) {
     let events = || story.events().iter().filter(|event| event.name == name);
     (events().count(), events().filter(|event| event.important).count())

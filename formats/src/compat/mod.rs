@@ -10,6 +10,7 @@ pub(crate) mod renamed;
 pub use action::as_scale;
 pub(crate) use action::lose_events;
 
-// The released type has these auto traits. Implement them explicitly, because the boxed future inside it lacks them.
+// These auto traits are part of the public API of `DeletionAnalysisRun`. Implement them explicitly, because it has a
+// boxed future, which lacks them.
 impl std::panic::UnwindSafe for crate::forecast::DeletionAnalysisRun {}
 impl std::panic::RefUnwindSafe for crate::forecast::DeletionAnalysisRun {}

@@ -50,7 +50,7 @@ pub struct StepReport {
     pub risk: Option<String>,
     /// The simulated result; `null` if the step changes no object of the input.
     pub effects: Option<EffectsReport>,
-    /// The data that the step, or a deletion that needs no step, destroys or may destroy, as sentences.
+    /// Warnings about data loss from this step or, for `confirm`, from deletions that have no `fix` or `force` step.
     pub warnings: Vec<String>,
     /// The other effects, as sentences.
     pub notes: Vec<String>,

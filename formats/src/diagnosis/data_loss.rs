@@ -10,9 +10,10 @@ use kubeloupe_core::{Map, Set};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct DataAtRisk {
-    /// For a claim, its volume, unless the reclaim policy is Retain.
+    /// Maps each claim to the volume that deleting it destroys. Omits claims whose volume's reclaim policy is Retain.
     pub(super) volumes: Map<ObjectKey, String>,
-    /// For a claim or a pod, the claims that are deleted with it and whose reclaim policy is not in the input.
+    /// Claims whose data may be lost, because the input does not show their volume's reclaim policy. Such a claim maps
+    /// to itself. A pod in a terminating namespace maps to the claims that it mounts and that are not in the input.
     pub(super) claims: Map<ObjectKey, Vec<String>>,
 }
 

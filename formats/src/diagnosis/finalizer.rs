@@ -20,7 +20,7 @@ pub struct KnownFinalizer {
     by: [String; 2],
     /// The condition for removal.
     when: [String; 2],
-    /// What can prevent removal. Empty if the source shows nothing beyond `when`.
+    /// What can prevent removal. Empty if the project's code shows no obstacle other than the condition in `when`.
     obstacle: [String; 2],
     /// A URL in the project's repository. Other versions of the project may behave differently.
     pub source: String,
@@ -37,7 +37,7 @@ impl KnownFinalizer {
         in_language(&self.when, lang)
     }
 
-    /// What can prevent removal. Empty if the source shows nothing beyond `when`.
+    /// What can prevent removal. Empty if the project's code shows no obstacle other than the condition in `when`.
     pub fn obstacle(&self, lang: Lang) -> &str {
         in_language(&self.obstacle, lang)
     }

@@ -84,7 +84,7 @@ pub struct FindingReport<F = FixReport> {
     /// The chain of causes, from the object up through its owners.
     #[cfg_attr(test, ts(type = "Array<ReasonGiven>"))]
     pub why: Vec<WhyReport>,
-    /// The commands of its causes that concern this object. The causes also have the manual repairs, which come first.
+    /// Commands for this object, taken from the steps of its causes. Try the manual repairs in those steps first.
     pub fixes: Vec<F>,
     /// The assumptions behind the finding.
     pub assumes: Vec<String>,

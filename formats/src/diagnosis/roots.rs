@@ -30,7 +30,8 @@ enum Root {
     Node(Name),
     /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
-    /// This pod uses a terminating PersistentVolumeClaim. If several pods do, it is the first.
+    /// This pod uses a terminating PersistentVolumeClaim. If several pods do, this is the first that is not
+    /// terminating.
     ClaimInUse(ObjectKey),
     ClaimUsersUnknown {
         overdue: bool,
@@ -59,7 +60,8 @@ pub(super) fn causes(
     let graph = WaitGraph::new(waits);
     let mut holds: Map<ObjectKey, Vec<(usize, HeldRequest)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
-        // Skip the updates of a stalled controller. It is reported through the finalizer that it does not remove.
+        // Skip the updates that a stalled controller does not make. The finalizer that it leaves in place is reported
+        // as the cause instead.
         for (object, held) in obstacle
             .holds
             .iter()

@@ -24,7 +24,9 @@ pub struct DiagnosisOptions {
     pub coverage: Coverage,
     /// The wall-clock time of the snapshot.
     pub epoch: Option<Epoch>,
-    /// Whether `epoch` was given or measured. A recently renewed Lease in the input also makes the time count as known.
+    /// True if `epoch` is the real time of the snapshot, supplied by the user or read from a clock. False if it is only
+    /// estimated from timestamps in the input. A recently renewed Lease in the input also makes the time count as
+    /// known.
     pub time_is_known: bool,
     /// Limits the findings to this namespace and what its objects wait for.
     pub namespace: Option<String>,
@@ -178,7 +180,7 @@ async fn analyse(
         .list(LEASE)
         .filter_map(|lease| options.since(&view.fields(lease)["spec"]["renewTime"]))
         .any(|age| age <= Duration::from_secs(20));
-    // A scenario has its own clock.
+    // In a scenario that is not a snapshot, the simulated clock gives the time.
     options.time_is_known |= !run.world().config().is_snapshot();
     let is_original_snapshot = obstacles.is_none() && run.world().config().is_snapshot();
     let obstacles = if is_original_snapshot {

@@ -46,8 +46,8 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         for key in annotations_read() {
             filter.entry("metadata").entry("annotations").entry(key);
         }
-        // Allow all of this field, because `Metadata` has already dropped everything except the owners of the
-        // annotation `helm.sh/resource-policy`.
+        // Allow all of `managedFields`, because `Metadata` has already dropped every entry except those of the field
+        // managers that own the annotation `helm.sh/resource-policy`.
         filter.entry("metadata").entry("managedFields");
         filter
     };

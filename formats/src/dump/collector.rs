@@ -21,7 +21,11 @@ use kubeloupe_core::object::Names;
 pub(crate) struct Collector {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
-    /// Whether objects that share a uid are merged or separated. A scenario can share uids on purpose.
+    /// If true, shared uids are repaired: an object that several API groups serve is kept once, and different objects
+    /// with the same uid get new uids. If false, uids are left unchanged, because a scenario can share them on purpose.
+    ///
+    /// The flag also means that a dump is being read, not a scenario. Only then is a truncated YAML list an error, and
+    /// only then are ReplicaSet templates sampled to infer the Kubernetes version.
     pub(crate) repairs_uids: bool,
     pub(super) graphs: Vec<Graph>,
     pub(super) templates: TemplateSample,

@@ -45,8 +45,8 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
     }
 
     fn unread_keys(&self, item: &str) -> &'static [&'static str] {
-        // Parse the whole item if its pod template may be hashed, or if it mentions `helm.sh/resource-policy`, whose
-        // owner must be looked up in `managedFields`.
+        // Parse the whole item if its pod template may be hashed, or if it mentions the annotation
+        // `helm.sh/resource-policy`, whose field manager must be looked up in `managedFields`.
         let reads_more =
             self.context.workloads || item.contains(HELM_POLICY) || self.collector.templates.may_sample(item);
         if reads_more { &[] } else { UNREAD_KEYS }

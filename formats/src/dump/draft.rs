@@ -20,7 +20,7 @@ pub(crate) struct Draft {
 pub(crate) enum DraftFields {
     /// Filtered for the object's group and kind, and interned.
     Final(Name),
-    /// Read before the group and kind were known, so it may hold too much.
+    /// Read before the group and kind were known, so it may include fields that are allow-listed only for other kinds.
     Provisional(Box<str>),
 }
 
@@ -32,7 +32,7 @@ pub(crate) struct Origin {
     pub(crate) document: u32,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
     pub(crate) item: u32,
-    /// 0 if no note will need the line number.
+    /// The line number in the source, or 0 if no note will need it.
     pub(crate) line: u32,
 }
 

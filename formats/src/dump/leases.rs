@@ -1,6 +1,7 @@
 use kubeloupe_core::object::{Name, Names, Object};
 
-/// The default of `--node-monitor-grace-period`: how long a kubelet can miss heartbeats before its node is lost (K-2).
+/// The default of `--node-monitor-grace-period`: how long a kubelet can miss heartbeats before its node's Ready
+/// condition becomes Unknown (K-2).
 const GRACE_NS: i64 = 50_000_000_000;
 
 /// The Leases of a dump. They were all listed at once, so the newest renewal shows how long ago each kubelet sent its

@@ -39,7 +39,7 @@ pub(super) fn infer_version(names: &Names, collector: &Collector) -> Option<Infe
     )
 }
 
-/// The newest time in a condition, in nanoseconds since 1970.
+/// The newest timestamp in any Node's conditions, in nanoseconds since 1970.
 pub(super) fn newest(names: &Names, drafts: &[Draft]) -> Option<i64> {
     let newest = |status: Value| {
         let conditions = status["conditions"].as_array()?.iter();

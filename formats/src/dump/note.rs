@@ -65,7 +65,8 @@ pub enum Note {
         /// The number of message lines and log sections.
         count: u32,
     },
-    /// kubectl could not list these group versions: their objects are missing, and namespaces cannot finish (NS-12).
+    /// Discovery of these group versions failed in kubectl. Their objects are missing, and namespace deletions cannot
+    /// finish (NS-12).
     IncompleteDiscovery {
         /// The position of kubectl's message.
         place: Place,
@@ -100,7 +101,8 @@ pub enum Note {
         /// The minor that is simulated instead.
         simulated: u32,
     },
-    /// The result of a run exceeds the limit and omits this many entries.
+    /// Lists in the result of a run exceed [`Limit::Recorded`](crate::limits::Limit::Recorded). Each field is the
+    /// number of omitted entries.
     Omitted {
         /// API requests.
         calls: u64,

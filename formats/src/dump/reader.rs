@@ -69,8 +69,8 @@ impl<'a> DumpReader<'a> {
         }
     }
 
-    /// Reads objects that share a uid unchanged, as a scenario does. By default, one object that several API groups
-    /// serve is kept once, and uids that were overwritten are replaced.
+    /// Leaves objects that share a uid unchanged, as a scenario does. By default, an object that several API groups
+    /// serve is kept once, and uids that were overwritten when the dump was anonymized are replaced.
     pub fn keep_shared_uids(&mut self) {
         self.collector.repairs_uids = false;
     }
@@ -144,8 +144,8 @@ impl<'a> DumpReader<'a> {
         })
     }
 
-    /// Infers the version from the Nodes and ReplicaSets. If there is one, the cluster's minor and kinds become
-    /// those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
+    /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
+    /// and kinds become those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
         bundle::complete_kinds(&mut self.collector, &self.cluster.names, &self.cluster.kinds);
         let version = super::node_status::infer_version(&self.cluster.names, &self.collector)?;

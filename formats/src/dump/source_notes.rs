@@ -61,7 +61,7 @@ impl Collector {
         self.kubectl_message(0, KubectlMessage::failure(message));
     }
 
-    /// Records a watch event. `index` is that of its object, if the object is kept.
+    /// Records a watch event. `index` is the position of its object in `drafts`, or `None` if no object was read.
     pub(crate) fn watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
         self.list_seen();
         if self.source.watch.is_none() {

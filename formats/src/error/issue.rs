@@ -62,7 +62,7 @@ pub enum Issue {
     LogsNotEnded,
     /// Warning: watch events were replayed.
     WatchEvents,
-    /// Warning: a scenario's action sets this field, but does not change it.
+    /// Warning: a scenario's action sets this field, but the simulation does not apply the new value.
     NotApplied(String),
 }
 

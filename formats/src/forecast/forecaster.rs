@@ -75,8 +75,9 @@ impl Forecaster {
         })
     }
 
-    /// Forecasts the deletion of these objects, in this order. [`Forecaster::cluster`] does not have the names of
-    /// created objects; [`DeletionAnalysis::cluster`](super::DeletionAnalysis::cluster) does.
+    /// Forecasts the deletion of these objects, in this order. The names of objects that controllers create during the
+    /// run are not interned in [`Forecaster::cluster`]. To look them up, use
+    /// [`DeletionAnalysis::cluster`](super::DeletionAnalysis::cluster).
     pub fn forecast(&self, delete: &[ObjectKey], cascade: Cascade) -> Forecast {
         self.finish(&self.run(delete, cascade))
     }
@@ -188,7 +189,7 @@ impl Preparation {
         }
     }
 
-    /// Does one slice of work, which takes a few milliseconds, unless `steps` is 0. Returns whether it is done.
+    /// Does a few milliseconds of work, or none if `steps` is 0. Returns whether the [`Forecaster`] is ready.
     pub fn advance(&mut self, steps: u64) -> bool {
         let mut state = self.state();
         if let State::Running(job) = &mut *state

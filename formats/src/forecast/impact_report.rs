@@ -30,14 +30,14 @@ struct Document<'a> {
     left_out: Vec<SkippedInput>,
 }
 
-/// A forecast with its summary and its second stage.
+/// A forecast with its summary, and what follows once operators remove their finalizers.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ImpactForecast", concrete(O = Vec<ObjectReport>)))]
 pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
     #[serde(flatten)]
     forecast: ForecastReport<O>,
-    /// The headline.
+    /// The totals at the top of the report.
     summary: Summary,
     /// The objects whose fate is different once operators remove their finalizers.
     if_finalized: O,

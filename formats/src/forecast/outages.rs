@@ -8,7 +8,7 @@ use kubeloupe_core::object::ObjectKey;
 use kubeloupe_core::{Map, Set};
 use serde::Serialize;
 
-/// An object that the deletion leaves in place, but not working.
+/// An object that still exists after the deletion, but no longer works.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ForecastOutage"))]
 pub(super) struct OutageReport {

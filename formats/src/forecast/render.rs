@@ -185,7 +185,7 @@ fn policy(impact: &Impact) -> &'static str {
     cascade_id(impact.forecast.question.cascade)
 }
 
-/// Groups the policies that differ only in timing.
+/// Groups the cascading policies whose outcomes differ only in timing.
 fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
     let mut groups: Map<_, Vec<&Impact>> = Map::new();
     for impact in impacts {

@@ -213,7 +213,7 @@ impl Selection<'_> {
         let target = format!("{}.{}/{}", entry.kind, entry.group, entry.name);
         let cluster = forecaster.cluster();
         match forecaster.object(&target, namespace) {
-            // A target may abbreviate its group; a manifest may not.
+            // A target may give only a prefix of its API group, but a manifest's group must match exactly.
             Ok(key) if cluster.names.text(cluster.kinds.get(key.kind).group) == entry.group => {
                 return Ok(Some(key));
             }

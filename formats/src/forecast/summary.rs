@@ -15,7 +15,7 @@ use serde::Serialize;
 /// The number of names that a line lists; the rest are counted.
 const MAX_NAMED: usize = 3;
 
-/// What one stage of a forecast causes. Unrelated verdicts are not counted.
+/// The effects of a deletion, either before or after operators remove their finalizers. Excludes unrelated objects.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -101,7 +101,7 @@ impl Totals {
     }
 }
 
-/// The headline of a forecast.
+/// The totals at the top of a forecast.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -247,7 +247,7 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     lines
 }
 
-/// The number of objects that are stuck after the second stage.
+/// The number of objects that are still stuck after operators remove their finalizers.
 pub(super) fn finally_stuck(impact: &Impact) -> usize {
     let fates: kubeloupe_core::Map<_, _> = impact
         .caused()

@@ -245,7 +245,7 @@ fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Op
     )
 }
 
-/// Formats a time in seconds, or in minutes from one hour on: `30s`, `1m2s`, `2h5m`.
+/// Formats a time rounded to the second, and omits the seconds if it is an hour or more: `30s`, `1m2s`, `2h5m`.
 pub fn rounded(time: Time) -> String {
     match time.0.saturating_add(500_000_000) / 1_000_000_000 {
         ..=0 => "<1s".to_owned(),

@@ -66,14 +66,15 @@ impl<'a> Buffer<'a> {
         self.dropped + self.bytes.len() as u64
     }
 
-    /// Drops the consumed bytes, and waits until `count` bytes are unread.
+    /// Drops the consumed bytes, and records that the consumer needs `count` unread bytes to continue. Does not block.
     pub(super) fn wait_for(&mut self, count: usize) {
         self.bytes.to_mut().drain(..self.offset);
         self.dropped += self.offset as u64;
         (self.offset, self.needed) = (0, count);
     }
 
-    /// Whether `count` bytes are unread, or no more will arrive. Otherwise the buffer waits for them.
+    /// Returns `true` if at least `count` unread bytes are available, or if no more will arrive. Otherwise calls
+    /// [`Self::wait_for`] and returns `false`.
     pub(super) fn has(&mut self, count: usize) -> bool {
         let ready = self.closed || self.unread().len() >= count;
         if !ready {

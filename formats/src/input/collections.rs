@@ -1,4 +1,4 @@
-//! Readers ([`Seed`]s) for mappings and lists, and record the path of an error.
+//! Readers ([`Seed`]s) for mappings and lists. They record the field path of an error.
 
 use super::{Context, Failed, MapReader, Seed, Segment, SeqReader, Token};
 use crate::error::Expected;

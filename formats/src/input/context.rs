@@ -39,7 +39,7 @@ pub(crate) enum SourceDiagnostic {
     KubectlMessage(KubectlMessage),
     /// A line that is neither part of a document nor a kubectl message.
     Stray,
-    /// Text that explains why the source has no objects, if it has none.
+    /// Unsupported content, such as a table. It is reported as the error if the source turns out to have no objects.
     Unusable(Issue),
     /// A warning, with its detail.
     Issue(Issue),
@@ -50,7 +50,7 @@ pub(crate) enum SourceDiagnostic {
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Checkpoint {
     pub(crate) objects: usize,
-    /// Objects that are not complete yet.
+    /// Objects whose kind is not known yet.
     pub(crate) pending: usize,
     pub(crate) nodes: usize,
     pub(crate) graphs: usize,
@@ -73,7 +73,8 @@ pub(crate) trait Documents<'n> {
 
     fn report(&mut self, _line: u64, _diagnostic: SourceDiagnostic) {}
 
-    /// Whether the last of several equal YAML keys wins. Otherwise they are an error.
+    /// Returns `true` if a YAML key may be repeated, in which case its last value is used, and `false` if that is an
+    /// error.
     fn allows_duplicate_keys(&self) -> bool {
         true
     }

@@ -221,7 +221,7 @@ impl<'e> Reader<'e> {
         number
     }
 
-    /// Reads a node, or skips it if `read` does not.
+    /// Passes the next node to `read`. Skips the node if `read` leaves it unread.
     fn node<T>(&mut self, read: impl FnOnce(Node<'_, 'e>) -> Result<T, Failed>) -> Result<T, Failed> {
         let number = self.begin();
         self.unread = true;
@@ -272,7 +272,7 @@ impl<'e> Reader<'e> {
         Ok(Collection(self))
     }
 
-    /// Nothing may follow the document.
+    /// Fails if any event follows the document.
     fn end(&mut self) -> Result<(), Failed> {
         match self.event()? {
             Event::End => Ok(()),
@@ -400,7 +400,7 @@ impl<'e> SeqAccess<'e> for Collection<'_, 'e> {
 }
 
 impl Collection<'_, '_> {
-    /// Whether there is another node. Otherwise the collection is closed.
+    /// Returns whether the collection has another node. If not, consumes the event that closes the collection.
     fn has_next(&mut self) -> Result<bool, Failed> {
         match self.0.event()? {
             Event::Close => self.0.depth -= 1,

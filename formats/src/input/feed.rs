@@ -24,7 +24,7 @@ pub(crate) struct Feed<'a> {
     size: u64,
     /// The number of streamed sources added so far.
     streams: usize,
-    /// Archives are rejected.
+    /// If true, a source must be a single file, and an archive is an error.
     single_file: bool,
     /// The number of files begun so far, including those in archives.
     files: u64,
@@ -356,7 +356,8 @@ impl<'a> Feed<'a> {
     }
 }
 
-/// Whether the other files can still be read. Skipping a file because the input is too large would make results wrong.
+/// Whether the problem affects only one file, so that the others can still be read. Size limits on the input are not
+/// such problems, because skipping a valid file would make the results wrong.
 fn concerns_only_the_file(problem: &Problem) -> bool {
     match problem {
         Problem::YamlNotBuiltIn => false,

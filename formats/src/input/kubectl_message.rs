@@ -12,7 +12,7 @@ pub(crate) enum KubectlMessage {
     /// A request failed, so objects may be missing.
     Failure {
         message: String,
-        /// The resource that may not be read, such as `deployments.apps`.
+        /// The resource that the user is forbidden to read, such as `deployments.apps`.
         forbidden: Option<String>,
     },
     /// A `NotFound` or `MethodNotAllowed` error, which means that there is nothing to read.

@@ -47,7 +47,7 @@ pub(crate) struct LooseText<'c, 'n> {
     pub(crate) limit: Limit,
 }
 
-/// The beginning of a string, not interned. Any other value is empty.
+/// The beginning of a string, not interned. A value of any other type gives the empty string.
 pub(crate) struct Excerpt;
 
 impl Seed for Excerpt {

@@ -31,9 +31,10 @@ pub(super) struct Stream {
     indent: usize,
     /// The current line is in a Markdown code block.
     in_fence: bool,
-    /// The last line was a document marker, so a scalar is a document.
+    /// The previous line was a document marker, so plain text on this line is parsed as YAML instead of being skipped.
     after_marker: bool,
-    /// The line of text that ended the last YAML document. It may be a wrapped line of that document.
+    /// The number of the plain text line that ended the last YAML document. That line may really be part of the
+    /// document, wrapped by a terminal, so it is an error if the YAML after it does not begin a new object.
     interruption: Option<u64>,
     /// A JSON document ended on the current line.
     after_json: bool,
@@ -61,7 +62,7 @@ enum State {
 /// The outcome of one step.
 enum Step {
     Continue,
-    /// The unread text is not enough.
+    /// More text must arrive before the step can be taken.
     Wait,
     End,
 }
@@ -323,7 +324,8 @@ impl Stream {
         Ok(Step::Continue)
     }
 
-    /// The unread text without a number, literal or character at its end that the next chunk may continue.
+    /// Returns the unread text up to its last complete token. A trailing number, literal or UTF-8 character is left
+    /// out, because the next chunk may continue it.
     fn whole_tokens<'b>(&mut self, input: &'b Buffer<'_>) -> &'b [u8] {
         let bytes = input.unread();
         if input.is_closed() {

@@ -12,7 +12,7 @@ const MAX_RECORD_BYTES: u64 = 1 << 16;
 /// Extracts the files of a tar archive in order.
 #[derive(Debug, Default)]
 pub(super) struct Tar {
-    /// The bytes of the current entry that are still to be copied, and then to be skipped.
+    /// How many bytes of the current entry remain to be copied (`copy`), and how many to skip after them (`skip`).
     copy: Option<u64>,
     skip: u64,
     /// The header of a long name or of pax records, whose content is next.

@@ -8,7 +8,7 @@ use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
 
-/// Shorter documents are parsed whole.
+/// The size in bytes from which a list is parsed one item at a time. Shorter documents are parsed whole.
 const SPLIT_FROM: usize = 64 << 10;
 
 /// The top-level keys that show where one object ends and the next begins.
@@ -34,7 +34,7 @@ pub(super) struct YamlDocument {
     list: List,
     /// The offset and line of each item in `text`.
     items: VecDeque<(usize, u64)>,
-    /// How many items were parsed, once the document is read in pieces.
+    /// The number of items parsed so far. `None` until the document is split into items.
     parsed: Option<u32>,
 }
 
@@ -152,7 +152,7 @@ impl YamlDocument {
         if ends { Line::Outside } else { Line::Inside }
     }
 
-    /// Follows the structure of the top level.
+    /// Updates the document's indentation, top-level keys and list position for a new line.
     #[inline]
     fn track(&mut self, number: u64, indent: usize, content: &[u8]) {
         if self.start.is_none() {

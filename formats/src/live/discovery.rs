@@ -11,7 +11,7 @@ pub(super) struct GroupVersion {
     pub(super) name: String,
     /// Its resources, without subresources.
     pub(super) resources: Vec<ApiResource>,
-    /// Why discovery of it failed. `resources` is then stale or empty.
+    /// Why discovery of this group version failed, if it did. `resources` is then stale or empty.
     pub(super) failed: Option<NotListed>,
 }
 
@@ -28,7 +28,7 @@ pub(super) struct ApiResource {
     pub(super) kind: String,
     pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
-    /// It can be listed and deleted.
+    /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
     pub(super) listed: bool,
     /// The garbage collector monitors it: it can be listed, watched and deleted.
     pub(super) monitored: bool,

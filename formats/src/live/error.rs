@@ -15,7 +15,7 @@ pub enum LiveError {
 }
 
 impl LiveError {
-    /// The message for a user of kubectl.
+    /// The error message for the user.
     pub fn describe(self, lang: Lang) -> String {
         match self {
             LiveError::NoApi => tr!(lang, live_no_api).to_owned(),

@@ -12,7 +12,7 @@ pub(super) struct Resource {
     pub(super) namespaced: bool,
     /// Every group version that serves it, the preferred one first.
     pub(super) served: Vec<String>,
-    /// It can be listed and deleted.
+    /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
     pub(super) listed: bool,
     /// The garbage collector monitors it: it can be listed, watched and deleted.
     pub(super) monitored: bool,
@@ -55,7 +55,7 @@ pub(super) fn resources(group_versions: &[GroupVersion]) -> Vec<Resource> {
             };
             let name = group_version.name.clone();
             match resources.iter_mut().find(same) {
-                // A later version may be the only one that can be listed.
+                // Keep the preferred version, unless only this less preferred one can list the resource.
                 Some(known) if known.listed || !served.listed => known.served.push(name),
                 Some(known) => {
                     known.group_version.clone_from(&name);

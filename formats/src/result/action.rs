@@ -146,7 +146,7 @@ pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
         | NodeChoice::Deletion(pod)
         | NodeChoice::Timer(pod) => format!("{}/{}", text(pod.namespace), text(pod.name)),
         NodeChoice::Zone(zone) => zone_name(zone, &cluster.names),
-        // The zones that the pass visits last, numbered from 1.
+        // `late` is a bit set of the zones that the pass visits last. List their numbers, counting from 1.
         NodeChoice::EndPass(ZoneOrder::Late(late)) if late > 0 => {
             let zones: Vec<String> = (0..u64::BITS)
                 .filter(|zone| late >> zone & 1 == 1)

@@ -39,7 +39,8 @@ pub(super) fn check_expectation(
             .iter()
             .any(|object| expectation.object.matches(cluster, object))
     };
-    // Format `v1` also accepts the time of a created object's last write, so that existing files keep their result.
+    // For a created object, the expected time may also match its last write instead of its creation. Existing `v1`
+    // scenario files rely on this.
     let by_last_write = || {
         let mut created = named.iter().filter(|verdict| verdict.fate == Fate::Created);
         created.find_map(|verdict| {

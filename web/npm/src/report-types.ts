@@ -37,7 +37,7 @@ export interface AdviceStep {
   readonly risk: string | null,
   /** The simulated result; `null` if the step changes no object of the input. */
   readonly effects: AdviceEffects | null,
-  /** The data that the step, or a deletion that needs no step, destroys or may destroy, as sentences. */
+  /** Warnings about data loss from this step or, for `confirm`, from deletions that have no `fix` or `force` step. */
   readonly warnings: ReadonlyArray<string>,
   /** The other effects, as sentences. */
   readonly notes: ReadonlyArray<string>,
@@ -231,7 +231,7 @@ export interface Finding {
   readonly waitsForMore: number,
   /** The chain of causes, from the object up through its owners. */
   readonly why: ReadonlyArray<ReasonGiven>,
-  /** The commands of its causes that concern this object. The causes also have the manual repairs, which come first. */
+  /** Commands for this object, taken from the steps of its causes. Try the manual repairs in those steps first. */
   readonly fixes: ReadonlyArray<AdvisedFix>,
   /** The assumptions behind the finding. */
   readonly assumes: ReadonlyArray<string>,
@@ -277,7 +277,7 @@ export interface ForecastLimit {
   readonly refs: ReadonlyArray<string>,
 }
 
-/** An object that the deletion leaves in place, but not working. */
+/** An object that still exists after the deletion, but no longer works. */
 export interface ForecastOutage {
   /** The workload, or the claim that refers to a StorageClass. */
   readonly ref: string,
@@ -305,7 +305,7 @@ export interface ForecastReport extends Provenance {
   readonly leftOut?: ReadonlyArray<LeftOut>,
 }
 
-/** The headline of a forecast. */
+/** The totals at the top of a forecast. */
 export interface ForecastSummary {
   /** What follows once operators remove their finalizers. */
   readonly ifFinalized: ForecastTotals,
@@ -331,7 +331,7 @@ export interface ForecastSummary {
   readonly stuck: number,
 }
 
-/** What one stage of a forecast causes. Unrelated verdicts are not counted. */
+/** The effects of a deletion, either before or after operators remove their finalizers. Excludes unrelated objects. */
 export interface ForecastTotals {
   /** PersistentVolumes whose data is destroyed. */
   readonly volumesDestroyed: ReadonlyArray<string>,
@@ -385,9 +385,9 @@ export interface HashReport extends Provenance {
   readonly histories?: ReadonlyArray<RevisionHistory>,
 }
 
-/** A forecast with its summary and its second stage. */
+/** A forecast with its summary, and what follows once operators remove their finalizers. */
 export interface ImpactForecast {
-  /** The headline. */
+  /** The totals at the top of the report. */
   readonly summary: ForecastSummary,
   /** The objects whose fate is different once operators remove their finalizers. */
   readonly ifFinalized: ReadonlyArray<ObjectForecast>,

@@ -19,7 +19,7 @@ pub(in crate::diagnosis) struct Stranded {
     /// The ID of the rule that explains why the pod remains.
     pub(in crate::diagnosis) rule: &'static str,
     pub(in crate::diagnosis) why: Message,
-    /// Whether it tolerates the node's taints without a time limit.
+    /// Whether the pod tolerates the node's taints without a time limit.
     pub(super) tolerates: bool,
 }
 

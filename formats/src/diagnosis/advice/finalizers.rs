@@ -120,7 +120,7 @@ pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>
     .with_evidence(cx.terminating_for(objects))
 }
 
-/// Objects that only another DELETE request removes.
+/// Explains terminating objects that remain until a client sends another DELETE request.
 pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let deletions = objects
         .iter()

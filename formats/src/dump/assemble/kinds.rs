@@ -55,7 +55,8 @@ impl Assembly<'_> {
             Some(kind) => {
                 let namespaced = draft.meta.namespace != Name::EMPTY;
                 let kind = self.kinds.get_mut(kind);
-                // One object with a namespace proves the scope. The others may be manifests that omit it.
+                // One object with a namespace shows that the kind is namespaced. An object without one shows nothing,
+                // because a manifest may omit its namespace.
                 if kind.known_from == KindSource::Objects && namespaced {
                     kind.scope = Scope::Namespaced;
                 }

@@ -198,7 +198,7 @@ struct Assembly<'a> {
     kinds: &'a mut Kinds,
     epoch: Epoch,
     collector: Collector,
-    /// Caches the result for each apiVersion and kind.
+    /// Caches the result of [`Self::resolve_kind`] for each apiVersion and kind.
     known: Map<(Name, Name), Option<KindId>>,
     objects: Vec<Object>,
     /// The allow-listed fields of each of `objects`.

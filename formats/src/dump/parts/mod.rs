@@ -30,7 +30,7 @@ pub(crate) enum KindClass {
     IpAddress,
     Lease,
     ApiService,
-    /// A ReplicationController or Job, whose metadata defaults to the labels of its pod template.
+    /// A ReplicationController or Job, whose labels default to those of its pod template.
     Template,
     /// A ReplicaSet or Deployment. The workload controllers read all of it.
     Workload,
@@ -213,7 +213,7 @@ impl Parts {
         Ok(())
     }
 
-    /// Ensures that a Node gets facts even if it has no `spec` or `status`.
+    /// Ensures that a Node becomes a [`DraftFacts::Node`] even if it has no `spec` or `status`.
     pub(super) fn keep_node(&mut self) {
         self.nodes.get_or_insert_default();
     }

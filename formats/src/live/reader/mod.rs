@@ -103,7 +103,7 @@ struct DiscoveryRoot {
 
 /// The page size when only metadata is requested.
 const METADATA_PAGE_SIZE: u32 = 500;
-/// Whole objects are several times as large.
+/// The page size when whole objects are requested. It is smaller, because they are several times as large as metadata.
 const WHOLE_OBJECT_PAGE_SIZE: u32 = 200;
 
 const PLAIN_JSON: &str = "application/json";
