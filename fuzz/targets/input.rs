@@ -24,12 +24,13 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(files), |bytes: &[u8]| {
     }
 });
 
-/// A YAML list of over 64 KiB is parsed one item at a time, without its unused fields. It must give the same objects.
+/// A YAML list of over 64 KiB is parsed one item at a time, without its unused fields. Checks that this gives the same
+/// objects as parsing the list whole.
 fn check_long_list(text: &str) {
     let Some((head, items)) = text.split_once("\nitems:\n- ") else {
         return;
     };
-    // The comment must not become part of a string.
+    // Skip inputs in which the YAML comment that is inserted below as padding could become part of a string.
     if head.contains(['"', '\'', '|', '>']) {
         return;
     }

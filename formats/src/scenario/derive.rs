@@ -41,7 +41,7 @@ thread_local! {
     static STATE: RefCell<Option<State>> = const { RefCell::new(None) };
 }
 
-/// Lends the state of the enclosing [`read_document`]. Calls must not be nested.
+/// Calls `run` with the context and the objects of the enclosing [`read_document`]. Calls must not be nested.
 pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut Objects) -> T) -> T {
     STATE.with_borrow_mut(|state| {
         let state = state.as_mut().expect("called inside read_document");
@@ -184,7 +184,7 @@ pub(super) use readers;
 pub(super) struct UnknownName(pub(super) &'static [&'static str]);
 
 impl UnknownName {
-    /// Without a vocabulary, `name` is reported as a field.
+    /// Reports `name` as an unknown word of `vocabulary`, or as an unknown field if that is `None`.
     pub(super) fn report(self, name: &str, vocabulary: Option<Vocabulary>) -> Failed {
         let (name, known) = (excerpt(name), self.0);
         let nearest = nearest(&name, known);
@@ -295,7 +295,7 @@ fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, 
 
 /// A derived struct with `#[serde(default, deny_unknown_fields)]`.
 pub(super) trait Record: DeserializeOwned + Default {
-    /// What error messages call the keys, if not fields.
+    /// The term that error messages use for a key, such as "flag". `None` selects "field".
     const KEYS: Option<Vocabulary> = None;
 
     /// The first required field that is absent or empty.
@@ -334,7 +334,7 @@ pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T
 }
 
 /// Reads each entry of a mapping as a variant of the derived enum `T`, and passes it to the callback with its key. The
-/// vocabulary is what error messages call the keys, if not fields.
+/// vocabulary is used as in [`Record::KEYS`].
 pub(super) struct Variants<'f, T>(
     pub(super) Option<Vocabulary>,
     pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), Failed>,
@@ -357,7 +357,8 @@ impl<T: DeserializeOwned> Seed for Variants<'_, T> {
     }
 }
 
-/// Reads a mapping with arbitrary keys. `key` also receives the number of entries up to this one.
+/// Reads a mapping with arbitrary keys. The function `key` parses each key, and also receives the entry's position,
+/// counted from 1.
 pub(super) struct Entries<K, S> {
     pub(super) key: fn(&str, usize) -> Result<K, Failed>,
     pub(super) value: S,

@@ -20,7 +20,8 @@ pub struct Expectation {
     pub fate: Option<Fate>,
     /// When the outcome must occur.
     pub at: Option<Comparison>,
-    /// What the object must be waiting for at the end. It may be waiting for more.
+    /// What the object must be waiting for at the end of the run. The expectation also holds if the object has other
+    /// blockers besides these.
     pub waits_for: Vec<ExpectedWait>,
 }
 

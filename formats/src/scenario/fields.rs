@@ -35,6 +35,7 @@ impl<T> Seed for Scalar<'_, T> {
     }
 }
 
+/// The error for a `value` that cannot be parsed as the `expected` type, or is out of its range.
 pub(super) fn unreadable(expected: Expected, value: &dyn Display) -> Failed {
     with_context(|context| context.unreadable(expected, &value.to_string()))
 }

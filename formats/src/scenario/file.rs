@@ -18,7 +18,7 @@ use kubeloupe_core::object::Names;
 use kubeloupe_core::sim::{Action, Config, Schedule, World};
 use std::sync::Arc;
 
-/// A parsed scenario file whose names are not resolved yet.
+/// A parsed scenario file whose references to kinds, nodes and zones are not resolved yet.
 #[derive(Default)]
 pub(super) struct File {
     pub(super) title: String,

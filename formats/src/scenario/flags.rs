@@ -98,6 +98,7 @@ impl Flags {
     }
 }
 
+/// Overwrites `setting` if a value is `given`.
 pub(super) fn set<T>(setting: &mut T, given: Option<T>) {
     if let Some(value) = given {
         *setting = value;

@@ -59,7 +59,7 @@ pub struct Scenario {
     pub cluster: Cluster,
     /// The initial objects.
     pub objects: Vec<Arc<Object>>,
-    /// `objects` has no Namespaces, so every namespace is assumed to exist.
+    /// Whether every namespace is assumed to exist, which is the case if `objects` has no Namespaces.
     pub namespaces_assumed: bool,
     /// The actions, sorted by time.
     pub actions: Vec<TimedAction>,

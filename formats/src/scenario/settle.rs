@@ -6,7 +6,7 @@ use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{Action, Schedule};
 use std::sync::Arc;
 
-/// Any work that is left after this many steps happens in the run itself.
+/// The step limit for settling. The controllers do any remaining work after the scenario has started.
 const MAX_STEPS: usize = 50_000;
 
 /// Runs the scenario without its actions, and makes the resulting objects its initial ones.

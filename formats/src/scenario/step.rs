@@ -24,7 +24,7 @@ pub enum NextStep {
     Asked(Action),
     /// The run is finished.
     End {
-        /// A last action that advances the clock to the `until` time.
+        /// An action that advances the clock to the `until` time, if the run must still reach it.
         sleep: Option<Action>,
         /// No further changes can happen.
         quiescent: bool,

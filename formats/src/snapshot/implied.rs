@@ -11,7 +11,7 @@ use kubeloupe_core::workloads::controller_reference;
 use kubeloupe_core::{Map, Set};
 use std::sync::Arc;
 
-/// Registers the custom kinds in owner references as served, unless the dump shows that they are not.
+/// Assumes that the API server serves the custom kinds that owner references name, unless the dump shows otherwise.
 ///
 /// Only a dump with APIServices can show that: the kind's group version has no APIService, or the dump has CRDs of its
 /// group and none defines the kind.

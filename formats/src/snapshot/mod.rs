@@ -34,7 +34,8 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Prepares `objects` for simulation. `listed` has the kinds whose objects are all known to be in `objects`.
+    /// Prepares `objects` for simulation. `listed` has the kinds that were listed completely, so that an object of such
+    /// a kind does not exist unless it is in `objects`.
     ///
     /// Unless [`Config::is_snapshot`] is true, this only adds placeholders for owners whose kinds were not dumped.
     pub fn new(

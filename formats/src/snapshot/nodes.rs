@@ -16,9 +16,9 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct NodeSnapshot {
-    /// No Node has conditions, so all are assumed to be ready.
+    /// Whether all Nodes are assumed to be ready, because none in the dump has conditions.
     pub assumes_ready: bool,
-    /// No pod has tolerations, so all get the default ones.
+    /// Whether all pods get the default tolerations, because none in the dump has any.
     pub assumes_tolerations: bool,
     epoch: Epoch,
     /// Parsed pod details, keyed by [`Names::fields_name`] so that pods with equal fields share one.

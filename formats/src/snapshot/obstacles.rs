@@ -1,5 +1,6 @@
 //! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. The simulated
-//! controllers would complete them, so each gets a *hold*, which makes the API server fail the requests that it needs.
+//! controllers would complete these deletions, so each affected object gets a *hold*: the API server fails the requests
+//! that would complete its deletion.
 
 use super::view::{View, items, string};
 pub(crate) use super::webhooks::{Backend, Webhook};
@@ -138,8 +139,8 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
     found
 }
 
-/// Returns the pod's Job if it is waiting to retry the pod's completion index in a terminating namespace. The Job keeps
-/// its finalizer on the pod until a replacement exists, but the namespace rejects new pods (CTL-28).
+/// Returns the pod's Job if the namespace is terminating and the Job is waiting to retry the pod's completion index.
+/// The Job keeps its finalizer on the pod until a replacement exists, but the namespace rejects new pods (CTL-28).
 pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
     let (owner, namespace) = (controller_of(pod)?, view.text(pod.meta.namespace));
     view.named(NAMESPACE, "", namespace)
@@ -154,7 +155,8 @@ pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<
     (job.meta.uid == owner.uid && !job.meta.is_deleting() && has_retries && is_running).then_some(job)
 }
 
-/// The time from the object's `deletionTimestamp` to the snapshot. It is not positive if the deletion comes later.
+/// The time from the object's `deletionTimestamp` to the snapshot. It is negative if that timestamp is still in the
+/// future, and zero if the object has none.
 pub(crate) fn age(object: &Object) -> Duration {
     object
         .meta

@@ -28,7 +28,7 @@ impl SimulatedGraph {
         }
     }
 
-    /// Formats the graph as DOT. `form` selects whether upstream's handling of missing owners is reproduced (GC-62).
+    /// Formats the graph as DOT. `form` selects whether upstream's bug in drawing missing owners is reproduced (GC-62).
     pub fn text(&self, form: DotForm) -> String {
         let nodes: Vec<&DotNode> = self.nodes.iter().collect();
         write_dot(&self.world.cluster().names, &nodes, form)

@@ -33,7 +33,7 @@ pub(crate) fn string(value: &Value) -> &str {
 /// The objects of a snapshot, indexed by kind and key.
 pub(crate) struct View<'a> {
     pub(crate) cluster: &'a Cluster,
-    /// The kinds of which every object is present.
+    /// The kinds for which the snapshot has every object in the cluster.
     pub(crate) listed: &'a Set<KindId>,
     pub(crate) by_kind: Map<KindId, Vec<&'a Arc<Object>>>,
     /// An index for each kind, built on first use.

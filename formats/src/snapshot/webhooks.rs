@@ -33,7 +33,7 @@ pub(crate) enum Backend {
 }
 
 impl Backend {
-    /// Returns why a Service cannot respond, or `None` if it can or the snapshot does not show it.
+    /// Returns why a Service cannot respond, or `None` if the snapshot shows no such reason.
     pub(crate) fn of(view: &View<'_>, namespace: &str, name: &str) -> Option<Self> {
         let Some(service) = view.named(SERVICE, namespace, name) else {
             return covers(view, SERVICE, namespace).then_some(Backend::NoService);
@@ -49,7 +49,8 @@ impl Backend {
     }
 }
 
-/// Whether the snapshot appears to have all objects of a kind in a namespace: it has some, or was taken with `-A`.
+/// Whether the snapshot appears to have all objects of `kind` in `namespace`. It must have at least one object of that
+/// kind, either in `namespace` or, if it appears to have been taken with `--all-namespaces`, in any namespace.
 fn covers(view: &View<'_>, kind: GroupKind, namespace: &str) -> bool {
     let mut others = view.objects().map(|object| view.text(object.meta.namespace));
     let all_namespaces = view.named(SERVICE, "default", "kubernetes").is_some()
@@ -136,7 +137,8 @@ pub(super) fn find(view: &View<'_>) -> Vec<Obstacle> {
     found
 }
 
-/// Whether the API server is certain to call the webhook. CEL match conditions are not evaluated.
+/// Whether the API server is certain to call the webhook. CEL is not evaluated, so this is `false` for a webhook with
+/// `matchConditions`.
 fn intercepts(view: &View<'_>, webhook: &Value, operation: &str, object: &Object) -> bool {
     let names = &view.cluster.names;
     let matches = |rule: &Value| rule_matches(view.cluster, rule, operation, object.kind);

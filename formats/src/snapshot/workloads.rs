@@ -218,7 +218,8 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
         hash_state: state.0,
         ..PodTemplate::clone(&current.spec.template)
     });
-    // Remove the deadline: missing it changes only a condition, but would keep the run going for ten minutes.
+    // Remove the progress deadline. Exceeding it changes only a condition, but its timer would keep the run going for
+    // ten minutes.
     facts.spec.progress_deadline_seconds = None;
     Some(Facts::Deployment(Arc::new(facts)))
 }

@@ -174,7 +174,7 @@ impl PartialDocument {
         self.get(name).and_then(Value::as_text).unwrap_or_default()
     }
 
-    /// The kind of items that have none: a `DeploymentList` holds Deployments.
+    /// The kind to assume for list items without a `kind` field, such as `Deployment` in a `DeploymentList`.
     fn item_kind(&self) -> &str {
         self.text("kind").strip_suffix("List").unwrap_or_default()
     }

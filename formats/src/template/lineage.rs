@@ -10,7 +10,7 @@ const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
 /// The metadata that places an object in a revision history. The default value belongs to no history.
 #[derive(Clone, Debug, Default)]
 pub struct Lineage {
-    /// The controller of a ReplicaSet, or a Deployment itself.
+    /// For a ReplicaSet, its controller. For a Deployment, the Deployment itself.
     pub(super) owner: Option<Owner>,
     pub(super) revision: Option<i64>,
     /// The creationTimestamp. The API server writes UTC, so these sort as text.

@@ -14,8 +14,8 @@ pub struct TemplateObject {
     pub uid: String,
     /// The pod template, or the reason why it is invalid.
     pub template: Result<Template, HashError>,
-    /// Whether the template is treated as a manifest or as stored. It is stored if the object has a UID or a
-    /// resourceVersion, or if no field needs a default.
+    /// [`Form::Stored`] if the API server appears to have applied its defaults already: the object has a UID or a
+    /// resourceVersion, or no field needs a default. Otherwise [`Form::Manifest`].
     pub form: Form,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,

@@ -64,7 +64,7 @@ impl<'a> TemplateReader<'a> {
         }
     }
 
-    /// Adds a source. It is an error if it is invalid or has no Kubernetes objects.
+    /// Adds a source. Reading fails if the source is invalid or has no Kubernetes objects.
     pub fn add(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         let name = self.remember_first_name(name.into());
         self.feed.add(name, bytes.into(), false);

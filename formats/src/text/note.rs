@@ -224,7 +224,8 @@ fn not_listed(why: NotListed, lang: Lang) -> String {
     text.to_owned()
 }
 
-/// Lists the known differences of a version that was not compared with upstream.
+/// Describes a version that is older than those compared with upstream, by listing how it is known to differ from the
+/// oldest of them.
 fn older_minor(minor: u32, lang: Lang) -> String {
     let known = changes_between(*COMPARED_MINORS.start(), minor)
         .into_iter()
@@ -237,8 +238,8 @@ fn older_minor(minor: u32, lang: Lang) -> String {
     }
 }
 
-/// Describes notes, one sentence each. If many parts of the input were skipped for the same reason, only the first
-/// are named and the rest are counted.
+/// Describes notes, one sentence each. If many parts of the input were skipped for the same reason, at most three are
+/// named and the rest are counted.
 pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
     let mut files: usize = 0;

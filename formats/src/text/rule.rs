@@ -49,7 +49,8 @@ pub fn rule_entry(id: &str, lang: Lang) -> Option<RuleEntry> {
     })
 }
 
-/// Returns the reason that a forecast prints for a change made under this rule, if the rule has its own.
+/// Returns the reason that a forecast prints for a change made under this rule, or `None` if the rule has no specific
+/// text for it.
 pub(super) fn forecast_reason(id: &str, lang: Lang) -> Option<&'static str> {
     Some(translate(find(REASONS, id)?, lang))
 }

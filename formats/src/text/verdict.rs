@@ -48,7 +48,7 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     }
 }
 
-/// Like [`reason`], but prefers the more specific reason of the step's rule, if it has one.
+/// Like [`reason`], but if the rule that `because` cites has its own, more specific text, returns that instead.
 pub fn explanation(because: &ExplanationStep, lang: Lang) -> &'static str {
     super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
 }

@@ -11,7 +11,7 @@ pub struct WireError {
 /// What is wrong with a field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WireProblem {
-    /// It is required.
+    /// The field is required but absent.
     Missing,
     /// It has the wrong type. The string describes the expected type.
     Expected(&'static str),

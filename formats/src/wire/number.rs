@@ -1,5 +1,5 @@
-/// Formats a float as Go's JSON encoder does: the shortest digits that round-trip, with an exponent below 1e-6 and from
-/// 1e21 on.
+/// Formats a float as Go's JSON encoder does: the shortest digits that round-trip, in exponent notation if the
+/// magnitude is below 1e-6 or at least 1e21.
 ///
 /// kubectl re-encodes every number with a fraction or an exponent like this, so a numeric quantity reaches the server
 /// in this form.

@@ -34,8 +34,8 @@ pub fn read_patch(
     Ok(patch)
 }
 
-/// Reads a Node's `taints` and `unschedulable`. Both patch types replace the whole list of taints. Values of other
-/// types are ignored, because other kinds may have fields with these names.
+/// Reads a Node's `taints` and `unschedulable`. Both patch types replace the whole list of taints. A value of an
+/// unexpected JSON type is ignored, because other kinds may have fields with these names.
 fn read_node_spec(names: &mut Names, spec: &JsonField<'_>, patch: &mut Patch) -> Result<(), WireError> {
     let taints = spec.get("taints");
     if taints.value.is_array() {
@@ -62,7 +62,7 @@ fn read_metadata(names: &mut Names, meta: &JsonField<'_>, patch: &mut Patch) -> 
         match key {
             "uid" => patch.uid = field.text()?.map(|uid| names.intern(uid)),
             "resourceVersion" => patch.resource_version = field.version()?,
-            // A strategic merge adds nothing with an empty list, and empties the list with null.
+            // In a strategic merge patch, an empty list leaves the finalizers unchanged, and `null` removes them all.
             "finalizers" if patch.form == PatchForm::Strategic && is_empty_list(&field) => {}
             "finalizers" => patch.finalizers = Some(read_names(names, &field)?),
             "ownerReferences" => patch.owner_references = Some(read_references(names, &field, patch.form)?),

@@ -36,7 +36,8 @@ impl<F: FnMut(&Value) -> Option<HashedTemplate>> TemplateHasher for F {
     }
 }
 
-/// Hashes a template as the controllers of `1.minor` do. Without a `form`, the form is detected from the template.
+/// Hashes a template as the controllers of `1.minor` do. `form` says whether the API server has already applied its
+/// defaults. If it is `None`, that is guessed from the template.
 pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option<HashedTemplate> {
     let template = Template::new(hash_value(template)).ok()?;
     let form = form.unwrap_or_else(|| form_of(&template));
@@ -117,8 +118,7 @@ fn without_hash_label(template: &Value) -> Value {
     template
 }
 
-/// Parses the deletion cost annotation. A value that is not `0` and does not start with `-` or a digit from 1 to 9
-/// counts as 0, as does one that is not a 32-bit integer.
+/// Parses the deletion cost annotation. Returns 0 if the value is not a 32-bit integer, or starts with `+` or `0`.
 pub(super) fn deletion_cost(text: &str) -> i32 {
     let first = text.bytes().next().unwrap_or_default();
     let has_valid_start = text == "0" || first == b'-' || (b'1'..=b'9').contains(&first);

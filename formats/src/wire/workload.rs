@@ -369,7 +369,7 @@ fn facts_of(
     })
 }
 
-/// Applies the API server's defaults to a Deployment. Controllers never see one without them.
+/// Applies the API server's defaults to a Deployment. Real controllers only see Deployments that have these defaults.
 pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
     let spec = &mut deployment.spec;
     if spec.strategy.kind == StrategyKind::RollingUpdate {

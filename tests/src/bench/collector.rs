@@ -20,7 +20,8 @@ pub struct CollectionCost {
     pub bytes_per_object: Option<f64>,
 }
 
-/// Deletes an owner of `objects` dependents in the background, without latency or rate limits.
+/// Measures the background cascading deletion of an owner that has `objects` dependents, without latency or rate
+/// limits.
 pub fn collect(objects: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
     let stored = one_owner(&mut cluster, objects);

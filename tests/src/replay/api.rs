@@ -74,7 +74,8 @@ impl Replay {
             .handle(&mut self.cluster, Time::START, Actor::Client, &request, &mut fx))
     }
 
-    /// Sends one request and compares the result. `earlier_events` were recorded with it but not caused by it.
+    /// Sends one request and compares the result. `earlier_events` are watch events that the recording lists under this
+    /// request although they occurred before it.
     fn request(&mut self, recorded: &Value, earlier_events: Vec<WatchEvent>) -> Result<(), String> {
         let request = self.symbols.request(recorded);
         let mut response = self.send(&request)?;

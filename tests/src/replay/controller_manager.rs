@@ -1,7 +1,7 @@
 //! Replays recordings of a freely running kube-controller-manager.
 //!
-//! After each step of client requests, the same objects must remain. The controllers' writes are compared too if two
-//! real runs agreed on them.
+//! Each step is a batch of client requests, after which the simulation must have the same objects as the recording. The
+//! controllers' writes are compared too if they were the same in two runs of the real controllers.
 
 use super::{SymbolTable, minor_of, recorded_object};
 use crate::recording_cluster;

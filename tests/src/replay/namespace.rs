@@ -212,8 +212,8 @@ impl Replay {
         Ok(compared)
     }
 
-    /// Makes the worker start on the namespace now. The controller delays a deleted namespace by five seconds, so the
-    /// deletion is observed five seconds in the past.
+    /// Makes the worker start on the namespace now. The controller waits five seconds before it processes a deleted
+    /// namespace, so its watch event is backdated by five seconds.
     fn start_worker(&mut self, fx: &mut Effects) -> Result<(), String> {
         let kind = self
             .cluster

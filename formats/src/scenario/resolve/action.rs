@@ -13,7 +13,8 @@ use kubeloupe_core::sim::{Action, ExtendedAction};
 use serde_json::{Value, json};
 
 impl Resolver<'_> {
-    /// Registers the kind of a CustomResourceDefinition that `action` creates. It is not served until the action runs.
+    /// Registers the kind of a CustomResourceDefinition that `action` creates. The kind is not served until the action
+    /// runs.
     pub(super) fn define_future_kind(&mut self, action: &DraftAction) -> Option<KindId> {
         let DraftVerb::Create(draft) = &action.verb else {
             return None;
@@ -32,6 +33,8 @@ impl Resolver<'_> {
         Some(defined)
     }
 
+    /// Resolves one action. `prefix` starts the field path in errors. `defined` is the kind that the action's
+    /// CustomResourceDefinition defines, as returned by [`Self::define_future_kind`].
     pub(super) fn action(
         &mut self,
         prefix: &str,
@@ -237,7 +240,8 @@ impl Resolver<'_> {
         Ok(patch)
     }
 
-    /// Adds a patch of the status subresource to `patch`. Returns whether all of it is applied.
+    /// Adds the fields of `status` to `patch`, which targets the status subresource. Returns `false` if they should be
+    /// reported as not applied.
     fn patch_status(&mut self, patch: &mut Patch, kind: KindId, status: &Value) -> bool {
         let kind = self.kinds.get(kind);
         let (group, kind) = (self.names.text(kind.group), self.names.text(kind.kind));

@@ -79,7 +79,8 @@ impl Resolver<'_> {
         }
     }
 
-    /// Reports the keys of a patch's `metadata` that are not applied. Annotations count only if a controller reads them.
+    /// Reports the keys of a patch's `metadata` that are not applied. Annotations are reported only if a controller
+    /// reads one of them.
     pub(super) fn note_unapplied_metadata(&mut self, action: &str, metadata: &Value) {
         for (key, value) in metadata.as_object().into_iter().flatten() {
             if key != "annotations" {

@@ -297,8 +297,8 @@ impl Replay {
         Some(Injected { reason })
     }
 
-    /// Reorders the dependents to orphan. Upstream patches them in parallel; `watch` shows their order within
-    /// each kind.
+    /// Puts the dependents that the worker will orphan in the order of the step's recorded watch events. Upstream
+    /// patches them in parallel, and those events show only the order within each kind.
     fn apply_recorded_patch_order(&mut self, worker: WorkerId, step: &Value) -> Result<(), String> {
         let cluster = self.world.cluster().clone();
         let names = &cluster.names;

@@ -65,7 +65,8 @@ fn compare_decode_error(prepared: Result<Prepared, HashError>, recording: &Value
         }
     };
     let error = recording["decodeError"].as_str().unwrap_or_default();
-    // Check that the recorded error names the field. Those from types with their own `UnmarshalJSON` never do.
+    // Check that the recorded error names the field, except for errors from types with their own `UnmarshalJSON`, which
+    // never name it.
     let last = field.rsplit(['.', '[']).next().unwrap_or_default();
     if error.contains("Go struct field")
         && last.parse::<u32>().is_err()

@@ -51,7 +51,7 @@ pub(super) struct Config {
     pub(super) calls_recorded: String,
 }
 
-/// The caches that currently receive no updates.
+/// For each informer cache, `true` while it receives no updates.
 #[derive(Default)]
 pub(super) struct Frozen {
     pub(super) nodes: bool,
@@ -349,8 +349,8 @@ impl Replay<'_> {
         }
     }
 
-    /// Compares a run that began at `start` with the next recorded run. If `recorded` is false, the run must
-    /// have had no visible effect.
+    /// Compares a run that began at `start` with the next recorded run. If `recorded` is false, the recording omits
+    /// this run, so it is only checked to have had no visible effect.
     fn compare_run(&mut self, mut run: Value, start: Time, recorded: bool) -> Result<(), String> {
         if self.expect_steps_only {
             return Ok(());

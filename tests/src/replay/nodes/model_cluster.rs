@@ -123,7 +123,7 @@ impl ModelCluster {
     pub(super) fn put(&mut self, key: ObjectKey, uid: Name, created: Time, change: impl FnOnce(&mut Object)) {
         let mut object = match self.api.get(&key) {
             Some(stored) => Object::clone(stored),
-            // Only a creation passes a UID. Changing a missing object does nothing.
+            // Callers pass a UID only to create an object. Without one, a missing object is not created.
             None if uid == Name::EMPTY => return,
             None => Object {
                 kind: key.kind,

@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// The message that the controller writes to the `DisruptionTarget` condition.
 const DISRUPTION_MESSAGE: &str = "Taint manager: deleting due to NoExecute taint";
 
-/// The one recording in which an input reached the caches late.
+/// The only recording in which the controller processed a pod between two inputs that have the same timestamp.
 const LATE_INPUT_RECORDING: &str = "taint-eviction/change/same-instant";
 
 struct Replay<'r> {
@@ -135,6 +135,7 @@ fn replay_min_times(cases: &Value) -> Result<usize, String> {
 }
 
 impl Replay<'_> {
+    /// Fires the eviction timers that are due before `until`, and also those due at `until` if `inclusive` is true.
     fn fire_until(&mut self, until: Time, inclusive: bool) -> Result<(), String> {
         while let Some(due) = self.controller.next_due() {
             if due > until || due == until && !inclusive {

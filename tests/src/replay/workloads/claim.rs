@@ -147,7 +147,7 @@ fn controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, Owner
     Ok((Arc::new(object), reference))
 }
 
-/// Returns the response to the uncached read of the controller that precedes an adoption.
+/// Returns the response to the uncached GET with which `CanAdopt` rechecks the owner, `controller`, before an adoption.
 fn live_response(codec: &mut Codec, live: &Value, controller: &Arc<Object>) -> Response {
     let mut object = Object::clone(controller);
     match live.as_str() {

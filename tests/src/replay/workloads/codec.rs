@@ -161,7 +161,8 @@ impl Codec {
         }
     }
 
-    /// Parses a resourceVersion. Numbers too large for `u64` share one value, and each other string gets its own.
+    /// Parses a resourceVersion. All numbers too large for `u64` map to the same value. Each distinct non-numeric
+    /// string maps to a value of its own.
     pub(super) fn version(&mut self, recorded: &Value) -> u64 {
         let text = recorded.as_str().unwrap_or_default();
         if text.is_empty() {

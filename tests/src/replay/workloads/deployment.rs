@@ -61,7 +61,7 @@ impl Simulation {
         };
         let cache = &recording["cache"];
         let meta = &cache["deployment"]["metadata"];
-        // If no Deployment is cached, any key tests the cache miss, so default to `ns/web`.
+        // A recording without a cached Deployment tests a cache miss. Any key works for that, so default to `ns/web`.
         simulation.key = format!(
             "{}/{}",
             meta["namespace"].as_str().unwrap_or("ns"),

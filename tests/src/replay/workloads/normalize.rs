@@ -3,8 +3,8 @@
 use super::check_eq;
 use serde_json::{Map, Value, json};
 
-/// Compares logged errors in any order. Upstream prints pointers or whole objects in some, so only prefixes are
-/// compared.
+/// Compares logged errors in any order. Only the start of each message is compared, because some of upstream's messages
+/// contain pointers or whole objects.
 pub(super) fn compare_reported(simulated: &[String], recorded: &[String]) -> Result<(), String> {
     const PREFIXES: [&str; 4] = [
         "ReplicaSet has no controller",

@@ -72,7 +72,8 @@ impl Replay {
         }
     }
 
-    /// Refreshes the caches from the API between rounds. A cached StatefulSet is not refreshed.
+    /// Refreshes the caches from the API between rounds, which are the recorded syncs. A cached StatefulSet is not
+    /// refreshed.
     fn refresh(&mut self) {
         self.cached = self.live.clone();
         if self.kind == "DaemonSet" {
