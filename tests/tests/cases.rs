@@ -2,7 +2,8 @@
 //!
 //! Fields of `*.expect.json`:
 //!
-//! - `final` (`ref`, `finalizers`, `deleting`, `owners` as `Kind name`) and `absent`: together, every object.
+//! - `final`: the objects that remain, each with `ref`, `finalizers`, `deleting` and `owners` (as `Kind name`).
+//! - `absent`: the objects that are gone. Every object must be in `final` or in `absent`.
 //! - `events`: all Events.
 //! - `calls`: a subsequence of the controllers' calls. An empty list means that they made none.
 //! - `namespaces`: the final `phase`, `specFinalizers` and `conditions` (type to `status reason`) of some namespaces.

@@ -1,4 +1,5 @@
-//! Compares final states with recordings of a whole kube-controller-manager whose schedule was not controlled.
+//! Compares final states with recordings of a whole kube-controller-manager. The recorder did not control the order in
+//! which its controllers ran.
 
 use crate::support::data_path;
 use kubeloupe_tests::replay::{

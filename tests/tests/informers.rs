@@ -130,7 +130,7 @@ fn stores_run_ahead_of_the_handlers_since_1_35() {
     for one_by_one in ["1.33", "1.34"] {
         assert_eq!(stores(one_by_one), [3, 2, 2, 1], "{one_by_one}");
     }
-    // The second change of `a` ends the batch.
+    // A batch has at most one event per object, so the second change of `a` starts a new batch.
     for in_batches in ["1.35", "1.36", "1.37"] {
         assert_eq!(stores(in_batches), [2, 2, 1, 1], "{in_batches}");
     }

@@ -409,7 +409,8 @@ fn transform(bytes: Vec<u8>, operation: &str) -> Vec<u8> {
     match operation {
         "crlf" => text().replace('\n', "\r\n").into_bytes(),
         "bom" => [b"\xef\xbb\xbf", bytes.as_slice()].concat(),
-        // A byte order mark that is added before the text is encoded.
+        // Unlike `bom`, this adds the byte order mark as a character, so that a later `utf-16le` or `utf-16be` encodes
+        // it too.
         "marked" => format!("\u{feff}{}", text()).into_bytes(),
         "utf-16le" => text().encode_utf16().flat_map(u16::to_le_bytes).collect(),
         "utf-16be" => text().encode_utf16().flat_map(u16::to_be_bytes).collect(),
@@ -430,8 +431,8 @@ fn transform(bytes: Vec<u8>, operation: &str) -> Vec<u8> {
     }
 }
 
-/// Builds a tar archive. An entry has a `name`, and the fields of an input or `link`, `folder` or `device`.
-/// `pax` and `gnu` store the name in that format's extension for long names.
+/// Builds a tar archive. Each entry has a `name`. A regular file also has the fields of an input, and any other entry
+/// has `link`, `folder` or `device`. `pax` and `gnu` store the name in that format's extension for long names.
 fn tar(entries: &[Value]) -> Vec<u8> {
     let mut archive = Vec::new();
     for entry in entries {
@@ -536,14 +537,15 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         assert!(by_element.len() > 10_000, "{name}");
         assert!(by_element == whole, "{name}");
         let plain = by_element;
-        // Elements that are not objects, between two objects.
+        // Insert list elements that are not Kubernetes objects.
         let odd = text.replacen(
             "\n- apiVersion",
             "\n- just words\n-\n# nothing\n- - 1\n- apiVersion",
             3,
         );
         let [by_element, whole] = read_by_element_and_whole(&odd);
-        // Line numbers of skipped elements differ: reading the whole document only knows its first line.
+        // Ignore the line numbers of skipped elements. When the whole document is read at once, the reader reports the
+        // document's first line for all of them.
         let lines = |description: &str| -> Vec<String> {
             let without_line_number = |line: &str| match (line.find(", line "), line.find(", items[")) {
                 (Some(from), Some(to)) if from < to => format!("{}{}", &line[..from], &line[to..]),

@@ -54,7 +54,7 @@ fn every_cited_id_has_an_entry() {
     let files = text_files(&repo_root());
     for (path, text) in &files {
         cited.extend(cited_ids(text).map(|id| (id, path)));
-        // These calls also reveal ids whose prefix is not in the table yet.
+        // `cited_ids` finds only ids with a known prefix, so also collect those passed to `Rule(…)` and `.report(…)`.
         if path.starts_with(repo_root().join("core/src")) {
             let calls = text
                 .split("Rule(\"")

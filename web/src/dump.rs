@@ -65,7 +65,8 @@ impl DumpHandle {
         })
     }
 
-    /// Reads about `budget` kilobytes, or takes that many steps. Returns whether the dump is ready.
+    /// Does part of the work: it reads about `budget` kilobytes of input or, once the input is read, takes up to
+    /// `budget` controller steps. Returns whether the dump is ready.
     ///
     /// After an error with the code `yaml`, load the YAML parser and call this again.
     pub fn advance(&mut self, budget: u32) -> Result<bool, JsValue> {
@@ -243,7 +244,7 @@ impl DumpHandle {
         self.diagnose_in(None)
     }
 
-    /// Like `diagnose`, limited to one namespace. It is an error if there is nothing to check.
+    /// Like `diagnose`, limited to one namespace. Fails if the input has no objects, or none in that namespace.
     #[wasm_bindgen(js_name = diagnoseIn)]
     pub fn diagnose_in(&self, namespace: Option<String>) -> Result<DiagnosisHandle, JsValue> {
         let (forecaster, lang) = (self.ready()?, self.question.lang);

@@ -121,7 +121,8 @@ impl HashAnswer {
         self.report.has_errors()
     }
 
-    /// Whether every template could be hashed, and some Kubernetes version reproduces each hash label that can be checked.
+    /// Whether every template could be hashed, and some Kubernetes version reproduces each hash label that can be
+    /// checked.
     #[wasm_bindgen(js_name = isExplained)]
     pub fn is_explained(&self) -> bool {
         self.report.is_explained()
@@ -174,7 +175,7 @@ fn invalid_version(given: Option<&str>, others: &[&str], lang: Lang) -> JsValue 
     invalid_option("kubernetes", given.unwrap_or_default(), &known, lang)
 }
 
-/// Whether the input is complete, and its version unless one was given.
+/// Records whether part of the input is missing. If `kubernetes` is `None`, also infers the version from the input.
 fn provenance(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
     let mut provenance = Provenance::default();
     provenance.incomplete = templates.notes().iter().any(Note::is_missing_input);

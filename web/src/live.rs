@@ -32,8 +32,8 @@ pub struct LiveRequest {
 
 #[wasm_bindgen]
 impl LiveHandle {
-    /// Reads all namespaces, or only `namespace` for a resource that cannot be listed cluster-wide. `now_ms` is the
-    /// Unix time.
+    /// Lists each resource in all namespaces. If that is forbidden, the resource is listed only in `namespace`.
+    /// `now_ms` is the current Unix time in milliseconds.
     #[wasm_bindgen(constructor)]
     pub fn new(
         namespace: &str,
@@ -70,7 +70,7 @@ impl LiveHandle {
         })
     }
 
-    /// Consumes a request and its response.
+    /// Supplies the response that the server sent for `request`.
     pub fn answer(
         &mut self,
         request: LiveRequest,
@@ -87,13 +87,13 @@ impl LiveHandle {
         result.map_err(|error| js_error(&error.describe(self.lang), "input"))
     }
 
-    /// Resources read, resources in total, and objects read.
+    /// Three numbers: the resource types that have been listed, all resource types, and the objects read so far.
     pub fn progress(&self) -> Vec<usize> {
         let progress = self.reader.progress();
         vec![progress.resources_done, progress.resources, progress.objects]
     }
 
-    /// Returns the objects. Every request must have received its response.
+    /// Returns the objects that were read, as a dump. Every request must have received its response.
     pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
         if !self.reader.is_done() {
             return Err(internal_error("a cluster was used before it was read"));

@@ -19,7 +19,7 @@ pub struct Sources {
 pub(crate) struct File {
     pub(crate) name: String,
     pub(crate) bytes: Vec<u8>,
-    /// The size of an input whose bytes are supplied later, or 0 if it is unknown.
+    /// Set for an input whose bytes are supplied later in chunks. The value is its size, or 0 if that is unknown.
     streamed_size: Option<u64>,
     /// The file was found in a folder instead of being named by the user, so it need not contain Kubernetes objects.
     pub(crate) found: bool,

@@ -56,7 +56,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
         dist::app_and_tarball(workspace)?;
         in_browser(workspace, MOTION)?;
     }
-    // `--dist` measures another npm package, which has no app.
+    // The puzzles run by default, but not with `--dist`, which names a build of the npm package without the app.
     if names.contains(&PUZZLES) || options.is_empty() {
         dist::app_and_tarball(workspace)?;
         in_browser(workspace, PUZZLES)?;

@@ -20,7 +20,8 @@ pub(crate) enum Bindgen {
 }
 
 impl Bindgen {
-    /// Prefers an installed CLI. The library compiles several times faster than the CLI.
+    /// Uses the wasm-bindgen CLI if it is installed. Otherwise builds this package's `bindgen` binary, which compiles
+    /// several times faster than the CLI.
     pub(crate) fn find_or_build(workspace: &Workspace) -> Outcome<Self> {
         let version = workspace.locked_version("wasm-bindgen")?;
         if let Some(path) = tools::find(workspace, "wasm-bindgen", &version) {
@@ -51,8 +52,8 @@ impl Bindgen {
         Ok(Self::Built(program))
     }
 
-    /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after a
-    /// panic, without reloading the page.
+    /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after
+    /// a panic, without reloading the page.
     pub(crate) fn generate(&self, module: &Path, folder: &Path, name: &str, restartable: bool) -> Outcome {
         let mut command = match self {
             Self::Installed(path) => {

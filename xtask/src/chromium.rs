@@ -8,7 +8,7 @@ pub(crate) struct Chromium {
     pub(crate) driver: PathBuf,
 }
 
-/// Names on the PATH, and locations on macOS.
+/// Where to look for the browser: program names on the PATH, and absolute paths on macOS.
 const BROWSERS: [&str; 6] = [
     "chromium",
     "chromium-browser",
@@ -47,7 +47,8 @@ impl Chromium {
         Ok(found.map(|(browser, driver)| Self { browser, driver }))
     }
 
-    /// The path of a copy of `webdriver.json` that selects this browser. Chromium refuses to start its sandbox as root.
+    /// Writes a copy of `webdriver.json` that selects this browser, and returns its path. For root, the copy also
+    /// passes `--no-sandbox`, because Chromium refuses to start its sandbox as root.
     pub(crate) fn webdriver_config(&self, workspace: &Workspace) -> Outcome<PathBuf> {
         let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
         let options = format!(

@@ -11,7 +11,7 @@ use std::{
 
 use crate::{Outcome, process, workspace::Workspace};
 
-/// Generated files and folders, at any depth.
+/// The names of generated files and folders, which the fingerprint skips at any depth.
 const GENERATED: [&str; 4] = [".git", "dist", "node_modules", "target"];
 
 /// Paths that the WebAssembly modules do not depend on. Every other file counts, so a new crate cannot be missed.

@@ -16,7 +16,7 @@ use crate::{
 
 const CARGO_FUZZ: &str = "0.13.2";
 
-/// Each target, with the size of its largest input in bytes.
+/// Each fuzz target, with the maximum size in bytes of the inputs that libFuzzer generates for it.
 const TARGETS: [(&str, u32); 7] = [
     ("quantity", 256),
     ("kubectl", 512),

@@ -11,7 +11,7 @@ use crate::{
     workspace::Workspace,
 };
 
-/// Older versions lack features of the test runner and of WebAssembly.
+/// The oldest supported major version of Node. Older ones lack test runner and WebAssembly features that the tests use.
 const MIN_NODE_MAJOR: u32 = 20;
 
 /// A copy of the lock file from the last installation.

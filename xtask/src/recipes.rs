@@ -36,7 +36,7 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
     }
     let cases = if cases.is_empty() { &CASES } else { cases };
     let suite = workspace.path("tests/recipes");
-    // One file at a time, because a build alongside a browser test can make it time out.
+    // Run one test file at a time, because a site build that runs alongside a browser test can make that test time out.
     let pattern = format!("^({}):", cases.join("|"));
     let mut tests = node_tests::command(&suite, &node_tests::test_files(&suite)?, &[&pattern], 1)?;
     npm::install(&suite)?;

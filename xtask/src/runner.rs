@@ -96,7 +96,8 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
     }
 }
 
-/// Splits `filters` into stages and parts of test names. Test names alone select the default stages that have tests.
+/// Splits `filters` into stages and parts of test names. If all filters are parts of test names, the stages are those
+/// in `defaults` that have tests.
 fn select<'a>(defaults: &[Stage], filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a str>) {
     let is_stage = |filter: &&str| Stage::ALL.iter().any(|stage| stage.name() == *filter);
     let (stage_names, test_names): (Vec<&str>, Vec<&str>) = filters.iter().copied().partition(is_stage);

@@ -36,7 +36,7 @@ struct Site<'a> {
 }
 
 impl Site<'_> {
-    /// Writes a file that a tag refers to, and returns its name in the site.
+    /// Writes a file that a tag in `index.html` refers to, and returns its name in the site.
     fn write(&self, file: &str, bytes: &[u8]) -> Outcome<String> {
         let name = output_name(file, bytes, self.names);
         write(&self.out.join(&name), bytes)?;
@@ -118,8 +118,8 @@ pub(crate) fn assemble(
     write(&out.join("offline.js"), worker.as_bytes())
 }
 
-/// The source of a service worker that caches the files in `out`. Its version is a hash of them. It leaves out the folder
-/// of precomputed lessons, which is larger than the module that can compute them.
+/// The source of a service worker that caches the files in `out`. Its version is a hash of those files. The precomputed
+/// lessons are not cached, because together they are larger than the module that can compute them.
 fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
     let text = read_text(&workspace.path(SERVICE_WORKER))?;
     let mut hasher = DefaultHasher::new();
@@ -142,7 +142,8 @@ fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
     ))
 }
 
-/// Copies the modules to `out` under their names in the npm package, and joins the app's style sheets into `player.css`.
+/// Copies the modules to `out` under their names in the npm package, and joins the app's style sheets into
+/// `player.css`.
 pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) -> Outcome {
     for (from, to) in [(APP, "player"), (YAML, "yaml"), (ENGINE, "engine")] {
         for suffix in [".js", ".d.ts", "_bg.wasm"] {

@@ -35,7 +35,7 @@ impl Invalid {
 /// In the expansion of an alias, a string counts as one additional value per this many bytes.
 const BYTES_PER_VALUE: usize = 256;
 
-/// Up to this many keys are compared pairwise, which needs no allocation.
+/// A mapping with up to this many keys is checked for duplicates by comparing each pair, which needs no allocation.
 const FEW_KEYS: usize = 32;
 
 pub(crate) struct Builder {
@@ -54,7 +54,7 @@ pub(crate) struct Builder {
     stored: u64,
     /// The number of values copied by aliases.
     copied: u64,
-    /// The repeated keys, encoded.
+    /// The keys that repeat an earlier key of their mapping, encoded for [`Events::duplicate_keys`].
     duplicates: Vec<u8>,
 }
 
@@ -66,7 +66,7 @@ struct Start {
     offset: usize,
     /// The number of values written before the node.
     written: u64,
-    /// The anchor's id, or 0.
+    /// The id of the node's anchor, or 0 if it has none.
     anchor: usize,
 }
 
@@ -88,7 +88,7 @@ struct Key {
     /// The offset after the encoded position.
     name: usize,
     end: usize,
-    /// The key is `<<`.
+    /// Whether this is the merge key, `<<`.
     is_merge: bool,
 }
 

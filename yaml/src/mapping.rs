@@ -11,13 +11,13 @@ pub(crate) struct Entry<'b> {
     pub(crate) value: &'b [u8],
     /// The key and the value.
     pub(crate) bytes: &'b [u8],
-    /// The key is `<<`.
+    /// Whether the key is the merge key, `<<`.
     pub(crate) is_merge: bool,
 }
 
 /// The result of [`resolve`].
 pub(crate) struct Resolved {
-    /// The remaining entries, followed by the merged ones.
+    /// The entries that were not overridden: first the mapping's own, then those that merge keys added.
     pub(crate) bytes: Vec<u8>,
     /// The indexes of the entries that repeat an earlier key.
     pub(crate) duplicates: Vec<usize>,

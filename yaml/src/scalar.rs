@@ -12,7 +12,7 @@ pub(crate) const CORE_TAGS: &str = "tag:yaml.org,2002:";
 #[derive(Clone, Copy)]
 pub(crate) struct Scalar<'t> {
     pub(crate) text: &'t str,
-    /// Neither quoted nor a block.
+    /// Whether this is a plain scalar, which is neither quoted nor a block scalar (`|` or `>`).
     pub(crate) plain: bool,
     pub(crate) tag: Option<&'t str>,
 }
@@ -113,7 +113,7 @@ fn number(text: &str) -> Option<Event<'_>> {
     }
     let mut digits = Cow::Borrowed(text);
     if text.contains('_') {
-        // After a leading point, Go's own rule applies: an underscore must separate two digits.
+        // In a number that starts with `.`, Go's own rule applies: an underscore must separate two digits.
         let is_digit = |byte: Option<u8>| byte.is_some_and(|byte| byte.is_ascii_digit());
         let separates =
             |(at, _)| is_digit(text[..at].bytes().last()) && is_digit(text.as_bytes().get(at + 1).copied());

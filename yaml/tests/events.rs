@@ -60,8 +60,8 @@ fn fault(text: &str, refusal: Option<RejectedNode>) -> Option<(u64, u64, String)
     }
 }
 
-/// `kubectl.json` has the `spec` of a custom resource in YAML, and what `kubectl label --local -f - a=b -o json`
-/// (1.33.1) printed for it. `null` is an error.
+/// Each entry of `kubectl.json` has the `spec` of a custom resource in YAML, and what `kubectl label --local -f - a=b
+/// -o json` (1.33.1) printed for it. `null` means that kubectl rejected the input.
 #[test]
 fn documents_are_read_as_kubectl_reads_them() {
     let recorded: Vec<(String, Option<Value>)> = serde_json::from_str(include_str!("kubectl.json")).unwrap();

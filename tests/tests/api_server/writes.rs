@@ -58,8 +58,8 @@ fn strategic_merge_matches_owner_references_by_uid() {
             json!([["1", false], "2", ["3", false]]),
         ),
         (json!([entry("1")]), json!([["1", true], "2", ["3", false]])),
-        // Listed entries follow the patch's order, and a deleted one is added again. Unlisted entries keep their
-        // position relative to the entries that followed them.
+        // The entries that the patch lists take the patch's order, and one that it both deletes and lists is added
+        // again. An entry that the patch omits stays before the entries that followed it.
         (
             json!([with("3", true), with("1", true)]),
             json!(["2", ["3", true], ["1", true]]),

@@ -188,8 +188,8 @@ fn too_many_failed_indexes_fail_the_job() {
     );
 }
 
-/// Recorded on Kubernetes 1.34.3. The Job waits to replace the pods, and the namespace controller waits for the pods
-/// before it deletes the Job.
+/// Recorded on Kubernetes 1.34.3. The Job controller keeps its finalizer on the pods until it has replaced them, which
+/// is impossible in a terminating namespace. The namespace controller waits for the pods before it deletes the Job.
 #[test]
 fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
     let retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");

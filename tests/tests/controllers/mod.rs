@@ -43,7 +43,7 @@ fn case(name: &str) -> Forecaster {
     read(&read_data(&format!("forecasts/{name}.yaml")))
 }
 
-/// Loads a case whose YAML has every occurrence of each text replaced.
+/// Like [`case`], but first replaces every occurrence of `old` in the YAML with `new`, for each `(old, new)` pair.
 fn case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
     let mut yaml = String::from_utf8(read_data(&format!("forecasts/{name}.yaml"))).expect("UTF-8");
     for (old, new) in replacements {

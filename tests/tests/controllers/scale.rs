@@ -167,7 +167,7 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
         if query.advance(&forecaster, u64::MAX) {
             break;
         }
-        // Sending the DELETE takes a second step, which waits for the rate limit.
+        // A slice can have one extra step, because sending the DELETE also takes a step that waits for the rate limit.
         assert!(query.steps() - clone.steps() <= SLICE_STEPS + 1);
         last_clone = Some(clone);
     }

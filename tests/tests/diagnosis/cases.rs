@@ -14,10 +14,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The expected findings (the answer) of each case. The file's header describes its format and its state ids.
 const ANSWERS: &str = "diagnosis/answers.txt";
 
-/// The answer for a case that has no diagnosis. It also covers the case's scenarios.
+/// The line in [`ANSWERS`] that makes the tests skip a case, including its scenarios.
 const NOT_DIAGNOSED: &str = "not diagnosed";
 
-/// Starts a line that says why the diagnosis differs from the rest of the answer.
+/// The prefix of a line in [`ANSWERS`] that says why the diagnosis is known to be wrong. The entry's other lines are
+/// the correct findings, and the test checks that the diagnosis still differs from them.
 const KNOWN_FAILURE: &str = "known failure: ";
 
 /// Cases that describe a deletion which no scenario performs: file, target and minor version.

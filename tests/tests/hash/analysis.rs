@@ -127,7 +127,7 @@ fn hash_label_identifies_versions_and_collision_count() {
     });
     assert_eq!(sources, expected);
 
-    // With a collisionCount, and in the decimal form of old versions.
+    // The search also finds a label computed with a collisionCount, and a decimal label as written up to 1.11.
     for (minor, count) in [(30, 3), (11, 0)] {
         let hash = prepare(&stored, Form::Stored, minor).unwrap().hash(Some(count));
         let sources = find_hash_sources(&stored, Form::Stored, &hash.label(minor), 5).unwrap();

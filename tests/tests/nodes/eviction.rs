@@ -302,7 +302,7 @@ objects:
 
 #[test]
 fn disruption_condition_has_observed_generation_since_1_34() {
-    // TE-7: the kubelet is down, so the pods remain for inspection.
+    // TE-7: the kubelet is down, so the evicted pods stay in the API server and the test can read their conditions.
     let text = |head: &str| {
         format!(
             "kubeloupe: v1

@@ -26,8 +26,8 @@ fn lease_renewals_alone_keep_a_node_ready_but_status_updates_do_not() {
     assert!(result.nodes.iter().all(|change| change.node == "a"));
 }
 
-/// For each node, the seconds between its last status report and its next one, sampled 200 s after an outage of all
-/// nodes and again 600 s later.
+/// For each node, the seconds between its last status report and its next one. All nodes are down from 30 s to 200 s,
+/// and the interval is sampled at 230 s and at 830 s.
 fn report_intervals(head: &str) -> Vec<(f64, f64)> {
     let nodes: Vec<String> = (0..12).map(|number| format!("n{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
@@ -70,7 +70,7 @@ fn report_intervals(head: &str) -> Vec<(f64, f64)> {
 
 #[test]
 fn kubelet_offsets_one_report_after_a_status_change_since_1_34() {
-    // KL-3: the nodes were Unknown, so their first report is a status change.
+    // KL-3: the nodes were Unknown, so their first report after the outage changes their status.
     for head in ["kubernetes: \"1.33\"", "switches: {kubelet_status_offset: false}"] {
         let report_intervals = report_intervals(head);
         assert_eq!(report_intervals.len(), 12);

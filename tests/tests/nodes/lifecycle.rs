@@ -32,7 +32,7 @@ fn clock_set_back_marks_a_node_unknown_at_most_once() {
     let reads =
         |call: &&kubeloupe_formats::result::CallResult| call.by == "nodelifecycle" && call.verb == "get";
     let reads = result.calls.iter().filter(reads).count();
-    // One read per pass, until the next status update.
+    // Each pass reads the Lease from the API server, until the kubelet's next status update.
     assert!(reads >= 5, "{reads}");
 }
 
@@ -115,7 +115,7 @@ fn failure_detection_delay_depends_on_the_version() {
     for same_pass in [after_34, after_37] {
         assert!(same_pass < 0.3, "{same_pass}");
     }
-    // Each switch has the same effect as the version.
+    // Turning off a version switch restores the timing of the versions before that change.
     let with = |switches: &str| {
         let text = scenario(
             &format!(

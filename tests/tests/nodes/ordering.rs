@@ -347,7 +347,9 @@ fn nd_4_taint_loop_can_run_before_or_after_a_simultaneous_pass() {
 
 #[test]
 fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
-    // ZN-8: a zone fails and one of its nodes waits for a token. Then the last node in another zone fails.
+    // ZN-8: a zone fails and one of its nodes waits for a token. Then the last node in another zone fails. With no
+    // ready node in any zone, the controller enters what upstream calls master disruption mode, and removes its
+    // NoExecute taints.
     let found = ["c", "d", "e", "f", "g", "h"].into_iter().find_map(|last| {
         let mut driver = cluster(&["a y", "b y", &format!("{last} z")]);
         driver.fail_nodes(&["a", "b"]);
@@ -397,7 +399,7 @@ fn nd_5_seventh_update_attempt_can_succeed() {
     driver.finish_pass();
     assert_eq!(driver.ready("a"), Some(ConditionStatus::True));
     assert_eq!(driver.lifecycle().skipped().len(), 1);
-    // The next pass makes the full number of attempts.
+    // The injected errors are used up, so the next pass updates the node.
     driver.run_until(|_, next| *next == PASS);
     driver.apply_enabled(PASS);
     assert_eq!(driver.ready("a"), Some(ConditionStatus::Unknown));

@@ -101,8 +101,8 @@ fn random_schedule_takes_both_orders() {
     let (fair, random) = (outage(THREE_OF_FOUR_FAIL, ""), Some(Schedule::Random));
     let in_file = format!("{fair}schedule: random");
     assert_eq!([1, 3].map(|seed| evicted(&in_file, None, seed)), [0, 0]);
-    // As in a real cluster, the taint loop can spend the zone's rate limiter token on a node that its cache still shows
-    // as ready.
+    // Try several seeds, because not all lead to an eviction. As in a real cluster, the taint loop can spend the zone's
+    // rate limiter token on a node that the controller's cache still shows as ready.
     let seed = [2, 4, 6]
         .into_iter()
         .find(|&seed| evicted(&in_file, None, seed) == 5)

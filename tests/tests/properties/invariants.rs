@@ -7,7 +7,7 @@ use kubeloupe_core::sim::{Action, Actor, Call, Effect, Item, Step, World};
 /// Checks the garbage collector's invariants after every step.
 #[derive(Default)]
 pub(crate) struct InvariantChecker {
-    /// The uids whose node has been removed from the graph at some point.
+    /// The uids of the objects that have been removed from the garbage collector's graph at some point.
     removed: Set<Name>,
 }
 

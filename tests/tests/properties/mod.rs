@@ -193,7 +193,8 @@ proptest! {
         or_fail(settle(&mut world, &mut checker))?;
     }
 
-    /// Every step of a history can be restored, and acting there leaves the other branch unchanged.
+    /// A history can restore the state after any step. An action applied there starts a new branch, and leaves the
+    /// original branch unchanged.
     #[test]
     fn history_restores_every_step_and_branch(spec in world_spec(), planned in action_specs(), back in any::<usize>(), other in any::<usize>()) {
         let (end, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;

@@ -98,7 +98,7 @@ impl NodeClusterSpec {
             }));
             for pod in 0..self.pods {
                 let name = names.intern(&format!("n{number}-p{pod}"));
-                // Every second pod tolerates nothing.
+                // Pods with an even number get this toleration. The others have none.
                 let tolerates = Toleration {
                     key: Name::EMPTY,
                     operator: TolerationOperator::Exists,

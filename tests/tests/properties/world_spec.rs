@@ -41,7 +41,8 @@ pub(crate) struct ReferenceSpec {
     blocking: Option<bool>,
 }
 
-/// The deliberate error in a reference. Its scope or namespace may be wrong independently of this.
+/// The deliberate error in a reference. Even with `None`, the reference can be invalid, because the owner may be in
+/// another namespace, or be namespaced while the dependent is cluster-scoped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum ReferenceError {
     None,

@@ -84,7 +84,7 @@ impl Case {
         let controllers = if self.typed && !is_revisioned {
             TYPED_CONTROLLERS.to_vec()
         } else {
-            // With the node controllers, conditions are kept only as `Facts`.
+            // Leave out the two node controllers. When they run, conditions are kept only as `Facts`, and not as JSON.
             let names = ControllerSet::all().names();
             names
                 .filter(|name| !TYPED_CONTROLLERS[..2].contains(name))
@@ -95,8 +95,8 @@ impl Case {
         try_read(&file.to_string()).ok()
     }
 
-    /// Runs only the actions. Returns whether the objects `a` and `b` then differ, or `None` if the API server refuses
-    /// an action.
+    /// Applies the scenario's actions without running any controller. Returns whether the objects `a` and `b` then
+    /// differ, or `None` if the API server refuses an action.
     fn differs(&self, scenario: &Scenario) -> Option<bool> {
         let mut world = scenario.world(1);
         for timed in &scenario.actions {

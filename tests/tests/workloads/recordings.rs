@@ -72,8 +72,8 @@ fn specification_vectors_pass() {
         }
         let format = FORMATS.iter().find(|format| (format.matches)(&case));
         let format = format.unwrap_or_else(|| panic!("{id}: unknown format"));
-        // Ignore the number of comparisons. Event handlers make no calls,
-        // but their queues and expectations are checked.
+        // The number of comparisons is not checked, because it can be 0: a vector for an event handler makes no API
+        // calls. The replay still checks its queues and expectations.
         (format.replay)(&case).unwrap_or_else(|difference| panic!("{id}: {difference}"));
         seen.insert(id);
     }

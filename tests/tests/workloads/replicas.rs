@@ -403,7 +403,7 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 0)];
     assert_eq!(sets, named(&expected));
     assert!(calls(&result, "deployment", "create", "replicaset").any(|(_, code)| code == 409));
-    // A ReplicaSet with another owner has the name, and is not modified.
+    // The name of the new ReplicaSet is taken by one with another owner, which the controller does not modify.
     let (count, sets, _) = run_deployment_case("52-template-hash-collision.b");
     assert_eq!(count, Some(1));
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 1)];

@@ -244,8 +244,9 @@ fn matching_orphan_revision_is_adopted() {
     }
 }
 
-/// HS-15, HS-22: a StatefulSet tries the next name at once. A DaemonSet writes the count, fails, and tries the next
-/// name in a later sync. A sync that runs before the informer has the new count detects that and does not increment it.
+/// HS-15, HS-22: after a name collision, the StatefulSet controller tries the next name at once. The DaemonSet
+/// controller increments `collisionCount`, fails the sync, and tries the next name in a later sync. A sync that reads a
+/// stale `collisionCount` from the informer detects this and does not increment the count again.
 #[test]
 fn name_collision_increments_the_collision_count() {
     for kind in ["StatefulSet", "DaemonSet"] {

@@ -1,3 +1,3 @@
-//! Keeps released programs working.
+//! Deprecated items that keep code written for earlier releases compiling.
 
 pub(crate) mod renamed;

@@ -15,7 +15,7 @@ use serde::Deserialize;
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum Detail {
-    /// The UID of each owner, and the one in each reference.
+    /// Each owner's own UID, and on each dependent the UID in every entry of its `ownerReferences`.
     Uids,
     /// Labels, selectors and a ReplicaSet's `replicas`.
     Labels,
