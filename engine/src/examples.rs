@@ -25,8 +25,8 @@ macro_rules! examples {
 }
 
 impl Example {
-    /// All examples. Those of the nodes and expectations views are JSON, so that opening these views does not load the
-    /// YAML parser.
+    /// All examples. The examples for the nodes and expectations views are JSON, so that opening these views does not
+    /// load the YAML parser.
     pub const ALL: &[Example] = examples! {
         Deletion "lessons" ".yaml": "foreground" "finalizer" "recreated" "namespace" "rollout" "outage";
         Nodes "nodes" ".json": "three-zones" "one-node" "half-zone" "half-large-zone" "one-zone" "all-zones"

@@ -66,7 +66,7 @@ impl NodeLifecycle {
     /// Returns whether every zone with counted nodes was fully disrupted before this pass (ZN-6 step 2).
     ///
     /// Also clears the state of zones without counted nodes. Upstream's loop stops at the first zone that was not fully
-    /// disrupted, so later zones keep their state (ZN-12).
+    /// disrupted, so absent zones that come after it keep their state (ZN-12).
     fn clear_absent_zones(
         &mut self,
         cx: &mut NodeContext<'_>,
@@ -174,8 +174,8 @@ impl NodeLifecycle {
         }
     }
 
-    /// Applies changed states (ZN-6 step 6). A zone in the same state keeps its limiter, even if its size changed
-    /// (ZN-14).
+    /// Applies changed states (ZN-6 step 6). A zone whose state did not change keeps its limiter, even if its size
+    /// changed (ZN-14).
     fn apply_state_changes(&mut self, cx: &mut NodeContext<'_>, statuses: &[ZoneStatus]) {
         for index in 0..self.zones().len() {
             let (key, old) = (self.zones()[index].key, self.zones()[index].state);

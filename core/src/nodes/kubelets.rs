@@ -18,7 +18,8 @@ const MILLISECOND: i64 = 1_000_000;
 pub struct Kubelets {
     renew_interval: Duration,
     report_interval: Duration,
-    /// Whether the report after a status change is shifted by up to half the interval, as it is since 1.34 (KL-3).
+    /// Whether the first periodic report after a status change is shifted by up to half of `report_interval`, as it is
+    /// since 1.34 (KL-3).
     offsets_reports: bool,
     /// The nodes that are down from the start.
     initially_down: Set<Name>,
@@ -47,7 +48,7 @@ pub struct Kubelet {
     pub posts: bool,
     /// The status that the kubelet reports for the Ready condition.
     pub ready: ConditionStatus,
-    /// How far the node's clock is behind.
+    /// How far the node's clock is behind the simulation's clock.
     pub behind: Duration,
     /// The time of the next Lease renewal.
     pub next: Time,
@@ -273,8 +274,8 @@ fn ready_of(node: &Object) -> Option<ConditionStatus> {
     }
 }
 
-/// A pseudo-random offset for the report after a status change: up to half of `interval` in either direction, in whole
-/// milliseconds (KL-3).
+/// A pseudo-random offset for the first periodic report after a status change: up to half of `interval` in either
+/// direction, in whole milliseconds (KL-3).
 fn report_offset(interval: Duration, seed: u64) -> Duration {
     let half_ms = interval.0 / (2 * MILLISECOND);
     let random = Random::new(seed).next_u64() % (half_ms.unsigned_abs() * 2 + 1);

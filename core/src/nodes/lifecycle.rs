@@ -23,7 +23,7 @@ pub struct NodeLifecycle {
     pub(super) flags: NodeFlags,
     pub(super) switches: NodeSwitches,
     pub(super) zone_order: ZoneOrder,
-    /// Where upstream would panic, the controller stops if this is `true`, and otherwise skips the node (ZN-17).
+    /// Whether the controller stops where upstream would panic. If `false`, it skips the affected node (ZN-17).
     pub(super) strict: bool,
     /// The names of the cached nodes, sorted.
     pub(super) listed: Vec<Name>,
@@ -136,8 +136,8 @@ impl NodeLifecycle {
 
     /// Reconciles the NoSchedule taints and labels of the next queued node (NL-19).
     ///
-    /// Returns the node's name, and whether both its taints and its labels were reconciled without an error. A failed
-    /// node is not requeued.
+    /// Returns the node's name, and whether both its taints and its labels were reconciled without an error. The node
+    /// is not requeued after an error.
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<(Name, bool)> {
         let name = self.node_queue.pop_front()?;
         self.node_dirty.remove(&name);

@@ -29,7 +29,7 @@ pub(super) struct Pass {
 impl NodeLifecycle {
     /// Starts a monitor pass: lists the nodes, registers new ones and unregisters deleted ones (NL-4, NL-5).
     ///
-    /// `order` overrides the order of the list, which is by name.
+    /// The nodes are evaluated in `order`, or sorted by name if it is `None`.
     pub fn begin_pass(&mut self, cx: &mut NodeContext<'_>, order: Option<&[Name]>) {
         let names = order.unwrap_or(&self.listed);
         let mut nodes = Vec::with_capacity(names.len());
@@ -148,7 +148,7 @@ impl NodeLifecycle {
     }
 
     /// Lets a worker take `node` and check the circuit breaker now. The first attempt to evaluate the node then does
-    /// not check it again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
+    /// not check the breaker again (ND-8). Returns `false` if the node is not available or the breaker has tripped.
     pub(super) fn claim_node(&mut self, cx: &NodeContext<'_>, node: Name) -> bool {
         let is_available = self.unevaluated().iter().any(|other| other.meta.name == node);
         let past_breaker = is_available && self.breaker_allows_evaluation(cx) && self.prefer_evaluation(node);

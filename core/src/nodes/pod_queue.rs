@@ -5,7 +5,7 @@ use crate::object::{ConditionStatus, Names, Time};
 use crate::queue::{QueueConfig, WorkQueue};
 use alloc::vec::Vec;
 
-/// The queue of pods that were bound to a node (NL-18). As upstream, it never resets a pod's failure count.
+/// The queue of pods that were bound to a node (NL-18). Like upstream, it never resets a pod's failure count.
 #[derive(Clone, Debug)]
 pub(super) struct PodQueue {
     /// Holds indexes into `pods`.

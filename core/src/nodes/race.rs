@@ -1,5 +1,5 @@
 //! A race in the node lifecycle controller (ND-4). Its periodic health check (the *monitor pass*) can stop a zone's
-//! evictions, while the loop that adds NoExecute taints (the *taint loop*) runs concurrently.
+//! evictions while the loop that adds NoExecute taints (the *taint loop*) runs concurrently.
 //!
 //! Upstream queues nodes and updates their pods before it sets the zone's rate to 0. The taint loop runs every 100 ms
 //! meanwhile, and can use the one token of the zone's rate limiter.

@@ -35,7 +35,7 @@ impl UniqueQueue {
         true
     }
 
-    /// Replaces the entry with the same value. Returns `false` if the value is not in the heap.
+    /// Replaces the entry that has the same value as `entry`. Returns `false` if the value is not in the heap.
     pub fn replace(&mut self, entry: QueueEntry) -> bool {
         let found = self.remove_from_heap(entry.value);
         if found {
@@ -250,8 +250,8 @@ impl RateLimitedQueue {
         });
     }
 
-    /// Replaces the limiter unless it already has this rate, and returns whether it did (upstream: `SwapLimiter`,
-    /// RQ-6). The new bucket starts empty if the old limiter has no token.
+    /// Replaces the limiter unless it already has this rate, and returns whether it was replaced (upstream:
+    /// `SwapLimiter`, RQ-6). The new bucket starts empty if the old limiter has no token.
     pub fn swap_limiter(&mut self, qps: f32, now: Time) -> bool {
         if self.limiter.qps() == qps {
             return false;

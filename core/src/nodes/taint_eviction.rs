@@ -58,8 +58,8 @@ pub struct TaintEviction {
     started: VecDeque<PodId>,
     /// The number of pods deleted (ME-7).
     deletions: u64,
-    /// The time of the initial sync, if the controller is assumed to have been running before it. Timers that are
-    /// created at this time count from the taints' `timeAdded`.
+    /// The time of the initial sync, if the controller is assumed to have been running before it. For timers created
+    /// during that sync, the toleration time counts from the earliest `timeAdded` of the node's taints.
     pub(super) found_running: Option<Time>,
 }
 
@@ -266,7 +266,8 @@ impl TaintEviction {
     }
 
     /// Deletes the pod, and gives up permanently after [`DELETE_TRIES`] failures (TE-7). Afterwards it overwrites or
-    /// removes the pod's work entry, even if that now belongs to a newer timer. Returns the time spent in retry pauses.
+    /// removes the pod's work entry, even if the entry now belongs to a newer timer. Returns the time spent in retry
+    /// pauses.
     fn delete(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Duration {
         self.pod_event(cx, id, Name::EMPTY, EventReason::MarkingForDeletion);
         let (start, mut spent) = (cx.now, Duration::ZERO);

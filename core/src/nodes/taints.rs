@@ -93,7 +93,8 @@ fn patch_taints(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> 
         for taint in &mut taints {
             taint.time_added = taint.time_added.map(Time::as_stored);
         }
-        // Times are stored in whole seconds. If that makes the taints equal, the patch has only the resourceVersion.
+        // Times are stored in whole seconds. If the rounded taints equal the stored ones, the patch has only the
+        // resourceVersion.
         let changed = taints != taints_of(&stored);
         let patch = Patch {
             form: PatchForm::Strategic,

@@ -28,7 +28,7 @@ pub fn tolerated_for(
 }
 
 /// Returns the string table that the `Lt` and `Gt` operators need to parse their values. Returns `None` if the
-/// TaintTolerationComparisonOperators gate is off, in which case they never match (TE-10).
+/// TaintTolerationComparisonOperators gate is off, in which case those operators never match (TE-10).
 pub fn names_for_comparison(cluster: &Cluster) -> Option<&Names> {
     cluster
         .has(Switch::TolerationComparisonOperators)
@@ -65,7 +65,7 @@ fn is_less(names: Option<&Names>, left: Name, right: Name) -> bool {
 
 /// The shortest of the `tolerationSeconds` values, or a negative duration if there is no limit (TE-5).
 ///
-/// As upstream, the conversion to nanoseconds wraps around, so a very large value can give a negative or
+/// The conversion to nanoseconds wraps around as it does upstream, so a very large value can give a negative or
 /// short duration.
 pub fn min_toleration_time(seconds: &[Option<i64>]) -> Duration {
     if seconds.is_empty() {

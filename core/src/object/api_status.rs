@@ -14,7 +14,8 @@ pub struct Status {
     pub causes: Vec<Cause>,
     /// `details.uid`, or empty.
     pub uid: Name,
-    /// Empty unless the message adds to the reason and causes, as a quota's limits or a webhook's message do.
+    /// The message, if it says more than the reason and causes do, such as a quota's limits or a webhook's text.
+    /// Otherwise empty.
     pub message: Name,
 }
 

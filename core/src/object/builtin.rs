@@ -5,8 +5,8 @@ use crate::versions::COMPARED_MINORS;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. A version outside [`COMPARED_MINORS`]
-/// uses the nearest one inside it. API versions that are disabled by default are included, but marked as not served.
+/// Returns the built-in kinds of Kubernetes `1.minor`, as discovery lists them. A `minor` outside [`COMPARED_MINORS`]
+/// is clamped to that range. API versions that are disabled by default are included, but marked as not served.
 pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
     let minor = minor.clamp(*COMPARED_MINORS.start(), *COMPARED_MINORS.end());
     let mut kinds = Kinds::default();

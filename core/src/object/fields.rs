@@ -1,6 +1,7 @@
 use serde_json::Value;
 
-/// Merges the objects in `changes` into `target` recursively. Any other value replaces the one in `target`.
+/// Merges `changes` into `target`. If both are JSON objects, their fields are merged recursively. Otherwise `changes`
+/// replaces `target`.
 pub fn merge_fields(target: &mut Value, changes: &Value) {
     match (target, changes) {
         (Value::Object(target), Value::Object(changes)) => {

@@ -120,8 +120,8 @@ impl Kinds {
         id
     }
 
-    /// Calls [`Kinds::declare`] for each kind that only `later`, a newer copy of this table, has. Each gets the same ID
-    /// as in `later`.
+    /// Calls [`Kinds::declare`] for each kind that is in `later`, a newer copy of this table, but not in this table.
+    /// Each kind gets the same ID as in `later`.
     pub fn declare_later(&mut self, later: &Kinds) {
         for kind in later.table.get(self.table.len()..).unwrap_or_default() {
             self.declare(kind.clone());
@@ -138,7 +138,7 @@ impl Kinds {
         &mut self.table[id.0 as usize]
     }
 
-    /// Looks up a kind as the REST mapper does. Returns `None` unless this version is currently served.
+    /// Looks up a kind as the REST mapper does. Returns `None` if this version is unknown or not currently served.
     pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
         let id = self.known(api_version, kind)?;
         let served = self

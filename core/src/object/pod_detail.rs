@@ -53,9 +53,9 @@ pub enum TolerationOperator {
     Exists,
     /// An unknown operator, which never matches (TE-10).
     Other,
-    /// The taint's value is a smaller number.
+    /// Matches a taint whose value is numerically less than the toleration's.
     Lt,
-    /// The taint's value is a larger number.
+    /// Matches a taint whose value is numerically greater than the toleration's.
     Gt,
 }
 

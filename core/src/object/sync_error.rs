@@ -45,11 +45,11 @@ pub enum SyncError {
     KeyFormat(Name),
     /// The selector is invalid. The expression's key, operator and number of values determine the message.
     Selector {
-        /// Kind of the controller.
+        /// Kind of the workload that has the selector.
         kind: KindId,
-        /// Namespace of the controller.
+        /// Namespace of that workload.
         namespace: Name,
-        /// Name of the controller.
+        /// Name of that workload.
         name: Name,
         /// The first invalid expression.
         expression: super::selector::Expression,
@@ -70,7 +70,7 @@ pub enum SyncError {
     },
     /// The Deployment's strategy type is unknown (DP-1).
     Strategy(Name),
-    /// The replica count of a new ReplicaSet is not defined for this strategy (DP-7).
+    /// The replica count of a new ReplicaSet cannot be computed, because this strategy type is unsupported (DP-7).
     UnsupportedStrategy(Name),
     /// `maxSurge` is invalid, or missing if `None` (DP-7).
     Surge(Option<IntOrPercent>),
@@ -92,7 +92,7 @@ pub enum SyncError {
 }
 
 /// The reason why the check before an adoption fails (CR-6). The `kind`, `namespace` and `name` fields identify the
-/// controller, not the orphan.
+/// controller (the workload that would adopt the orphan), not the orphan.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CannotAdopt {
     /// The controller is being deleted.

@@ -1,7 +1,8 @@
 use core::fmt;
 use core::ops::{Add, Sub};
 
-/// A point in virtual time, in nanoseconds since the start of the scenario. Earlier timestamps in a dump are negative.
+/// A point in virtual time, in nanoseconds since the start of the scenario. Loaded objects can have earlier timestamps,
+/// which are negative.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Time(pub i64);
 

@@ -144,8 +144,8 @@ impl<K: QueueKey> WorkQueue<K> {
         self.add_delayed(item, delay, now, 0)
     }
 
-    /// `AddRateLimited` (WQ-3). Increases the item's backoff and takes a token from the bucket, then waits for the
-    /// longer of the two delays.
+    /// `AddRateLimited` (WQ-3). Increases the item's backoff and reserves a token from the bucket. The add is delayed
+    /// by the backoff or by the wait for the token, whichever is longer.
     pub fn add_rate_limited(&mut self, item: K, now: Time) -> RateLimited {
         let failures = &mut self.retries.entry(item).or_default().failures;
         let mut delay = backoff(&self.config, *failures);

@@ -216,8 +216,8 @@ impl World {
             _ => None,
         };
         if blocker.is_some_and(|blocker| !blocker.allows_binding()) {
-            // The pod has no node to wait for. Suspend its agent under the empty node name, which is resumed when a
-            // PersistentVolumeClaim is written.
+            // The pod has no node to wait for. Suspend its agent under the empty node name. Agents suspended under that
+            // name resume when a PersistentVolumeClaim is written.
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
@@ -227,7 +227,8 @@ impl World {
             Agent::CrdCleanup(_) => Actor::CrdCleanup,
             Agent::PodStart(_) => Actor::Kubelet,
         };
-        // Move the agents out of `self`, which the closure borrows. They see the writes afterwards.
+        // Move the agents out of `self`, which the closure borrows. The agents observe their own writes after they are
+        // moved back.
         let mut agents = core::mem::take(&mut self.controllers.agents);
         let cluster = self.cluster.clone();
         let mut written = Vec::new();
@@ -253,7 +254,8 @@ impl World {
     }
 
     fn move_clock(&mut self, to: Time, fx: &mut Effects) {
-        // If the collector's monitors have synced, end its wait for them first, so that the wait ends at the old time.
+        // If the collector's monitors have synced, end its wait for them first, so that the wait ends before the clock
+        // moves.
         self.update_discovery(fx);
         self.now = to;
         fx.push(|| Effect::ClockMoved { to });

@@ -72,7 +72,8 @@ impl World {
             && !self.is_waiting_for_synced_monitors()
     }
 
-    /// Whether the collector is waiting for monitors that have all synced. The next step of any kind ends such a wait.
+    /// Whether the collector is still waiting for its monitors, although they have all synced. The next step of any
+    /// kind ends such a wait.
     fn is_waiting_for_synced_monitors(&self) -> bool {
         self.discovery_state.sync.waits_until().is_some()
             && self.informers.are_synced(Watcher::GarbageCollector)
@@ -186,7 +187,7 @@ impl World {
         }
     }
 
-    /// Whether a discovery round or deadline is pending, which keeps the world from being quiescent.
+    /// Whether a discovery round or deadline is pending. If so, the world is not quiescent.
     pub(super) fn awaits_discovery(&self) -> bool {
         self.config.garbage_collector && (self.can_discover() || self.discovery_due().is_some())
     }

@@ -14,7 +14,7 @@ pub struct DiscoveryState {
     pub(super) monitors: SortedMap<KindId, Resource>,
     /// The [`discovery_fingerprint`] at the time of the last discovery round.
     pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
-    /// The time of the next round, if it can find a change. Other rounds are skipped.
+    /// The time of the next round that can find a change, if any. Rounds that would find no change are skipped.
     pub(super) due: Option<Time>,
     /// Whether the workers had to wait for the monitors at startup.
     pub(super) waited: bool,

@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 
 /// A world together with the actions applied to it, which can be rewound to any step.
 ///
-/// Applying a new action at an earlier step starts a branch, and the original steps stay on theirs. A state is
-/// identified by a branch and a position: the number of steps from the start.
+/// Applying a new action at an earlier step starts a new branch, and the original steps stay on the old branch. A state
+/// is identified by a branch and a position: the number of steps from the start.
 #[derive(Clone, Debug)]
 pub struct History {
     start: World,
@@ -163,7 +163,8 @@ impl History {
 
     /// Applies an action at the current position.
     ///
-    /// At an earlier position, this switches to the branch that already has this action there, or else starts a branch.
+    /// If the position is before the end of the current branch, this switches to the branch that already has this
+    /// action at that position, or else starts a new branch.
     pub fn apply(&mut self, action: &Action) -> Result<Step, HistoryError> {
         let is_replay = self.position < self.len();
         if is_replay && self.action(self.position) != Some(action) {
@@ -204,8 +205,8 @@ impl History {
 
     /// Discards the steps of the current branch after the current position, except those that other branches inherit.
     ///
-    /// If that empties the branch, it is removed and its id is returned. Its parent becomes the current branch, and all
-    /// higher ids decrease by one.
+    /// If that empties a branch other than the root, it is removed and its id is returned. Its parent becomes the
+    /// current branch, and all higher ids decrease by one.
     pub fn discard_later_steps(&mut self) -> Option<BranchId> {
         let branch = self.current;
         let forks = self.branches.iter().filter_map(|other| other.parent);
@@ -286,7 +287,7 @@ impl History {
         branch
     }
 
-    /// Saves a copy of the world at regular intervals. Over the limit, drops every second copy and doubles
+    /// Saves a copy of the world at regular intervals. If there are too many copies, drops every second one and doubles
     /// the interval.
     fn checkpoint(&mut self) {
         let branch = &mut self.branches[self.current.0];

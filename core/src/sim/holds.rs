@@ -15,8 +15,8 @@ impl World {
         self.hold_sources.extend(source);
     }
 
-    /// If `event` deletes the source of a hold, reports each object whose requests were failing to the controllers as
-    /// modified. Kubelets and reconcilers would otherwise not retry their failed requests.
+    /// If `event` deletes the source of a hold, sends the controllers a Modified event for each object that the hold
+    /// applied to. Kubelets and reconcilers would otherwise not retry their failed requests.
     pub(super) fn retry_released(&mut self, event: &WatchEvent) {
         let source = event.object.key();
         if event.change != Change::Deleted || !self.hold_sources.contains(&source) {

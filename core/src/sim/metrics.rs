@@ -19,11 +19,11 @@ pub struct Metrics {
     pub absent_owners: u64,
     /// The number of lookups that found the owner in that cache.
     pub absent_owner_hits: u64,
-    /// The number of lookups that did not, and so led to a request.
+    /// The number of lookups that missed the cache, and so led to a request.
     pub absent_owner_misses: u64,
     /// The number of resources that the garbage collector watches.
     pub monitors: u64,
-    /// The number of requests that the rate limit of the garbage collector's client delayed.
+    /// The number of garbage collector requests that were delayed by the client-side rate limit.
     pub delayed_calls: u64,
     /// The total delay of those requests.
     pub call_delay: Duration,

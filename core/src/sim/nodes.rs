@@ -86,7 +86,8 @@ impl World {
             .silent_kubelet(self.api.get(pod)?)
     }
 
-    /// The action that delivers to this informer: all arrived events for a node controller, and one event otherwise.
+    /// The action that delivers events to this informer. For a node controller's informer, it delivers all events that
+    /// have arrived. For any other informer, it delivers one.
     pub(super) fn delivery(&self, informer: InformerId) -> Action {
         if informer.watcher.is_node_controller() {
             Action::Nodes(NodeAction::Deliver(informer))

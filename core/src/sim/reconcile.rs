@@ -37,8 +37,8 @@ impl World {
         serde_json::from_str(self.cluster.names.text(fields)).unwrap_or_default()
     }
 
-    /// The object that a reconciler was syncing when it wrote the object with this uid. For example, that is the claim
-    /// for a volume, or the Node for a pod.
+    /// The object that a reconciler was syncing when it wrote the object with this uid. For example, if the written
+    /// object is a volume, this is its claim; if it is a pod, this is its Node.
     pub(crate) fn cause_of(&self, uid: Name) -> Option<&Arc<Object>> {
         self.controllers.reconcilers.causes.get(&uid)
     }
@@ -202,7 +202,7 @@ impl World {
         self.record_change();
     }
 
-    /// If `event` removes an APIService, stops discovery of its group version from failing. Does nothing if the
+    /// If `event` removes an APIService, ends the discovery failure of its group version. Does nothing if the
     /// `apiservice-availability` reconciler runs, because that reconciler then ends the failure.
     pub(super) fn unregister_api_service(&mut self, event: &WatchEvent) -> Option<()> {
         let is_removed = matches!(self.cluster.discovery_failure, Some(DiscoveryFailure::Groups(_)))

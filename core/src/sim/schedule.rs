@@ -26,7 +26,7 @@ const QUEUE_ORDER: [QueueName; 7] = [
     QueueName::DaemonSet,
 ];
 
-/// After this many futile retries (attempts that repeat one that had no effect), a namespace queue that has not drained
+/// After this many futile retries (repeats of an attempt that had no effect), a namespace queue that has not drained
 /// is assumed never to drain. Below this limit no step is skipped, so that existing permalinks replay unchanged.
 const SATURATION_RETRIES: u64 = 256;
 
@@ -252,8 +252,8 @@ impl World {
             })
     }
 
-    /// The time to which an analysis can skip ahead: that of the next timer. Returns `None` unless `SKIP_AHEAD_RETRIES`
-    /// retries have had no effect, and only such retries would run before that timer.
+    /// The time of the next timer, if an analysis can skip ahead to it. Skipping requires that at least
+    /// `SKIP_AHEAD_RETRIES` retries have had no effect, and that only such retries would run before the timer.
     pub(crate) fn idle_until(&self) -> Option<Time> {
         if self.futile_retries < SKIP_AHEAD_RETRIES || !self.is_settled() || self.awaits_discovery() {
             return None;

@@ -57,7 +57,7 @@ impl World {
         }
     }
 
-    /// Applies `Action::Call`: sends the worker's pending request and runs the worker until its next one.
+    /// Applies `Action::Call`: sends the worker's pending request and runs the worker until its next request.
     pub(super) fn call_step(
         &mut self,
         worker: WorkerId,

@@ -40,7 +40,7 @@ pub struct World {
     pub(super) futile_attempts: Set<AttemptKey>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
     pub(super) futile_retries: u64,
-    /// The `source` objects passed to [`World::hold`]. Deleting one ends the request failures that it causes.
+    /// The `source` objects passed to [`World::hold`]. Deleting a source ends the request failures that it causes.
     pub(super) hold_sources: Set<crate::object::ObjectKey>,
     /// The number of calls of [`World::record_change`].
     pub(super) changes: u64,
@@ -343,7 +343,7 @@ impl World {
     }
 
     /// Copies one large part of the world that is still shared with a clone, and returns whether there was one. Parts
-    /// are otherwise copied on write, so a single step might have to copy all of them.
+    /// are otherwise copied on write, so without this method a single step might have to copy all of them.
     pub(crate) fn unshare(&mut self) -> bool {
         self.api.unshare()
             || self.informers.unshare()

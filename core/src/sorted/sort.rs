@@ -33,8 +33,8 @@ pub fn dedup<T: PartialEq>(items: &mut Vec<T>) {
     items.truncate(unique_len);
 }
 
-/// Returns the source index for each sorted position, or `None` if the input is already sorted, as most lists in a dump
-/// are.
+/// Returns the source index for each sorted position, or `None` if the input is already sorted, as most lists in a
+/// cluster dump are.
 fn sorted_permutation(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Option<Vec<usize>> {
     if (1..len).all(|index| compare(index - 1, index) != Ordering::Greater) {
         return None;

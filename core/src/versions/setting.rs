@@ -11,10 +11,11 @@ pub struct Overrides {
     pub(crate) controllers: Option<u64>,
     /// Whether the initial objects are a snapshot of a running cluster (`Config::is_snapshot`).
     pub(crate) snapshot: bool,
-    /// Whether one node is still tainted during the health check that stops its zone's evictions
+    /// Whether one node gets a new NoExecute taint during the health check that stops its zone's evictions
     /// (`Config::taint_during_pass`).
     pub(crate) taint_during_pass: Option<bool>,
-    /// Whether the seed decides `taint_during_pass` if that is `None` (`Config::set_random_taint_order`).
+    /// Whether the seed chooses a value for `taint_during_pass` when that field is `None`
+    /// (`Config::set_random_taint_order`).
     pub(crate) random_taint_order: bool,
 }
 
@@ -37,7 +38,7 @@ pub enum GateRefused {
     },
     /// The gate is locked to its default, or was removed.
     Fixed(GateState),
-    /// The gate is enabled, but the gate that it depends on, given here, is disabled.
+    /// The gate is enabled, but depends on a disabled gate. The field is the disabled gate.
     Needs(Gate),
 }
 

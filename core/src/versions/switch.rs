@@ -139,11 +139,11 @@ switches! {
     /// The collector's DELETE has a resourceVersion precondition, and a conflict triggers another GET.
     GcDeleteUsesResourceVersion = Row::new("gc_delete_uses_resource_version", Since(34), Outcome, GarbageCollector, &["GC-42", "GC-43", "GC-44", "GC-81"])
         .read_in("core/src/gc/attempt_to_delete.rs");
-    /// A 404 from the GET after a DELETE conflict counts as not found. When off, it counts as success.
+    /// A 404 from the GET after a DELETE conflict counts as not found. When off, the deletion counts as successful.
     GcConflictGoneIsNotFound = Row::new("gc_conflict_gone_is_not_found", Since(36), Requests, GarbageCollector, &["GC-44"])
         .read_in("core/src/gc/attempt_to_delete.rs");
     /// A 404 from a DELETE queues a synthetic delete event that removes the object from the collector's graph. When
-    /// off, it is an error.
+    /// off, the 404 is an error.
     GcDeleteNotFoundIsVirtualDelete = Row::new("gc_delete_not_found_is_virtual_delete", Since(36), Requests, GarbageCollector, &["GC-30", "GC-45"])
         .read_in("core/src/gc/attempt_to_delete.rs");
     /// The workers start after 30 s even if some of the collector's informers have not synced. When off, they wait
@@ -199,7 +199,8 @@ switches! {
     ApiPrivateDeleteOptions = Row::new("api_private_delete_options", Since(22), Outcome, ApiServer, &["API-19"])
         .older()
         .read_in("core/src/apiserver/delete.rs");
-    /// A DELETE's own intermediate write does not fail its resourceVersion precondition.
+    /// If a DELETE updates the object before removing it, that update does not make the DELETE's resourceVersion
+    /// precondition fail.
     ApiPreconditionFollowsWrite = Row::new("api_precondition_follows_write", Since(18), Outcome, ApiServer, &["API-6"])
         .older()
         .read_in("core/src/apiserver/delete.rs");
@@ -241,7 +242,7 @@ switches! {
     /// A ReplicaSet is requeued exactly when its next pod becomes available.
     RsExactAvailabilityRequeue = Row::new("rs_exact_availability_requeue", Since(34), Outcome, Workloads, &["RS-6", "RS-11"])
         .read_in("core/src/workloads/setup.rs");
-    /// A pod is available at exactly `minReadySeconds`, instead of only after that.
+    /// A pod is available once it has been ready for exactly `minReadySeconds`. When off, it must be ready for longer.
     PodAvailableAtBoundary = Row::new("pod_available_at_boundary", Since(34), Requests, Workloads, &["RS-23"])
         .read_in("core/src/workloads/setup.rs");
     /// A ReplicaSet reports `status.terminatingReplicas`.
@@ -272,7 +273,7 @@ switches! {
         .read_in("core/src/workloads/setup.rs");
     /// Scaling events use the wording "from M to N".
     DeploymentScalingTextsFromTo = Row::new("deployment_scaling_texts_from_to", Since(32), Requests, Workloads, &[]);
-    /// If several revisions match, a DaemonSet relabels its pods only once.
+    /// If several revisions match its template, a DaemonSet relabels its pods only once.
     DaemonsetRelabelOnce = Row::new("daemonset_relabel_once", Since(31), Requests, Workloads, &["HS-14"])
         .read_in("core/src/workloads/history/daemon_set.rs");
     /// ControllerRevision data omits the empty `creationTimestamp`.

@@ -55,7 +55,8 @@ pub fn controller_of(object: &Object) -> Option<&OwnerReference> {
 }
 
 impl Claimer<'_> {
-    /// Decides how to handle `object` (CR-2). It matches only if the selector matches and `passes_filter` is true.
+    /// Decides how to handle `object` (CR-2). The object counts as matching only if the selector matches and
+    /// `passes_filter` is true.
     pub fn decide(&self, object: &Object, passes_filter: bool) -> Claim {
         let controller = &self.controller.meta;
         let selects = |selector: &LabelSelector| selector.matches(&object.meta.labels);
@@ -173,8 +174,8 @@ impl Claimer<'_> {
         cx.call_for_object(kind, meta.namespace, meta.name, || Verb::Patch(Box::new(patch)))
     }
 
-    /// Builds the patch that adopts `object`. It includes the UID, so that it fails if the object was replaced by
-    /// another with the same name (CR-7).
+    /// Builds the patch that adopts `object`. The patch includes the object's UID, so that it fails if the object was
+    /// replaced by another with the same name (CR-7).
     fn adoption_patch(&self, object: &Object) -> Patch {
         let finalizers = (!self.finalizers.is_empty()).then(|| self.finalizers.clone());
         Patch {

@@ -61,7 +61,7 @@ impl ConsistencyStore {
         Ok(())
     }
 
-    /// Removes the owner's record. If `uid` is given, the record must have that UID (RS-2, RS-11).
+    /// Removes the owner's record. If `uid` is given, removes it only if it has that UID (RS-2, RS-11).
     pub fn clear(&mut self, owner: Name, uid: Option<Name>) {
         let existing = self.owners.get(&owner);
         if existing.is_some_and(|written| uid.is_none_or(|uid| uid == written.uid)) {

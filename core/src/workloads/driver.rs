@@ -20,7 +20,7 @@ pub(super) trait Driver {
     /// Runs the handler for an informer event. `payload` is the argument for a delete handler.
     fn handle_event(&mut self, delivery: &Delivery, payload: &Payload, cx: &mut DriverContext<'_>);
 
-    /// Resumes the worker's sync with `response`, or starts syncing the head of the queue if that is `None`. If the
+    /// Resumes the worker's sync with `response`. If `response` is `None`, starts syncing the head of the queue. If the
     /// sync ends, its key is requeued or forgotten.
     fn run_worker(&mut self, worker: u32, response: Option<&Response>, cx: &mut DriverContext<'_>);
 }

@@ -156,7 +156,7 @@ impl Workloads {
         }
     }
 
-    /// Copies the cache if it is large and shared with a clone, and returns whether it did.
+    /// Copies the cache if it is large and shared with a clone, and returns whether it was copied.
     pub(crate) fn unshare(&mut self) -> bool {
         let pods = self.cache.pods.iter().len();
         crate::job::unshare(pods, &mut self.cache)

@@ -10,7 +10,8 @@ use core::cmp::Ordering;
 #[derive(Clone, Debug)]
 pub struct RankedPod {
     pub pod: Arc<Object>,
-    /// The number of active pods on the same node, among those of all ReplicaSets with the same controller (RS-22).
+    /// The number of active pods on the same node, counting the pods of every ReplicaSet that has the same controller
+    /// as this pod's ReplicaSet (RS-22).
     pub rank: u32,
 }
 

@@ -124,8 +124,8 @@ impl<I> SyncQueue<Replay<I>> {
         is_complete
     }
 
-    /// Runs the worker's sync from the start until it ends or needs more responses. Returns its key, the time of
-    /// its last response or its start, and the actions that no earlier run emitted.
+    /// Runs the worker's sync from the start until it ends or needs more responses. Returns its key, the time of its
+    /// last response (or its start time if it has none), and the actions that no earlier run emitted.
     pub(super) fn run<A>(
         &mut self,
         cluster: &mut Cluster,

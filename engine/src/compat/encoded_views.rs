@@ -1,5 +1,6 @@
 //! Adds a plain JSON key beside a value that encodes something else, such as `controller: "pvc-protection"` beside
-//! `finalizer: "controller:pvc-protection"`. The core uses such encodings because its released enums cannot grow.
+//! `finalizer: "controller:pvc-protection"`. The core uses such encodings because its released enums cannot gain
+//! variants.
 //!
 //! The views' variants are released and cannot gain fields, so the decoded keys exist only in the serialized form.
 

@@ -39,7 +39,7 @@ impl From<ReferenceClass> for EdgeState {
 }
 
 /// The classification of every owner reference at every position of a run. It maps the UIDs of a dependent and its
-/// owner to each new state and the position at which it was set.
+/// owner to a list of state changes, each with the position at which it happened.
 #[derive(Clone, Debug, Default)]
 pub struct EdgeStates(Map<(Name, Name), Vec<(usize, EdgeState)>>);
 

@@ -37,9 +37,9 @@ pub enum WorkloadWhat {
         desired: i32,
         terminating: u32,
     },
-    /// The expectations were set to this number of creations.
+    /// The controller recorded that it expects this number of pod creations.
     ExpectsCreations(u32),
-    /// The expectations were set to the deletion of these pods.
+    /// The controller recorded that it expects these pods to be deleted.
     ExpectsDeletions(Vec<PodKey>),
     /// The informer reported a pod creation.
     CreationObserved {

@@ -31,8 +31,8 @@ impl Nodes {
             append_if_several(&mut choices, due.map(NodeChoice::Beat).collect());
         }
         if let Some(eviction) = &self.eviction {
-            // List even a single item: handling it only starts a deletion, so other work can run before that deletion
-            // does.
+            // List a queued item even if it is the only one. Handling it starts a deletion without running it, so other
+            // work can run in between.
             choices.append(&mut eviction_choices(eviction, &cluster.names));
             let due = eviction.due().take_while(|(at, _)| *at <= now).take(MAX_LISTED);
             let due = due.map(|(_, pod)| NodeChoice::Timer(pod));
@@ -51,7 +51,8 @@ impl Nodes {
             self.append_pass_choices(&mut choices, lifecycle, &stores, now);
         }
         let mut actions: Vec<NodeAction> = choices.into_iter().map(NodeAction::One).collect();
-        // At one instant, the taint loop and the pass can run in either order (ND-4). By default the loop is first.
+        // If the taint loop and the pass are due at the same time, they can run in either order (ND-4). By default the
+        // loop is first.
         if self.may_tick_after_pass(now) {
             actions.push(NodeAction::TaintTick);
         }
@@ -216,8 +217,8 @@ fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> 
     found
 }
 
-/// The zone orders for the end of a pass that give different results. They differ in which zones without counted nodes
-/// are visited after the first zone that was not fully disrupted.
+/// The zone orders for the end of a pass that give different results. The result depends on which absent zones (those
+/// without counted nodes) come after the first zone that was not fully disrupted.
 fn distinct_zone_orders(lifecycle: &NodeLifecycle) -> Vec<ZoneOrder> {
     let absent = lifecycle.absent_zones();
     if absent.is_empty() {

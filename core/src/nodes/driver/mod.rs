@@ -33,7 +33,7 @@ pub struct Nodes {
     kubelets: Option<Kubelets>,
     /// Injected failures for upcoming requests of the node lifecycle controller.
     refused: Vec<RefusedCalls>,
-    /// The kinds whose informers in the node lifecycle controller are stalled.
+    /// The kinds for which the node lifecycle controller's informer is stalled.
     stalled: Vec<KindId>,
     /// When the controllers started. The taint loop, which adds NoExecute taints, runs every 100 ms from this time.
     /// Each run is a tick.
@@ -159,8 +159,8 @@ impl Nodes {
         }
     }
 
-    /// Handles a write to storage, which adds or removes a kubelet along with its node. `loaded` means that the object
-    /// is part of the initial state.
+    /// Handles a write to storage. If it creates or deletes a node, adds or removes that node's kubelet. `loaded` means
+    /// that the object is part of the initial state.
     pub fn observe_write(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, loaded: bool) {
         let kind = event.object.kind;
         if kind == self.kinds.node
@@ -389,7 +389,7 @@ impl Nodes {
     }
 
     /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
-    /// node. See [`Config::taint_during_pass`] for the other order.
+    /// node. With [`Config::taint_during_pass`], the taint loop runs first and taints the node.
     #[doc(hidden)]
     pub fn avoided_taints(&self) -> &[(Time, ZoneKey)] {
         &self.avoided_taints

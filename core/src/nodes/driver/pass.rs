@@ -25,7 +25,7 @@ pub(super) struct PassProgress {
     /// Whether the taint loop gets to run before the pass stops a zone's evictions. Reset to `false` once the pass has
     /// waited for the loop.
     lets_taint_loop_run: bool,
-    /// A zone whose evictions the pass stops, but in which the taint loop could still taint a node.
+    /// A zone whose evictions stop when the pass ends, and in which the taint loop could taint a node before then.
     racing_zone: Option<ZoneKey>,
     /// If the pass cannot end until the taint loop has run, the time of that run.
     pub(super) open_until: Option<Time>,
@@ -119,8 +119,8 @@ impl Nodes {
         self.passes += 1;
         self.avoided_taints
             .extend(progress.racing_zone.map(|zone| (now, zone)));
-        // Mark the taint loop's runs up to now as done. At one instant it runs before the pass (ND-4), so nodes queued
-        // by this pass wait for its next run.
+        // Mark the taint loop's runs up to now as done. If the loop and the pass are due at the same time, the loop
+        // runs first (ND-4), so nodes queued by this pass wait for the loop's next run.
         self.last_tick = self.last_tick.max(Some(latest_tick));
         let spent = progress.spent.max(MIN_PASS_DURATION);
         self.next_pass = now.max(progress.start + spent) + self.config.flags.monitor_period;

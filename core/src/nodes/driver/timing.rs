@@ -91,8 +91,8 @@ impl Nodes {
         Some(self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
     }
 
-    /// Whether the taint loop can still run at this instant, although a monitor pass has just ended. By default, the
-    /// loop runs before the pass (ND-4).
+    /// Whether the taint loop can run after a monitor pass that has just ended, because both were due at `now`. By
+    /// default, the loop runs before the pass (ND-4).
     pub(super) fn may_tick_after_pass(&self, now: Time) -> bool {
         self.last_tick == Some(now)
             && self.last_executed_tick != Some(now)

@@ -102,8 +102,8 @@ fn is_copied(cluster: &Cluster, key: Name) -> bool {
 }
 
 /// Copies the Deployment's annotations to its new ReplicaSet and raises the revision (upstream:
-/// `SetNewReplicaSetAnnotations`, DP-4). `counts` is the values of `desired-replicas` and `max-replicas`, if they are
-/// to be set. Returns whether the ReplicaSet needs to be updated.
+/// `SetNewReplicaSetAnnotations`, DP-4). `counts` holds the values of `desired-replicas` and `max-replicas`, if they
+/// are to be set. Returns whether the ReplicaSet needs to be updated.
 pub(super) fn update_for_new_set(
     cluster: &mut Cluster,
     deployment: &Annotations,

@@ -25,7 +25,7 @@ pub struct DeploymentConfig {
     /// The `DeploymentReplicaSetTerminatingReplicas` feature gate (1.35 and later).
     pub terminating_replicas: bool,
     /// If `true` (1.37 and later), a `Recreate` Deployment is enqueued whenever one of its pods is deleted. If `false`,
-    /// it is enqueued only when its last pod is.
+    /// it is enqueued only when its last pod is deleted.
     pub pod_deletion_enqueues: bool,
 }
 

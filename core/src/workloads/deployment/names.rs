@@ -3,8 +3,8 @@ use alloc::string::String;
 
 pub use crate::hash::replica_set_name;
 
-/// Computes the `pod-template-hash` from the template's FNV-1a state and the collision count (HS-3). A count of `None`
-/// and one of 0 give different hashes.
+/// Computes the `pod-template-hash` from the template's FNV-1a state and the collision count (HS-3). The counts `None`
+/// and `Some(0)` give different hashes.
 pub fn pod_template_hash(hash_state: u32, collision_count: Option<i32>) -> String {
     with_collision_count(Fnv1a(hash_state), collision_count).encoded()
 }

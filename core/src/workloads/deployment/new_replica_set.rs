@@ -53,7 +53,7 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// Handles a new ReplicaSet that already exists. Updates its annotations and `minReadySeconds` if they are out of
-    /// date, and otherwise the Deployment's revision and `Progressing` condition.
+    /// date. If they are up to date, updates the Deployment's revision and `Progressing` condition.
     fn update_new(&mut self, new: &Arc<Object>, next_revision: i64) -> Result<Arc<Object>, Stop> {
         let Some(current) = set_facts(new) else {
             return Ok(new.clone());

@@ -15,7 +15,7 @@ impl DeploymentSync<'_, '_> {
         text.and_then(|text| text.parse().ok())
     }
 
-    /// Rolls back to the requested revision, or to the previous one if that is 0 (DP-17).
+    /// Rolls back to the requested revision, or to the previous revision if revision 0 is requested (DP-17).
     pub(super) fn rollback(&mut self) -> Result<(), Stop> {
         let (new, old) = self.find(true)?;
         let all: Vec<Arc<Object>> = old.into_iter().chain(new).collect();

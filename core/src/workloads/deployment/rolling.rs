@@ -16,7 +16,8 @@ impl DeploymentSync<'_, '_> {
         self.write_status_after(scaled, &old, Some(&new))
     }
 
-    /// Scales the new ReplicaSet, or else the old ones (upstream: `reconcileRollingReplicaSets`).
+    /// Scales the new ReplicaSet or, if its size does not change, the old ones (upstream:
+    /// `reconcileRollingReplicaSets`).
     fn reconcile_rolling(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<(), Stop> {
         if self.scale_new(new, old)? {
             return Ok(());
@@ -36,8 +37,8 @@ impl DeploymentSync<'_, '_> {
         FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
     }
 
-    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). `scaled` is the result of scaling. If the
-    /// status write fails too, only the scaling error is returned.
+    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). `scaled` is the result of scaling. If both
+    /// scaling and the status write fail, only the scaling error is returned.
     pub(super) fn write_status_after(
         &mut self,
         scaled: Result<(), Stop>,
@@ -90,7 +91,7 @@ impl DeploymentSync<'_, '_> {
             }
             let count = (max_scale_down - unhealthy_removed).min(size(set).wrapping_sub(available(set)));
             if count < 0 {
-                // More replicas are available than desired. Upstream stops here too.
+                // This ReplicaSet has more available replicas than its `spec.replicas`. Upstream stops here too.
                 return Ok(false);
             }
             let target = size(set) - count;

@@ -8,7 +8,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl DeploymentSync<'_, '_> {
-    /// `scale` (DP-6): scales a single active ReplicaSet to `spec.replicas`, or several of them proportionally.
+    /// `scale` (DP-6): scales a single active ReplicaSet to `spec.replicas`, or several active ReplicaSets
+    /// proportionally.
     pub(super) fn scale(&mut self, new: Option<&Arc<Object>>, old: &[Arc<Object>]) -> Result<(), Stop> {
         let desired = self.spec().replicas;
         let newest_first: Vec<Arc<Object>> = old.iter().rev().cloned().collect();

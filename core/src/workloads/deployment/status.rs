@@ -32,7 +32,8 @@ impl DeploymentSync<'_, '_> {
         self.update_status()
     }
 
-    /// `syncRolloutStatus` (DP-12): also updates the `Progressing` and `ReplicaFailure` conditions.
+    /// `syncRolloutStatus` (DP-12): like `write_status`, but also updates the `Progressing` and `ReplicaFailure`
+    /// conditions.
     pub(super) fn write_rollout_status(
         &mut self,
         old: &[Arc<Object>],
@@ -199,7 +200,7 @@ fn terminating(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
     Some(sum)
 }
 
-/// `DeploymentProgressing` (DP-12): whether any replica count improved on the stored status.
+/// `DeploymentProgressing` (DP-12): whether any replica count shows progress compared with the stored status.
 fn has_progressed(stored: &DeploymentStatus, new: &DeploymentStatus) -> bool {
     let old_replicas = |status: &DeploymentStatus| status.replicas.wrapping_sub(status.updated_replicas);
     new.updated_replicas > stored.updated_replicas

@@ -70,7 +70,7 @@ struct SyncState {
     responses: Vec<HistoryResponse>,
     /// The full API error, if any, for each of `responses`.
     errors: Vec<Option<ApiError>>,
-    /// The call that the current request was built from.
+    /// The call from which the current request was built.
     pending_call: Option<HistoryCall>,
     /// Whether an earlier run emitted [`SyncAction::Chooses`].
     revision_reported: bool,

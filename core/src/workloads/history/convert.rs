@@ -31,7 +31,7 @@ pub(super) struct KnownObjects {
     revisions: BTreeMap<String, Arc<Object>>,
     /// The cached revisions in the set's namespace.
     cached: Vec<Arc<Object>>,
-    /// The set as read from the API server, if it has been.
+    /// The set as read from the API server, or `None` if this sync has not read it.
     pub(super) live: Option<Arc<Object>>,
 }
 

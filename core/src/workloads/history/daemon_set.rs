@@ -172,7 +172,8 @@ fn deduplicate(
         relabel(cx)?;
     }
     for surplus in &matching {
-        // The cached pods still have the old label, so they are patched again for each duplicate.
+        // Without `DaemonsetRelabelOnce`, the pods are patched again for each duplicate, because their cached copies
+        // still have the old label.
         if !once {
             relabel(cx)?;
         }

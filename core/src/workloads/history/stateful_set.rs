@@ -34,7 +34,7 @@ pub fn list(set: &Parent, cached: &[Revision]) -> Vec<Revision> {
 /// `adoptOrphanRevisions` (HS-26). Fetches the live set once, before the first adoption.
 ///
 /// # Errors
-/// Fails if the live set cannot adopt, or if a patch fails for any reason.
+/// Fails if the live set cannot be read, was replaced or is being deleted, or if a patch fails for any reason.
 pub fn adopt_orphans(
     set: &Parent,
     revisions: &[Revision],
@@ -110,7 +110,8 @@ fn renumber(revision: &Revision, number: i64, cx: &mut HistoryContext<'_>) -> Re
     }
 }
 
-/// Creates a revision. While its name is taken by different data, retries with a higher collision count (HS-22).
+/// Creates a revision. As long as a revision with different data has that name, retries with a higher collision count
+/// (HS-22).
 fn create(
     set: &Parent,
     number: i64,
@@ -151,7 +152,7 @@ fn create(
 }
 
 /// `truncateHistory` (HS-26): deletes the oldest revisions that exceed the history limit. The current and update
-/// revisions and those that pods use are exempt. If [`choose`] failed, this still runs, and `chosen` is `None`.
+/// revisions and those that pods use are exempt. This runs even if [`choose`] failed, in which case `chosen` is `None`.
 ///
 /// # Errors
 /// Stops at the first failed call.

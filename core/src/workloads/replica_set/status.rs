@@ -125,7 +125,8 @@ fn saturating_i32(count: usize) -> i32 {
     i32::try_from(count).unwrap_or(i32::MAX)
 }
 
-/// Whether the pod has been ready for at least `minReadySeconds` (RS-23). Up to 1.33, it must be strictly longer.
+/// Whether the pod has been ready for at least `minReadySeconds` (RS-23). Up to 1.33, the pod must have been ready for
+/// strictly longer.
 fn is_available(config: &ReplicaSetConfig, pod: &Object, min_ready_seconds: i32, now: Time) -> bool {
     match ready_since(pod, config.ready) {
         None => false,

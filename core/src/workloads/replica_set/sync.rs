@@ -25,8 +25,8 @@ pub struct SyncInput {
     pub verdict: Verdict,
     /// The ReplicaSet's pods and the orphaned pods in its namespace.
     pub pods: Vec<Arc<Object>>,
-    /// The number of active pods per node, among those of all ReplicaSets with the same controller (RS-22). `None` if
-    /// the ReplicaSet has no controller (RS-21) or no surplus pods.
+    /// The number of active pods per node, counting the pods of every ReplicaSet that has the same controller as this
+    /// one (RS-22). `None` if the ReplicaSet has no controller (RS-21) or no surplus pods.
     pub related: Option<Map<Name, u32>>,
 }
 
@@ -45,9 +45,9 @@ pub enum SyncAction {
         desired: i32,
         terminating: u32,
     },
-    /// Sets the expectations to this number of creations (RS-15).
+    /// Records that this number of pod creations is expected (RS-15).
     ExpectsCreations(u32),
-    /// Sets the expectations to the deletion of these pods (RS-17).
+    /// Records that the deletion of these pods is expected (RS-17).
     ExpectsDeletions(Vec<PodKey>),
     /// Starts a slow-start batch of creations (RS-18).
     StartsBatch {

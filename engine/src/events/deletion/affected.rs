@@ -71,7 +71,7 @@ pub(crate) fn is_visible_write(change: Change, before: Option<&Object>, after: &
         })
 }
 
-/// Has a record for each object that the run changes, and another whenever that object gains a relation.
+/// Stores one record for each object that the run changes, and another record whenever that object gains a relation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AffectedObjects {
     /// Each record, with the position of the step that added it.

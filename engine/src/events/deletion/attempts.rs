@@ -61,7 +61,7 @@ fn request_detail(verb: &Verb) -> &'static str {
 }
 
 impl Check {
-    /// The garbage collector worker that takes a step, and its checks in that step.
+    /// The garbage collector worker that runs in this step, if any, and its checks in the step.
     pub(crate) fn of_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Check>)> {
         let (Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. }) = *action else {
             return None;

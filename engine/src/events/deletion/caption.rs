@@ -101,8 +101,8 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
             let reason = match why {
                 QueueReason::Observed if queue == QueueName::GraphChanges => "watch",
                 QueueReason::Gone => "notFound",
-                // The remaining reasons name the object that caused the event, which only the graph builder's events
-                // have.
+                // The remaining reasons name the object that caused the event. Only the graph builder's events have
+                // such an object.
                 _ if other.is_empty() => "other",
                 QueueReason::OwnerRemoved | QueueReason::DependentRemoved => "removed",
                 QueueReason::OwnerWaits | QueueReason::StartsWaiting => "foreground",

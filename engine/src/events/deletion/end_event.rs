@@ -11,7 +11,7 @@ use kubeloupe_core::sim::World;
 use kubeloupe_core::{Map, Set};
 use kubeloupe_formats::text::Lang;
 
-/// A kind of change that the `end` event's caption counts.
+/// A kind of change that is counted in the caption of the `end` event.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Change {
     Removed,

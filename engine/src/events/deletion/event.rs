@@ -41,7 +41,8 @@ pub(super) struct Event {
     /// The other object in the caption, such as an owner.
     pub(super) other: Identity,
     pub(super) consequence: Consequence,
-    /// For the event that describes its step, the number of other objects that the step affects in the same way.
+    /// If this is the important event of its step, the number of other objects that the step affects in the same way as
+    /// `subject`.
     pub(super) similar_count: usize,
 }
 
@@ -56,7 +57,8 @@ pub(super) enum Kind {
     Terminating(Actor),
     FinalizerAdded(Name),
     FinalizerRemoved(Name, Actor),
-    /// The controller of a finalizer removes it. Unlike `FinalizerRemoved`, this excludes a removal by the user.
+    /// A finalizer is removed by the controller that is responsible for it. Unlike `FinalizerRemoved`, this excludes a
+    /// removal by the user.
     CleanedUp(Name),
     Removed(Actor),
     Queued(QueueName, QueueReason),
@@ -79,7 +81,7 @@ pub(super) enum Kind {
     Fault(&'static str),
 }
 
-/// The subsequent effect of the same step on the subject, which becomes the caption's second sentence.
+/// What happens to the subject after the event, within the same step. It becomes the caption's second sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Consequence {
     None,

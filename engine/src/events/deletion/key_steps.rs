@@ -20,7 +20,7 @@ pub struct KeySteps {
     /// The position and the important event of each key step.
     steps: Vec<(usize, Event)>,
     edges: Arc<EdgeStates>,
-    /// The UIDs that the run has affected, each with the position at which it first did.
+    /// The UIDs that the run has affected, each with the position at which it was first affected.
     involved: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
     reported: Map<(Name, Kind), usize>,
@@ -203,7 +203,8 @@ impl KeySteps {
             }
     }
 
-    /// The event with the lowest rank describes its step. An event without a rank is never important.
+    /// The event with the lowest rank becomes the important event of its step. An event without a rank is never
+    /// important.
     fn rank(&self, event: &Event, step: &RecordedStep<'_>) -> Option<u8> {
         let graph = step.world.gc().graph();
         match event.kind {

@@ -1,4 +1,4 @@
-//! Finds the built-in controller that a Terminating object waits for, if the simulation does not run it.
+//! Finds the built-in controller that a Terminating object waits for, if that controller is disabled in the simulation.
 
 use super::caption::CLAIM_PROTECTION;
 use super::extract::finalizers;

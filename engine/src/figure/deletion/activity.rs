@@ -181,7 +181,8 @@ impl Activity {
         activity
     }
 
-    /// The activity to draw between this step and the next. It contains only an attempt that is still in progress.
+    /// The activity to draw between this step and the next. It is empty, except for the attempt if that has not
+    /// finished.
     pub(super) fn between_steps(&self) -> Self {
         let attempt = self.attempt.clone().filter(|attempt| !attempt.is_finished);
         Activity {
@@ -254,7 +255,7 @@ impl Activity {
     }
 }
 
-/// The attempt that this step belongs to, or else one that is in progress.
+/// The attempt that runs in this step. If there is none, another attempt that is still in progress.
 fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Attempt> {
     let (world, log) = (step.world, &step.key_steps?.attempts);
     let assemble = |worker, new: Vec<Check>| {

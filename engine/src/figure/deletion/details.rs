@@ -1,5 +1,5 @@
-//! The extra text rows in an object's box that only figures and lessons draw: the fields in a lesson's `show`, faults
-//! and warnings.
+//! Extra text rows in an object's box, which are drawn only in figures and lessons. They show faults, warnings, and the
+//! fields that a lesson lists in `show`.
 
 use super::Step;
 use super::model::{Model, Relation};
@@ -163,7 +163,7 @@ impl<'a> Annotator<'a> {
         shown.rows.append(&mut rows);
     }
 
-    /// Marks a Node whose kubelet is down, and counts down a Pod's toleration.
+    /// Adds a warning to a Node whose kubelet is down, or a countdown to a Pod whose toleration will expire.
     fn add_node_state(&mut self, index: usize, world: &World, object: &Object, shown: &mut ObjectState) {
         let Some(nodes) = world.nodes() else { return };
         match &object.facts {

@@ -30,7 +30,7 @@ use layout::{CollectorParts, LayoutCache};
 use model::Model;
 use state::State;
 
-/// An animation shows this many steps at the start and at the end of its range, and skips those between.
+/// An animation shows this many steps at the start and at the end of its range, and skips the steps in between.
 const STEPS_AT_EACH_END: usize = 120;
 
 /// The simulation at one position, which is the number of steps taken.
@@ -101,7 +101,7 @@ pub struct Marks<'a> {
     pub forecast: Option<&'a dyn Fn(Name) -> Option<Forecast>>,
     /// Whether the deletion destroys the data of a volume.
     pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
-    /// The selected object. The list layout for large graphs, which omits most edges, shows those of this object.
+    /// The selected object. The list layout for large graphs omits most edges, but shows this object's edges.
     pub selected: Option<Name>,
     /// Whether to draw only the garbage collector. Its queues then show the items of the whole cluster.
     pub collector_only: bool,
@@ -114,7 +114,7 @@ pub struct TooManyObjects;
 /// The interactive ownership graph in the app: the objects that it draws, and their layout.
 #[derive(Clone, Debug, Default)]
 pub struct DeletionPicture {
-    /// The objects before playback, unless there are too many.
+    /// The objects that were selected before playback, or `None` if there are too many.
     selected: Option<Model>,
     /// The objects in `selected`, and the ones that the run affects.
     model: Model,

@@ -113,7 +113,7 @@ impl Model {
         )
     }
 
-    /// Omits the objects for whose `Kind namespace/name` `is_hidden` returns true, and the references to them.
+    /// Omits hidden objects and the references to them. `is_hidden` receives each object as `Kind namespace/name`.
     pub(super) fn without(
         &self,
         world: &World,

@@ -18,7 +18,7 @@ const MOVE_MS: u32 = 450;
 const CHANGE_MS: u32 = 350;
 /// The previous step's requests and highlights fade out.
 const FADE_OUT_MS: u32 = 180;
-/// The maximum length of the whole animation, and of the idle time in it.
+/// The maximum length of the whole animation. `MAX_IDLE_MS` limits the part in which virtual time elapses.
 const MAX_CLIP_MS: u32 = 5_500;
 const MAX_IDLE_MS: u32 = 3_300;
 /// A long clip is sped up by at most this factor. If it is still too long, beats are dropped.
@@ -67,8 +67,8 @@ pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &
     }
 }
 
-/// The first and last states, and those between that change the picture. Of consecutive steps that only deliver
-/// events, or only run the graph builder, just the last is kept.
+/// The first and last states, and the intermediate states that change the picture. Of consecutive steps that only
+/// deliver events, or only run the graph builder, just the last is kept.
 fn visible_steps(states: &[State]) -> Vec<&State> {
     let mut steps: Vec<&State> = Vec::new();
     let mut last_kind = None;
@@ -162,8 +162,8 @@ impl<'a> Plan<'a> {
     }
 
     fn add_step(&mut self, step: &State) {
-        // Several events can belong to one simulation step. That step was already animated, so only show the new
-        // state.
+        // Several events can belong to one simulation step. If this step was already animated for an earlier event,
+        // only show the new state.
         if step.position == self.shown.position {
             return self.show(step.clone(), CHANGE_MS);
         }
@@ -242,7 +242,7 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// The requests travel to their objects, which only then change.
+    /// The requests travel to their objects. The objects change only after the requests arrive.
     fn add_requests(&mut self, state: &mut State, step: &State, requests: &[Request]) {
         state.activity.requests.extend(requests);
         state.activity.in_flight = true;

@@ -63,8 +63,8 @@ impl<'a> Index<'a> {
         Index { world, by_uid }
     }
 
-    /// The roots, what they contain, own and use, and all their owners. `with_siblings` adds the other dependents of the
-    /// roots' owners.
+    /// The roots, the objects that they contain, own or use, and the owners of all of these. `with_siblings` adds the
+    /// other dependents of the roots' owners.
     fn related(&self, roots: &[Name], with_siblings: bool, limit: usize) -> Option<Vec<&'a Arc<Object>>> {
         let mut chosen: Set<Name> = roots.iter().copied().collect();
         if with_siblings {

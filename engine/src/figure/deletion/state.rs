@@ -131,7 +131,7 @@ impl State {
             || self.queues.iter().flatten().any(|item| item.due.is_some())
     }
 
-    /// Whether nothing but time has passed since `earlier`.
+    /// Whether only the time has changed since `earlier`.
     pub(super) fn is_idle_since(&self, earlier: &State) -> bool {
         (&self.objects, &self.classes, &self.queues) == (&earlier.objects, &earlier.classes, &earlier.queues)
             && self.activity == earlier.activity.between_steps()
@@ -222,7 +222,7 @@ impl ObjectState {
     }
 }
 
-/// Adds a row to each volume whose claim was deleted, which says whether its data is kept.
+/// For each volume whose claim was deleted, adds a row that says whether the volume's data is kept.
 fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
     for volume in (0..objects.len()).filter(|&index| model.entities[index].is_volume) {
         let has_claim = |presence| {
@@ -277,7 +277,7 @@ fn cleanup_countdown(world: &World, object: &Object, finalizer: Name) -> Option<
 }
 
 impl Countdown {
-    /// The whole seconds that remain. This rounds up, except for the first 0.1 s above a whole second, which is the
+    /// The whole seconds that remain. This rounds up, except that a fraction below 0.1 s is rounded down, to hide the
     /// latency of the request that started the timer.
     pub(super) fn seconds_left(end: Time, now: Time) -> i64 {
         ((end - now).0.max(0).saturating_add(900_000_000)) / 1_000_000_000

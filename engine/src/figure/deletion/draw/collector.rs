@@ -30,7 +30,7 @@ fn item_key(lane: Lane, uid: Name, number: usize) -> String {
 }
 
 impl Scene<'_> {
-    /// Converts from the coordinates of the collector's panel.
+    /// Converts a rectangle from the coordinates of the collector's panel to those of the drawing.
     pub(super) fn in_panel(&self, rect: Rect) -> Rect {
         let panel = self.layout.collector.panel;
         Rect::new(panel.x + rect.x, panel.y + rect.y, rect.width, rect.height)
@@ -122,7 +122,7 @@ impl Scene<'_> {
         let pitch = layout.item_height + 3.0;
         let rows = ((track.height / pitch) as usize).max(1);
         let inset = ((track.height + 3.0 - rows as f64 * pitch) / 2.0).floor();
-        // The last row leaves room for the number of items that do not fit.
+        // The last row leaves room for a label such as `+3`, which counts the items that do not fit.
         let count_width = text_width(&format!("+{}", items.len()), layout.font);
         let (mut x, mut row) = (inset, 0);
         for (index, item) in items.iter().enumerate() {

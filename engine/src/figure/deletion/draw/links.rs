@@ -31,7 +31,8 @@ impl Link {
     }
 }
 
-/// The x coordinate at which one end of a link meets its box. The links on one side are ordered by their other ends.
+/// The x coordinate at which one end of a link meets its box. Links that meet the same side of a box are ordered by the
+/// x coordinate of their other ends.
 fn attachment_x(links: &[Link], index: usize, end: usize) -> f64 {
     let own = links[index].ends[end];
     let is_top = |other: Rect| other.y < own.y;

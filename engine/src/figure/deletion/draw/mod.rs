@@ -139,7 +139,7 @@ fn baseline(y: f64, font: f64) -> f64 {
     y + 0.35 * font
 }
 
-/// A kind, or its short name if there is no room.
+/// The name of a kind, or its short name if the full name is wider than `width`.
 fn fit_kind(kind: &str, font: f64, width: f64) -> String {
     if text_width(kind, font) <= width {
         kind.to_owned()

@@ -293,7 +293,7 @@ impl Scene<'_> {
         }
     }
 
-    /// A bar that empties, with the remaining seconds on it.
+    /// Draws a bar that shrinks as time passes, labelled with the remaining seconds.
     fn draw_countdown(&self, countdown: &Countdown, now: Time, rect: Rect, tone: Tone, pen: &mut Group) {
         let (font, lang) = (self.font(), self.lang);
         pen.rect(rect, 5.0, Some(Ink::Panel), None);
@@ -305,8 +305,8 @@ impl Scene<'_> {
         }
         let label =
             |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
-        // Measure with a fixed number, so that the label (such as "grace period") does not appear partway through the
-        // countdown.
+        // Measure the text with a fixed number of seconds. Otherwise the label (such as "grace period") could start to
+        // fit, and so appear, partway through the countdown.
         let has_room = text_width(&label(countdown.purpose, 30), font) <= rect.width;
         let text = label(
             if has_room { countdown.purpose } else { "" },

@@ -66,7 +66,7 @@ impl Scene<'_> {
             };
             pills.push(rect);
 
-            // The key includes the step, so that a request that a later step repeats is animated again.
+            // The key includes the step, so that the request is animated again if a later step repeats it.
             let key = format!("{}:{}:{}", state.position, request.target, request.verb);
             let (start, end) = (self.sender_position(request, rect, boxes), rect.centre());
             let bend = 0.18 * (end.x - start.x).abs().min(300.0);
@@ -132,8 +132,8 @@ impl Scene<'_> {
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
-    /// A free place next to an object's box. It avoids the maximum extent of each box, so that the pill does not move
-    /// when an object changes.
+    /// A free place next to an object's box. The place is outside the largest area that each box ever covers, so that
+    /// the pill does not move when an object changes.
     fn free_spot(
         &self,
         entity: usize,

@@ -91,8 +91,9 @@ impl Route {
             .flat_map(|curve| (0..=12).map(|step| point_on(curve, f64::from(step) / 12.0)))
     }
 
-    /// The point at the fraction `t` of the first curve if `at_start` is set, or else of the last curve, measured from
-    /// its end. Vertical pieces of at most `STEM_LENGTH` pixels are skipped.
+    /// If `at_start` is set, the point at the fraction `t` of the first curve, measured from its start. Otherwise, the
+    /// point at the fraction `t` of the last curve, measured from its end. Vertical pieces of at most `STEM_LENGTH`
+    /// pixels are skipped.
     pub(super) fn point(&self, at_start: bool, t: f64) -> Point {
         let is_long =
             |curve: &&[Point; 4]| curve[0].x != curve[3].x || (curve[0].y - curve[3].y).abs() > STEM_LENGTH;
@@ -117,7 +118,7 @@ impl Route {
                 PathSegment::Line(Point::new(base.x - x, base.y - y)),
                 PathSegment::Close,
             ];
-            // A thick line would blunt the tip.
+            // End the line inside the arrowhead, because a thick line would blunt the tip.
             *tip = lerp(*tip, base, 0.45);
         }
         let mut segments = vec![PathSegment::Move(curves[0][0])];

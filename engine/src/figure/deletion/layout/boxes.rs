@@ -265,7 +265,8 @@ impl Variant {
     }
 }
 
-/// The border around the contents of the only Namespace, unless it would enclose other objects.
+/// The border around a Namespace's contents. Returns `None` if the model does not have exactly one Namespace, if the
+/// contents are not all below its box, or if the border would overlap other objects.
 pub(super) fn namespace_border(model: &Model, layout: &GraphLayout) -> Option<(usize, Rect)> {
     let namespace = model
         .edges

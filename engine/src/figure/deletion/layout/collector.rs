@@ -5,7 +5,7 @@ use crate::figure::deletion::activity::Lane;
 use crate::figure::deletion::state::State;
 use crate::picture::{Point, Rect};
 
-/// From this width, a viewport with a fixed height has the collector beside the graph.
+/// The minimum width at which a viewport with a fixed height shows the collector beside the graph.
 const MIN_WIDTH_FOR_COLUMN: f64 = 700.0;
 /// Monospaced characters are this wide, relative to the font size.
 const MONO_WIDTH: f64 = 0.61;
@@ -57,7 +57,7 @@ impl CollectorParts {
 #[derive(Clone, Copy, Debug)]
 pub(in crate::figure::deletion) struct Track {
     pub lane: Lane,
-    /// The start of the baseline of its name.
+    /// The left end of the baseline on which the lane's name is drawn.
     pub name_at: Point,
     pub rect: Rect,
 }

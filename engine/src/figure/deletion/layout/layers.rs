@@ -192,8 +192,8 @@ impl Graph<'_> {
     /// Removes overlaps with the least movement, and keeps the order. Nodes that touch move as one cluster.
     fn remove_overlaps(&self, row: &[usize], centres: &mut [f64]) {
         let offset = |index: usize| self.row_width(&row[..=index]) - self.widths[row[index]] / 2.0;
-        // Each node prefers the row to start at `centre - offset`. A cluster is the sum of these starts over its nodes,
-        // and the number of nodes; it is placed at the mean.
+        // A node keeps its position if the row starts at `centre - offset`. Each cluster stores the sum of these starts
+        // over its nodes, and the number of nodes. It is placed at the mean start.
         let mut clusters: Vec<(f64, f64)> = Vec::new();
         for (index, &node) in row.iter().enumerate() {
             let (mut sum, mut count) = (centres[node] - offset(index), 1.0);

@@ -68,7 +68,7 @@ pub(super) struct Place {
     pub rect: Rect,
     /// The most text rows that a box shows below its name, or `None` for a tile, which shows only the name.
     pub max_rows: Option<usize>,
-    /// The index of the frame that it shares with its siblings. Its edges end at that frame.
+    /// The index of the frame that the object shares with its siblings. The object's edges end at that frame.
     pub frame: Option<usize>,
 }
 
@@ -149,7 +149,7 @@ impl Layout {
 
 /// Uses the most detailed layout that fits: boxes, boxes with grouped siblings, or a list of tiles.
 fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
-    /// Up to this many objects keep their boxes and edges, even if the picture then scrolls.
+    /// A graph with at most this many objects is always drawn with boxes and edges, even if the picture then scrolls.
     const ALWAYS_BOXES: usize = 12;
     let graph = boxes::place(model, area, viewport);
     if viewport.height.is_none()

@@ -1,5 +1,5 @@
-//! Layouts for many objects, each drawn as a tile, a small cell with only a name: a grid of siblings, and a list of
-//! all objects by kind.
+//! Two layouts for many objects: a grid of siblings, and a list of all objects by kind. Both draw objects as tiles,
+//! which are small cells with only a name.
 
 use super::boxes::BORDER_PADDING;
 use super::{BADGE_OVERHANG, Frame, GraphLayout, Metrics, Place};
@@ -12,7 +12,7 @@ const HEADING_HEIGHT: f64 = 24.0;
 const GRID_PADDING: f64 = 7.0;
 const COLUMN_GAP: f64 = 10.0;
 const MIN_COLUMN_WIDTH: f64 = 104.0;
-/// The fewest siblings whose tiles can shrink to squares without names.
+/// Tiles can shrink to squares without names only in a group of at least this many siblings.
 const MIN_SQUARES: usize = 20;
 const METRICS: Metrics = Metrics::SCALES[3];
 
