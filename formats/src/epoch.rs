@@ -5,7 +5,8 @@ use kubeloupe_core::object::{Time, Timestamp, format_api_time};
 /// The wall-clock time that corresponds to [`Time::START`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Epoch {
-    /// Seconds since the Unix epoch. Whole seconds, so that API timestamps are whole seconds from the start.
+    /// Seconds since the Unix epoch. There is no fraction, so that an API timestamp is always a whole number of seconds
+    /// away from [`Time::START`].
     pub unix_s: i64,
 }
 

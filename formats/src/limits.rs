@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_lists_limits_in_discriminant_order() {
+    fn the_list_of_all_limits_is_in_discriminant_order() {
         for (index, limit) in Limit::ALL.into_iter().enumerate() {
             assert_eq!(limit as usize, index);
             assert_eq!(Limits::default().get(limit), limit.default_value());

@@ -9,7 +9,8 @@ use kubeloupe_formats::wire::object_json;
 use kubeloupe_fuzz::{seeds, small_limits};
 
 libfuzzer_sys::fuzz_target!(init: seeds::write(files), |bytes: &[u8]| {
-    // The reader buffers the first 512 bytes to detect archives. Blank lines move short texts past that.
+    // The reader buffers the first 512 bytes to detect archives. Prepend that many blank lines to a text, so that even
+    // a short text reaches the parser in chunks.
     let is_text = bytes.iter().take(8).all(|byte| byte.is_ascii_graphic() || byte.is_ascii_whitespace());
     let padding = if is_text && !bytes.contains(&0) { 512 } else { 0 };
     let file = [&vec![b'\n'; padding], bytes].concat();

@@ -1,4 +1,5 @@
-//! Completes and runs a command line. Every action that it returns must be valid in a scenario.
+//! Requests tab completions for a kubectl command line, and runs it. Every action that the command returns must be
+//! valid in a scenario.
 #![no_main]
 
 use kubeloupe_core::sim::{Schedule, World};

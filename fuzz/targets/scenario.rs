@@ -25,7 +25,7 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(scenarios), |bytes: &[u8]| {
     }
 });
 
-/// Each file as it is and as JSON, which is faster to parse.
+/// Each scenario and lesson file twice: unchanged, and converted to JSON, which is faster to parse.
 fn scenarios() -> Vec<Vec<u8>> {
     let folders = [
         "tests/cases",

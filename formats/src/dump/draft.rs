@@ -37,7 +37,7 @@ pub(crate) struct Origin {
 }
 
 impl Draft {
-    /// Whether it lacks a kind or an apiVersion, and so may still be skipped.
+    /// Whether the draft lacks a kind or an apiVersion, and so may still be skipped.
     pub(super) fn is_incomplete(&self) -> bool {
         self.kind == Name::EMPTY || self.api_version == Name::EMPTY
     }
@@ -64,7 +64,7 @@ pub(crate) enum DraftFacts {
     Lease {
         /// `spec.renewTime`.
         renewed: i64,
-        /// Whether the node controllers run, in which case it becomes a
+        /// Whether the node controllers run, in which case the Lease becomes a
         /// [`Facts::Lease`](kubeloupe_core::object::Facts::Lease).
         kept: bool,
     },

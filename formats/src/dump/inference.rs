@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 /// How many of the newest ReplicaSets are examined. Each is hashed once for every version.
 pub(super) const REPLICA_SETS_EXAMINED: usize = 3;
 
-/// A Kubernetes version that was inferred from objects, which may be older than their control plane.
+/// A Kubernetes version that was inferred from a cluster's objects. The control plane may run a newer version.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -4,8 +4,8 @@ use kubeloupe_core::object::{Name, Names, Object};
 /// condition becomes Unknown (K-2).
 const GRACE_NS: i64 = 50_000_000_000;
 
-/// The Leases of a dump. They were all listed at once, so the newest renewal shows how long ago each kubelet sent its
-/// last heartbeat.
+/// The Leases of a dump. They were all listed at once, so comparing a node's Lease with the most recently renewed Lease
+/// shows how long ago the node's kubelet sent its last heartbeat.
 #[derive(Default)]
 pub(super) struct Leases {
     newest: Option<i64>,

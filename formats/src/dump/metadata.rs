@@ -176,7 +176,8 @@ impl Fields for Labels {
     }
 }
 
-/// Reads `resourceVersion`. It is formally opaque, but all API servers use increasing numbers. Any other string is 0.
+/// Reads `resourceVersion`. It is formally opaque, but all API servers use increasing numbers. A string that is not a
+/// number is read as 0.
 struct ResourceVersion<'c, 'n> {
     context: &'c mut Context<'n>,
 }

@@ -92,8 +92,8 @@ impl<'a> DumpReader<'a> {
         self.feed.add_streamed(name.into(), size, skip_if_invalid);
     }
 
-    /// The streamed source whose next chunk is needed to continue, numbered from 0 in the order in which they were
-    /// added. A source that is skipped is not read to its end.
+    /// The number of the streamed source whose next chunk is needed to continue. Streamed sources are numbered from 0
+    /// in the order in which they were added. A source that is skipped is not read to its end.
     pub fn awaited_source(&self) -> Option<usize> {
         self.feed.awaited_source()
     }

@@ -10,7 +10,7 @@ use kubeloupe_core::{Map, Set};
 
 const REDACTED: &str = "redacted:";
 
-/// Whether this uid replaces one that was overwritten in the input.
+/// Whether this uid was generated to replace a uid that was overwritten when the dump was anonymized.
 pub(crate) fn is_redacted(names: &Names, uid: Name) -> bool {
     names.text(uid).starts_with(REDACTED)
 }

@@ -9,7 +9,8 @@ use crate::error::{LoadError, Place, Problem};
 use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_of};
 use kubeloupe_core::sorted::SortedMap;
 
-/// How many failures of a source get a note of their own. Further ones are counted as ordinary messages.
+/// How many of the kubectl error messages in one source get a note of their own. Further errors are only counted,
+/// together with kubectl's other messages.
 const MAX_FAILURE_NOTES: usize = 1_000;
 
 /// What is known about the current source.

@@ -1,4 +1,5 @@
-//! Keeps the pod templates of the newest ReplicaSets while a dump is read, because their hashes indicate its version.
+//! Keeps the pod templates of the newest ReplicaSets while a dump is read, because their hashes indicate the cluster's
+//! Kubernetes version.
 
 use super::inference::REPLICA_SETS_EXAMINED;
 use crate::epoch::parse_timestamp;

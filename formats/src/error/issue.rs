@@ -10,7 +10,7 @@ pub enum ProblemKind<'a> {
     /// The problem means what its variant says. Match on the variant directly.
     Basic,
     Issue(Issue),
-    /// A scenario's `scale` action names a kind that it does not support.
+    /// A scenario's `scale` action names a kind that the action cannot scale.
     #[non_exhaustive]
     NotScalable {
         kind: &'a str,
@@ -58,7 +58,7 @@ pub enum Issue {
     ListMayBeCutOff,
     /// Warning: a tar archive has no end marker.
     ArchiveNotEnded,
-    /// Warning: the text ends in the logs of `kubectl cluster-info dump`.
+    /// Warning: the output of `kubectl cluster-info dump` ends in the middle of a container's log.
     LogsNotEnded,
     /// Warning: watch events were replayed.
     WatchEvents,
@@ -67,7 +67,7 @@ pub enum Issue {
 }
 
 impl Issue {
-    /// Whether the file was read nevertheless.
+    /// Whether the file was read despite this issue.
     pub(crate) fn is_warning(&self) -> bool {
         use Issue::*;
         matches!(

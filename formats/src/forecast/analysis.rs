@@ -73,7 +73,7 @@ impl DeletionAnalysis {
         !self.policies_meeting("stuck").is_empty()
     }
 
-    /// The cascading policies under which `condition` is met. It is a value of the CLI's `--fail-on` option:
+    /// The cascading policies under which `condition` is met. `condition` is a value of the CLI's `--fail-on` option:
     /// `data-loss`, `stuck`, `outage` or `not-simulated`.
     #[doc(hidden)]
     pub fn policies_meeting(&self, condition: &str) -> Vec<&'static str> {
@@ -203,7 +203,8 @@ impl DeletionAnalysisRun {
         self.run.is_none() && self.cascades.is_empty()
     }
 
-    /// Reuses the background forecast for the API's default policy, if every target defaults to background deletion.
+    /// Copies the forecast for background deletion as the forecast for the API's default policy, if every target
+    /// defaults to background deletion.
     fn reuse_background(&self, forecaster: &Forecaster, cascade: Cascade) -> Option<Impact> {
         let is_background = |impact: &&Impact| impact.forecast.question.cascade == Cascade::Background;
         let background = self.impacts.iter().find(is_background)?;

@@ -23,7 +23,7 @@ pub(super) struct OutageReport {
         )
     )]
     reason: &'static str,
-    /// The object that it still refers to.
+    /// The missing object that the workload or claim still refers to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     missing: Option<String>,
 }

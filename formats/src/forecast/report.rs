@@ -23,7 +23,7 @@ pub struct Report {
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour is simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that differ from that version's defaults.
+    /// The switches that differ from the simulated version's defaults.
     #[serde(
         default,
         skip_serializing_if = "SortedMap::is_empty",
@@ -33,7 +33,7 @@ pub struct Report {
     pub switches: SortedMap<&'static str, bool>,
     /// The targets, in order of deletion.
     pub delete: Vec<String>,
-    /// One for each policy.
+    /// One forecast for each cascading policy.
     #[cfg_attr(test, ts(as = "Vec<super::impact_report::ImpactReport>"))]
     pub forecasts: Vec<ForecastReport>,
     /// Assumptions and warnings about the input.
@@ -77,7 +77,7 @@ pub struct ForecastReport<O = Vec<ObjectReport>> {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ObjectForecast"))]
 pub struct ObjectReport {
-    /// `Kind namespace/name`, with `#uid` where that is ambiguous.
+    /// `Kind namespace/name`, followed by `#uid` if several objects have that kind, namespace and name.
     #[serde(rename = "ref")]
     pub reference: String,
     /// The object's UID.
@@ -94,7 +94,7 @@ pub struct ObjectReport {
     pub waits_for: Vec<String>,
     /// The assumptions behind the outcome.
     pub assumes: Vec<String>,
-    /// Whether the same happens without the deletion.
+    /// Whether the object has the same outcome even if the requested deletion is not made.
     pub anyway: bool,
 }
 

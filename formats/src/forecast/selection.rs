@@ -254,7 +254,8 @@ impl Selection<'_> {
 }
 
 impl SelectionError {
-    /// Like [`Self::describe`], but also says if `notes` report skipped objects that may include the target.
+    /// Like [`Self::describe`], but if a target was not found and `notes` report objects that were skipped for lacking
+    /// a `kind`, adds that the target may be one of those objects.
     #[doc(hidden)]
     pub fn describe_with_notes(&self, notes: &[Note], lang: Lang) -> String {
         let lacks_kind = |note: &Note| {

@@ -25,7 +25,7 @@ impl<'t> Selector<'t> {
             .ok_or_else(|| text[..text.len() - parser.rest.len()].chars().count() + 1)
     }
 
-    /// `label` returns the value of an object's label.
+    /// Whether an object meets every requirement. `label` returns the value of the object's label with a given key.
     pub fn matches<'l>(&self, label: impl Fn(&str) -> Option<&'l str>) -> bool {
         self.0.iter().all(|(key, requirement)| {
             let value = label(key);

@@ -1,4 +1,4 @@
-//! The headline of a forecast, which is the list of totals at its top, and its warnings and assumptions.
+//! A forecast's headline (the list of totals at its top), warnings and assumptions.
 //!
 //! A forecast has two stages: what the built-in controllers do, and what follows once operators remove their
 //! finalizers.
@@ -31,7 +31,7 @@ pub struct Totals {
     pub created: usize,
     /// The number of objects that lose an owner.
     pub orphaned: usize,
-    /// How many of those keep another owner.
+    /// How many of the objects counted in `orphaned` keep another owner.
     #[serde(skip)]
     keeping_an_owner: usize,
     /// The number of objects that stay terminating.

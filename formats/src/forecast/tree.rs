@@ -22,7 +22,7 @@ pub(super) struct Row {
     pub(super) label: String,
     /// What happens to the object, and when.
     pub(super) outcome: String,
-    /// Empty if the row's position in the tree explains it.
+    /// The cause of the outcome. Empty if the row's position in the tree already shows the cause.
     pub(super) explanation: String,
 }
 

@@ -26,7 +26,7 @@ impl<'a> Buffer<'a> {
         self.bytes.to_mut().extend_from_slice(bytes);
     }
 
-    /// No more bytes will be appended.
+    /// Records that no more bytes will be appended.
     pub(super) fn close(&mut self) {
         self.closed = true;
     }

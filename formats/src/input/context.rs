@@ -79,8 +79,8 @@ pub(crate) trait Documents<'n> {
         true
     }
 
-    /// Returns the keys, at any depth, whose mappings and lists are not needed from this item of a long YAML list.
-    /// Their content is removed before the item is parsed.
+    /// For one item of a long YAML list, returns the keys whose values are not needed. A mapping or list under such a
+    /// key, at any depth, is emptied before the item is parsed.
     fn unread_keys(&self, _item: &str) -> &'static [&'static str] {
         &[]
     }
@@ -96,7 +96,7 @@ pub(crate) trait Documents<'n> {
 
     fn begin_source(&mut self, _name: &str) {}
 
-    /// Fails if the source that began at `start` has nothing to read.
+    /// Fails if the source that began at `start` contained no usable data.
     fn end_source(&mut self, _start: &Checkpoint) -> Result<(), Problem> {
         Ok(())
     }
@@ -106,10 +106,10 @@ pub(crate) trait Documents<'n> {
         Ok(())
     }
 
-    /// A file of a folder or an archive is invalid or has no objects.
+    /// Called when a file in a folder or an archive is skipped because it is invalid or has no objects.
     fn skip_file(&mut self, _error: LoadError) {}
 
-    /// A file of an archive is not opened.
+    /// Called when a file in an archive is skipped without being opened.
     fn note_skipped_file(&mut self, _name: String, _why: FileSkipReason) {}
 
     /// Receives a dump of the garbage collector's graph in DOT format, which extends to the end of the source.

@@ -62,8 +62,8 @@ enum Stage {
         unpacked: u64,
     },
     Text(Box<Stream>),
-    /// The remaining input is discarded before the error is reported, because a checksum in a lower layer may reveal
-    /// the damage that caused it.
+    /// Reading failed. The remaining input is consumed before the error is reported, because a checksum in a lower
+    /// layer may then show that the error was caused by a damaged file.
     Failed(LoadError),
     Done,
 }
@@ -201,7 +201,7 @@ impl<'a> Feed<'a> {
         }
     }
 
-    /// Advances one layer, and returns how many bytes that processed.
+    /// Advances one layer, and returns the number of bytes processed.
     fn step(
         &mut self,
         level: usize,
@@ -223,8 +223,8 @@ impl<'a> Feed<'a> {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
                 let work = (layer.input.position() - before) as usize;
                 if ended {
-                    // Report an empty file, which a failed export or a full disk leaves. The exception is the error
-                    // list of a support bundle, which may be empty on purpose.
+                    // Report an empty file, because it may result from a failed export or a full disk. The exception is
+                    // the error list of a support bundle, which may be empty on purpose.
                     let is_unexpectedly_empty = layer.skip_if_invalid
                         && layer.input.received() == 0
                         && !layer.name.ends_with("-errors.json");

@@ -32,9 +32,9 @@ pub(super) struct OpenDocument {
 enum Level {
     /// In the document's mapping.
     Fields,
-    /// In its `items`: how many were read.
+    /// In the document's `items`. Holds the number of items read so far.
     Items(u32),
-    /// In a document that is a list: how many elements were read.
+    /// In a document that is a list. Holds the number of elements read so far.
     Elements(u32),
 }
 
@@ -242,7 +242,7 @@ impl<'a> Cursor<'a> {
 }
 
 impl ParseError {
-    /// The line and column, given those of the start of `bytes`.
+    /// The line and column of the error, given the line and column at which `bytes` starts.
     pub(super) fn position(&self, bytes: &[u8], (line, column): (u64, u64)) -> (u64, u64) {
         let before = &bytes[..self.offset];
         match memchr::memrchr(b'\n', before) {
@@ -251,7 +251,7 @@ impl ParseError {
         }
     }
 
-    /// The problem to report, where nesting is limited to `depth`.
+    /// The problem to report. If the nesting was too deep, `depth` is reported as the limit.
     pub(super) fn into_problem(self, depth: u64) -> Problem {
         match &self.problem {
             Problem::Syntax(message) if message.starts_with("recursion limit exceeded") => Problem::Limit {

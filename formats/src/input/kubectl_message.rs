@@ -35,7 +35,7 @@ impl KubectlMessage {
         }
     }
 
-    /// Whether it means that objects may be missing.
+    /// Whether the message means that objects may be missing.
     pub(crate) fn is_failure(&self) -> bool {
         matches!(
             self,

@@ -29,7 +29,7 @@ impl Lines {
         }
     }
 
-    /// Consumes a line of `length` bytes, which has been examined, without counting it again.
+    /// Consumes exactly one line, of `length` bytes, and counts it without searching it for line breaks again.
     #[inline]
     pub(super) fn consume_line(&mut self, input: &mut Buffer<'_>, length: usize) {
         if self.counted == input.consumed().len() {

@@ -10,7 +10,7 @@ pub(super) enum Passage {
     Prose,
     /// The release information before Helm's manifests.
     HelmHeader,
-    /// The chart's notes after them.
+    /// The chart's notes after Helm's manifests.
     HelmNotes,
     /// The output of `kubectl describe`.
     Description,
@@ -19,7 +19,7 @@ pub(super) enum Passage {
 }
 
 impl Passage {
-    /// The passage that `line` begins, where a document could begin.
+    /// The passage whose first line is `line`, if there is one. Call this only between documents.
     pub(super) fn starting_at(line: &[u8]) -> Option<Self> {
         let line = line.trim_ascii_end();
         if line.starts_with(b"NAME: ") {
@@ -93,7 +93,7 @@ pub(super) fn is_plain_text(line: &[u8]) -> bool {
         || !is_yaml && !is_word && !line.starts_with("\u{a0}".as_bytes()) && str::from_utf8(line).is_ok()
 }
 
-/// `line` without terminal escape sequences, if it has any.
+/// `line` without terminal escape sequences, or `None` if it has none.
 pub(super) fn without_colours(line: &[u8]) -> Option<Vec<u8>> {
     memchr::memchr(0x1b, line)?;
     let mut parts = line.split(|byte| *byte == 0x1b);
@@ -111,7 +111,7 @@ pub(super) fn is_prompt(line: &[u8]) -> bool {
     has_prompt_sign(line) || first_words(line).any(is_command)
 }
 
-/// `$ …`, `user@host:~$ …`, `[root@host ~]# …`, `PS C:\> …` and the like.
+/// Whether `line` starts with a shell prompt, as in `$ …`, `user@host:~$ …`, `[root@host ~]# …` or `PS C:\> …`.
 fn has_prompt_sign(line: &[u8]) -> bool {
     let mut has_host = line.starts_with(b"PS ");
     first_words(line).enumerate().any(|(index, word)| {
@@ -120,7 +120,7 @@ fn has_prompt_sign(line: &[u8]) -> bool {
     })
 }
 
-/// The first words of a line, unless it starts like YAML or is indented.
+/// The first words of a line. Yields nothing if the line starts like YAML or is indented.
 fn first_words(line: &[u8]) -> impl Iterator<Item = &str> {
     let is_yaml = line.first().is_none_or(|first| b"#-{\"'|?&*! \t".contains(first));
     let text = line.utf8_chunks().next().filter(|_| !is_yaml);
@@ -129,13 +129,13 @@ fn first_words(line: &[u8]) -> impl Iterator<Item = &str> {
     words.filter(move |_| !is_key)
 }
 
-/// `NAME   READY   STATUS`
+/// Whether `line` is the header of a kubectl table, such as `NAME   READY   STATUS`.
 fn is_table_header(line: &[u8]) -> bool {
     let starts = [&b"NAME  "[..], b"NAMESPACE  ", b"LAST SEEN  "];
     starts.iter().any(|start| line.starts_with(start)) && !line.iter().any(u8::is_ascii_lowercase)
 }
 
-/// `deployment.apps/web`
+/// Whether `line` looks like the output of `kubectl get -o name`, such as `deployment.apps/web`.
 fn is_resource_name(line: &[u8]) -> bool {
     let is_name = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"./-".contains(byte);
     line.first().is_some_and(u8::is_ascii_lowercase) && line.iter().all(is_name) && line.contains(&b'/')

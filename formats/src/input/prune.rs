@@ -65,7 +65,7 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
 struct Line<'t> {
     number: usize,
     indent: usize,
-    /// Without the whitespace around it.
+    /// The line's text, without leading and trailing whitespace.
     content: &'t str,
     /// The offset after the content.
     end: usize,

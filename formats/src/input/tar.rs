@@ -66,7 +66,7 @@ impl Tar {
             self.skip -= count;
             count
         } else if self.ended {
-            // Reading on lets an enclosing gzip file verify its checksum.
+            // Consume the bytes after the end marker, so that the checksum of an enclosing gzip file is verified.
             available
         } else if let Some(header) = self.record.take() {
             let (name, size) = match header.kind {

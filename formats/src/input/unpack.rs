@@ -26,7 +26,8 @@ pub(super) enum Unpacker {
 pub(super) enum Unpacked {
     /// Another step is needed.
     More,
-    /// A file of an archive begins. The following steps write it to their output, and then close that.
+    /// A file of an archive begins. The following steps write the file's content to their output buffer, and then close
+    /// the buffer.
     File {
         name: String,
         size: u64,

@@ -20,7 +20,7 @@ const METADATA: usize = 3;
 /// A document whose end has not been reached.
 #[derive(Debug)]
 pub(super) struct YamlDocument {
-    /// The lines that are not parsed yet. `place` is that of the first.
+    /// The lines that are not parsed yet. `place` is the position of the first of these lines.
     text: Vec<u8>,
     place: Place,
     /// The number of the line after `text`.
@@ -29,7 +29,7 @@ pub(super) struct YamlDocument {
     start: Option<u64>,
     /// The indentation of the top level, if it is a block mapping or list.
     margin: Option<usize>,
-    /// Which keys of [`IDENTITY`] it has.
+    /// Which keys of [`IDENTITY`] the document has.
     keys: [bool; IDENTITY.len()],
     list: List,
     /// The offset and line of each item in `text`.
@@ -81,7 +81,7 @@ impl YamlDocument {
         self.text.len()
     }
 
-    /// Whether it has no top-level key of a Kubernetes object or a scenario.
+    /// Whether the document has no top-level key of a Kubernetes object or a scenario.
     pub(super) fn is_prose(&self) -> bool {
         let has = |word: &[u8]| memchr::memmem::find(&self.text, word).is_some();
         self.keys == [false; IDENTITY.len()] && !has(b"kind") && !has(b"kubeloupe")

@@ -15,7 +15,7 @@ pub struct Access {
     pub skipped: Vec<String>,
     /// Resources that were read only in `namespace`.
     pub namespace_only: Vec<String>,
-    /// The namespace that is read where listing all namespaces is forbidden.
+    /// The namespace in which a resource is listed instead if listing it in all namespaces is forbidden.
     pub namespace: Option<String>,
 }
 

@@ -30,7 +30,7 @@ pub(super) struct ApiResource {
     pub(super) namespaced: bool,
     /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
     pub(super) listed: bool,
-    /// The garbage collector monitors it: it can be listed, watched and deleted.
+    /// Whether the garbage collector monitors the resource, which requires the verbs `list`, `watch` and `delete`.
     pub(super) monitored: bool,
 }
 

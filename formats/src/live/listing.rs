@@ -29,7 +29,7 @@ pub(super) enum Next {
     Done,
 }
 
-/// How often a list is restarted after its continue token expires.
+/// The maximum number of times that a list is restarted after its continue token expires.
 const MAX_RESTARTS: u8 = 3;
 
 /// The list's own metadata.

@@ -14,7 +14,7 @@ pub(super) struct Resource {
     pub(super) served: Vec<String>,
     /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
     pub(super) listed: bool,
-    /// The garbage collector monitors it: it can be listed, watched and deleted.
+    /// Whether the garbage collector monitors the resource, which requires the verbs `list`, `watch` and `delete`.
     pub(super) monitored: bool,
 }
 
@@ -31,8 +31,8 @@ impl Resource {
         self.group_version == "v1" && self.resource == "secrets"
     }
 
-    /// Whether this is the Events of either group. They can outnumber all other objects, and the garbage collector
-    /// ignores them (GC-70).
+    /// Whether this is the `events` resource of the core group or of `events.k8s.io`. Events can outnumber all other
+    /// objects, and the garbage collector ignores them (GC-70).
     pub(super) fn is_events(&self) -> bool {
         self.resource == "events"
             && matches!(self.group_version.split('/').next(), Some("v1" | "events.k8s.io"))

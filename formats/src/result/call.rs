@@ -19,7 +19,7 @@ pub struct CallResult {
     pub by: &'static str,
     /// The API verb.
     pub verb: &'static str,
-    /// The object, or the resource and its namespace.
+    /// The object. If the request names no object, the resource and the namespace instead.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Propagation policy of a deletion.

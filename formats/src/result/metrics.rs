@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Metrics"))]
 pub struct MetricsResult {
-    /// How often discovery returned no resources or monitors failed to sync.
+    /// The number of times that discovery returned no resources or monitors failed to sync.
     #[serde(rename = "garbagecollector_controller_resources_sync_error_total")]
     pub resources_sync_errors: u64,
     /// The queues.
@@ -86,9 +86,9 @@ pub struct GraphResult {
 pub struct CacheResult {
     /// The number of cached owners.
     pub entries: u64,
-    /// Look-ups that found the owner.
+    /// Look-ups that found the owner in the cache, and so showed it to be absent from the cluster.
     pub hits: u64,
-    /// Look-ups that did not find the owner.
+    /// Look-ups that did not find the owner in the cache.
     pub misses: u64,
 }
 

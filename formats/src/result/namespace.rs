@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct NamespaceResult {
-    /// `Namespace name`.
+    /// A reference to the namespace, such as `Namespace shop`.
     #[serde(rename = "ref")]
     pub reference: String,
     /// The final phase. Absent if the namespace was removed.
@@ -53,7 +53,7 @@ pub struct PassResult {
         ts(type = "'podsFirst' | 'contentRemains' | 'contentFails' | 'discoveryIncomplete' | 'finalize'")
     )]
     pub outcome: &'static str,
-    /// The number of Pods, objects or resources that remain or failed.
+    /// Depending on `outcome`, the number of remaining Pods, of remaining objects, or of resources that failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub count: Option<u32>,
     /// The estimated time until the contents are deleted (NS-13).

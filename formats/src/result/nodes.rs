@@ -41,10 +41,10 @@ pub struct ZoneResult {
     pub state: Option<&'static str>,
     /// The new eviction rate, in nodes per second.
     pub qps: f64,
-    /// The number of nodes that are not ready, if the state was computed.
+    /// The number of nodes that are not ready. Absent when the controller starts or stops tracking the zone.
     #[serde(rename = "notReady", default, skip_serializing_if = "Option::is_none")]
     pub not_ready: Option<u32>,
-    /// The number of nodes, if the state was computed.
+    /// The number of nodes. Absent when the controller starts or stops tracking the zone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub size: Option<u32>,
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ObjectResult {
-    /// `Kind namespace/name`, with `#uid` where that is ambiguous.
+    /// `Kind namespace/name`, followed by `#uid` if several objects have that kind, namespace and name.
     #[serde(rename = "ref")]
     pub reference: String,
     /// The object's UID.

@@ -13,12 +13,12 @@ pub struct RefusalResult {
     pub at: String,
     /// The API verb.
     pub verb: &'static str,
-    /// The object, or the resource and its namespace.
+    /// The object. If the request names no object, the resource and the namespace instead.
     #[serde(rename = "ref")]
     pub reference: String,
     /// HTTP status code.
     pub code: u16,
-    /// The status reason. Absent if the path does not exist.
+    /// The status reason. Absent if the API server does not serve the request's URL path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(type = "Reason"))]
     pub reason: Option<&'static str>,

@@ -25,7 +25,7 @@ pub struct ScenarioResult {
     pub kubeloupe: &'static str,
     /// Minor version whose behaviour was simulated, such as `1.37`.
     pub kubernetes: String,
-    /// The switches that differ from that version's defaults.
+    /// The switches that differ from the simulated version's defaults.
     #[serde(
         default,
         skip_serializing_if = "SortedMap::is_empty",

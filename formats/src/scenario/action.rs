@@ -160,7 +160,7 @@ impl Delete {
             orphan_dependents: self.orphan_dependents,
             policy: self.propagation_policy,
             uid: self.preconditions.uid,
-            // A version that is not a number matches no object.
+            // A resourceVersion that is not a number matches no object.
             resource_version: version.map(|version| version.parse().unwrap_or(u64::MAX)),
             dry_run: self.dry_run.into(),
             malformed: self.malformed_options == Some(true),

@@ -163,7 +163,7 @@ fn read_files(
 }
 
 impl File {
-    /// Parses a scenario file. If JSON repeats a key, it is parsed again without the overridden entries.
+    /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         Self::read_once(source, context).or_else(|error| {
             let repeats =
@@ -213,7 +213,7 @@ impl File {
             }
             Field::Kinds(kinds) => self.kinds.extend(kinds),
             Field::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
-            // `read_document` collects them.
+            // `read_document` collects the objects.
             Field::Objects(()) => {}
             Field::Generate(topology) => self.generate = Some(topology),
             Field::Nodes(settings) => settings.apply(&mut self.config),
@@ -229,7 +229,7 @@ impl File {
     }
 }
 
-/// A setting of `null` keeps the version's default.
+/// Drops the settings whose value is `null`, so that they keep the Kubernetes version's default.
 fn without_nulls<K>(settings: Vec<(K, Option<bool>)>) -> impl Iterator<Item = (K, bool)> {
     settings.into_iter().filter_map(|(key, on)| Some((key, on?)))
 }

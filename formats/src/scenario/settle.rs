@@ -15,8 +15,8 @@ pub(super) fn settle(scenario: &mut Scenario) {
         actions: Vec::new(),
         ..scenario.clone()
     };
-    // Start pods without delay. The real run starts again at time 0, so timestamps from this one would lie in its
-    // future.
+    // Start pods without delay. The scenario's own run starts again at time 0, so any later timestamp written while
+    // settling would then lie in the future.
     let config = &mut set_up.config;
     config.pod_start = config.pod_start.map(|_| Duration(0));
     // Taint eviction stays on, because Pods get their default tolerations only with a node controller.

@@ -13,8 +13,8 @@ use std::sync::Arc;
 
 /// Assumes that the API server serves the custom kinds that owner references name, unless the dump shows otherwise.
 ///
-/// Only a dump with APIServices can show that: the kind's group version has no APIService, or the dump has CRDs of its
-/// group and none defines the kind.
+/// Only a dump with APIServices can show that a kind is not served. It does so if the kind's group version has no
+/// APIService, or if the dump has CRDs of the kind's group and none of them defines the kind.
 pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
     let defined = objects.iter().filter_map(|object| match object.facts {
         Facts::Crd(facts) => Some(cluster.kinds.get(facts.defines?).group),

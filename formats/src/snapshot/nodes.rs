@@ -1,4 +1,4 @@
-//! Derives what the node controllers read from the fields that were kept from a dump ([`Names::fields`]).
+//! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the node controllers read.
 
 use super::view::{fields, items, string};
 use super::workloads::reader;

@@ -180,7 +180,7 @@ fn remaining_resources(namespace: &Object) -> impl Iterator<Item = &ResourceCoun
     })
 }
 
-/// The finalizers that a Namespace reports on its content.
+/// The finalizers that, according to a Namespace's conditions, remain on the objects in it.
 pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = Name> {
     let counts = conditions(namespace).flat_map(|condition| match &condition.message {
         ConditionMessage::Finalizers(counts) => &counts[..],
@@ -189,8 +189,8 @@ pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = N
     counts.map(|count| count.finalizer)
 }
 
-/// The error with which the API server rejected the deletion of content. Messages about remaining content are parsed
-/// into other variants, so they do not match.
+/// The error with which the API server rejected the deletion of a namespace's content. Messages about remaining content
+/// are parsed into other variants, so they do not match.
 pub(super) fn content_error<'a>(view: &View<'a>, namespace: &Object) -> Option<&'a str> {
     conditions(namespace).find_map(|condition| match condition.message {
         ConditionMessage::Text(text) if condition.kind == Name::NAMESPACE_DELETION_CONTENT_FAILURE => {

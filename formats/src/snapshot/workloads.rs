@@ -1,5 +1,5 @@
-//! Derives what the ReplicaSet and Deployment controllers read from the fields that were kept from a dump
-//! ([`Names::fields`]). Workloads whose spec, ReplicaSets or pods are missing are marked as incomplete instead.
+//! Converts the fields that were kept from a dump ([`Names::fields`]) into the data that the ReplicaSet and Deployment
+//! controllers read. Workloads whose spec, ReplicaSets or pods are missing are marked as incomplete instead.
 //!
 //! Pod templates are not kept, because they contain environment values. A Deployment is given the template of its
 //! current ReplicaSet, and the hasher's state is recovered from that ReplicaSet's `pod-template-hash`.

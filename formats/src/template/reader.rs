@@ -134,7 +134,7 @@ impl<'a> TemplateReader<'a> {
         let damaged = log.first_damaged(0);
         log.note_missing_pages();
         log.add_summary_notes();
-        // A folder may contain unrelated files, so report only those that may have had templates.
+        // A folder may contain unrelated files, so report a skipped file only if it may have had templates.
         let is_other_file =
             |note: &Note| matches!(note, Note::FileSkipped(error) if error.problem == Problem::NothingFound);
         log.notes.retain(|note| !is_other_file(note));

@@ -108,13 +108,13 @@ pub(super) struct LabelReport {
     // The largest collisionCount that was tried.
     pub(super) tried_counts: i32,
     pub(super) made_by: Vec<LabelMatch>,
-    /// The cluster's version, if no version reproduces the label and the cluster is newer than all of them. The label
-    /// then cannot be checked.
+    /// The cluster's version, if the label was not reproduced and the cluster is newer than every supported version.
+    /// The label then cannot be checked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) newer_cluster: Option<String>,
 }
 
-/// A version and a collisionCount.
+/// A Kubernetes version and a collisionCount that reproduce a ReplicaSet's label.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "HashMaker"))]

@@ -92,7 +92,8 @@ pub(super) fn histories(objects: &[(&TemplateObject, &Lineage)]) -> Vec<Revision
 }
 
 impl RevisionComparison {
-    /// The comparison that ends at the template of `objects[index]`, if the input has an earlier revision.
+    /// Compares the template of `objects[index]` with the previous revision. Returns `None` if the input has no earlier
+    /// revision.
     pub fn with_previous(objects: &[(&TemplateObject, &Lineage)], index: usize) -> Option<Self> {
         let &(object, lineage) = objects.get(index)?;
         let owner = lineage.owner.as_ref()?;
@@ -129,7 +130,8 @@ pub(super) fn same_template(first: &TemplateObject, second: &TemplateObject) -> 
     changes(first, second).is_some_and(|changes| changes.is_empty())
 }
 
-/// Compares in the newest version that has every field of both templates, because decoding drops all other fields.
+/// Compares two templates in the newest Kubernetes version that has every field of both, because decoding drops the
+/// fields that a version does not have.
 fn changes(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange>> {
     for minor in (OLDEST_MINOR..=NEWEST_MINOR).rev() {
         let prepared =

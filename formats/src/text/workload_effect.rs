@@ -32,7 +32,8 @@ impl Formatter<'_> {
         match &effect.what {
             WorkloadWhat::Gate { verdict, expected } => {
                 let left = self.counters(expected.as_ref());
-                // Show the counters only for `Waiting`. In the other cases, the sync may already have replaced them.
+                // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
+                // replaced them.
                 match verdict {
                     Verdict::NothingExpected => {
                         parts!(self.lang, workload_expectations_absent, [object = key])

@@ -114,7 +114,7 @@ pub struct SwitchReport {
     pub patch: Option<&'static str>,
     /// Whether the behaviour is simulated.
     pub simulated: bool,
-    /// Whether the only evidence for it comes from releases older than 1.29.
+    /// Whether the only evidence for the switch comes from releases older than 1.29.
     pub older: bool,
     /// The behaviour while the switch is off.
     pub off: &'static str,

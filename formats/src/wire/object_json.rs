@@ -11,9 +11,9 @@ const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 
 /// Serializes the stored fields of an object as the API would return them at time 0.
 ///
-/// Reading the result gives the same object and the same cluster state. For example, `silent` names the nodes that send
-/// no heartbeats, and their Leases are written as expired. For workloads and Nodes, only the metadata and the fields in
-/// [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
+/// Reading the result gives the same object and the same cluster state. For this reason, the Leases of the nodes in
+/// `silent`, which send no heartbeats, are written as expired. For workloads and Nodes, only the metadata and the
+/// fields in [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
 pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));

@@ -85,7 +85,7 @@ fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target,
 }
 
 /// Finds the kind that satisfies `matches` and has `api_version`, if one is given. Returns it with the version to
-/// request, or `None` unless there is exactly one such kind.
+/// request. Returns `None` if no kind matches, or if several do.
 pub fn resolve(
     cluster: &Cluster,
     api_version: Option<&str>,

@@ -63,7 +63,8 @@ pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts,
     })
 }
 
-/// Decodes a revision's template, applies defaults and encodes it again (HS-24). Only StatefulSets compare the result.
+/// Decodes a revision's template, applies defaults and encodes it again (HS-24). The result is used only to compare the
+/// revisions of a StatefulSet.
 fn reencoded_template(data: &Value, minor: u32) -> Option<Arc<str>> {
     let mut template = data["spec"]["template"].as_object()?.clone();
     if template.remove("$patch")? != "replace" {

@@ -150,8 +150,8 @@ impl LiveReader {
         self
     }
 
-    /// Does not list Secrets. Otherwise their metadata is requested, in which client-side `kubectl apply` leaves a copy
-    /// of the data; that annotation is dropped while parsing.
+    /// Does not list Secrets. By default their metadata is requested, which can include the annotation in which
+    /// client-side `kubectl apply` stores a copy of the Secret's data. That annotation is dropped while parsing.
     #[must_use]
     pub fn without_secrets(mut self) -> Self {
         self.skip_secrets = true;

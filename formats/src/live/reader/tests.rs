@@ -246,7 +246,7 @@ fn throttled() -> Reply {
 }
 
 #[test]
-fn every_request_is_retried_ten_times() {
+fn reading_succeeds_if_every_request_is_throttled_ten_times() {
     let mut reader = LiveReader::new(LiveOptions::default());
     let mut paths = Vec::new();
     while let Some(Request {

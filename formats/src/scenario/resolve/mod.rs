@@ -225,7 +225,7 @@ fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
 }
 
 /// Drops the [`Facts`] of Leases and Nodes, for a scenario without node controllers. Nodes keep theirs if `reconcilers`
-/// is set, because those controllers read taints.
+/// is set, because the reconcilers read taints.
 fn drop_node_facts(object: &mut Object, reconcilers: bool) {
     if matches!(
         (&object.facts, reconcilers),

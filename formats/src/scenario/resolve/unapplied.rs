@@ -7,8 +7,8 @@ use kubeloupe_core::controllers::annotations_read;
 use kubeloupe_core::object::{Facts, NamespacePhase, PodPhase};
 use serde_json::Value;
 
-/// The keys of a patch's `metadata` that need no note, because they are either applied or ignored by a real API server
-/// too.
+/// The keys of a patch's `metadata` that need no note, because either the simulation applies them, or a real API server
+/// would ignore them too.
 const PATCHED_METADATA: [&str; 11] = [
     "creationTimestamp",
     "deletionTimestamp",
