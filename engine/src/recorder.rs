@@ -15,8 +15,8 @@ pub trait Recorder {
     /// Discards the data of all steps of `branch` after the first `length`.
     fn truncate(&mut self, _branch: BranchId, _length: usize) {}
 
-    /// Called before a step that differs from the one already recorded at this position. `schedule` is the schedule
-    /// that chose the new step, if any.
+    /// Called before a new step that differs from the step already recorded at this position. `schedule` is the
+    /// schedule that chose the new step, if any.
     fn diverging(&mut self, _world: &World, _action: &Action, _schedule: Option<Schedule>) {}
 
     /// Called when a diverging step has created a branch, which shares its first `length` steps with `parent`.

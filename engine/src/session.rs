@@ -5,8 +5,8 @@ use kubeloupe_core::sim::HistoryError;
 
 /// One or more runs on a common timeline, such as a cluster with and without a feature.
 ///
-/// The timeline orders all steps by virtual time. At equal times, the runs take their first steps together, then their
-/// second steps. With one run, positions are that run's own.
+/// The timeline orders all steps by virtual time. If several runs have steps at the same time, they advance in
+/// lockstep, one step each per position. If there is only one run, the timeline's positions equal that run's positions.
 #[derive(Clone, Debug)]
 pub struct Session<R> {
     runs: Vec<Run<R>>,

@@ -41,7 +41,8 @@ fn write_field_value(value: &Value, indent: usize, text: &mut String) {
                         text.push(' ');
                         write_fields(element, indent + 2, text);
                     }
-                    // Pod templates have no nested lists, so those are written as JSON, which is valid YAML.
+                    // Write any other element as JSON, which is valid YAML. That includes a nested list, which does not
+                    // occur in pod templates.
                     other => {
                         text.push(' ');
                         text.push_str(&format_inline(other));
@@ -65,7 +66,7 @@ fn format_inline(value: &Value) -> String {
     }
 }
 
-/// Formats a string. It is quoted unless it cannot be mistaken for another type or for YAML syntax.
+/// Formats a string. It is quoted if it could be mistaken for another type or for YAML syntax.
 fn format_string(text: &str) -> String {
     let has_plain_start = text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '/');
     let has_plain_characters = text

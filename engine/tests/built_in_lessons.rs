@@ -5,7 +5,8 @@ use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;
 
-/// A lesson, words of one of its captions, and words that the picture beside that caption must have.
+/// Each entry has a lesson's name, an excerpt from one of its captions, and the texts that the picture beside that
+/// caption must contain.
 #[rustfmt::skip]
 const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
     ("owners", "accepts that without checking", "Secret shop/tls, owner: a1f3"),
@@ -48,7 +49,7 @@ fn built_in_lessons_agree_with_the_simulation() {
         }
         let drawn = Vec::from_iter(EXPECTED_IN_PICTURES.iter().filter(|(id, ..)| name[3..] == **id));
         let [english, chinese] = ["en", "zh"].map(|tag| {
-            // Drawing is slow, so it is left out where no picture is checked.
+            // Drawing is slow, so request a layout only if a picture will be checked.
             let layouts = match tag == "en" && !drawn.is_empty() {
                 true => json!({ "narrow": { "width": 366, "height": 440 } }),
                 false => json!({}),
@@ -70,8 +71,8 @@ fn built_in_lessons_agree_with_the_simulation() {
     assert_eq!(pictures, EXPECTED_IN_PICTURES.len());
 }
 
-/// Checks the rules for built-in lessons: an early choice, two predictions, explained wrong answers, and no JSON to
-/// type.
+/// Checks the rules for built-in lessons: an early choice, two predictions, an explanation for each wrong answer, and
+/// no solution that requires the reader to type JSON.
 fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
     let scenes = || items(&lesson["scenes"]);
     if !scenes().take(2).any(|scene| scene["options"].is_array()) {

@@ -285,7 +285,7 @@ fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
 }
 
 #[test]
-fn a_large_namespace_fits_beside_the_collector_with_its_volume() {
+fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
     let kinds = [
         "ConfigMap",
         "Secret",

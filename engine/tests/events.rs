@@ -142,7 +142,7 @@ fn the_end_event_names_the_root_blocker() {
 }
 
 #[test]
-fn an_edge_changes_at_the_step_that_classifies_it() {
+fn an_edge_changes_state_at_the_step_that_classifies_its_owner_reference() {
     let run = example("foreground");
     let find = |name| {
         run.recorder

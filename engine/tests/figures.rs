@@ -28,7 +28,8 @@ fn drawings(story: &Story) -> impl Iterator<Item = Drawing> {
     (0..story.events().len()).map(|event| story.draw(event, Width::Narrow, Lang::En))
 }
 
-/// The successive states of the box or edge whose description starts with `name`; `-` while it has none.
+/// The successive states of the box or edge whose description starts with `name`; `-` while no such box or edge is
+/// drawn.
 fn states(story: &Story, name: &str) -> Vec<String> {
     let state = |drawing: Drawing| {
         let mut labels = drawing.groups.into_iter().filter_map(|group| group.label);

@@ -97,8 +97,8 @@ fn headings(table: &str) -> Vec<&str> {
     cells.filter(|cell| !cell.is_empty()).collect()
 }
 
-/// Cuts all but the `selected` columns out of a table, and keeps their padding. `AGE` is always cut, because it depends
-/// on the time of recording.
+/// Keeps only the `selected` columns of a table, with their padding. `AGE` is always removed, because it depends on the
+/// time of recording.
 fn select_columns(table: &str, selected: &[&str]) -> Vec<String> {
     let (mut kept, mut rest) = (Vec::new(), table.lines().next().unwrap());
     for heading in headings(table) {

@@ -89,7 +89,7 @@ fn time_passes_only_when_the_reader_waits() {
 }
 
 #[test]
-fn a_wrong_solution_is_explained_only_after_the_reader_has_waited_as_long() {
+fn a_wrong_solution_is_explained_only_once_the_reader_has_waited_as_long_as_that_solution_does() {
     let mut exercise = start(BACKUP);
     assert!(
         message(&play(

@@ -14,7 +14,7 @@ fn error(text: &str) -> String {
 }
 
 #[test]
-fn a_missing_event_names_its_possible_causes() {
+fn the_error_for_a_missing_event_names_its_possible_causes() {
     let (job, database) = (docs_example("$schema"), docs_example("Deleting a Database"));
     let texts = [
         job.replace(
@@ -42,7 +42,7 @@ fn a_missing_event_names_its_possible_causes() {
 }
 
 #[test]
-fn misspelled_and_unquoted_fields_get_a_remedy() {
+fn errors_for_misspelled_fields_and_unquoted_text_suggest_a_fix() {
     let texts = [
         job_lesson("  steps: [{ say: First, then second. }]"),
         job_lesson("  steps: [{ say: a, b }]"),

@@ -240,7 +240,7 @@ fn pods_created_by_settle_protect_their_claims() {
 }
 
 #[test]
-fn a_replica_set_gives_its_next_pod_a_new_name_after_settle() {
+fn a_replacement_pod_does_not_reuse_the_name_of_a_pod_created_by_settle() {
     let text = "kubeloupe: v1\ncontrollers: ['*']\nsettle: true
 objects:
   - apiVersion: apps/v1
@@ -307,7 +307,7 @@ fn text_is_chosen_and_marked_by_its_language_tag() {
 }
 
 #[test]
-fn a_stuck_object_names_the_controller_that_is_switched_off() {
+fn the_warning_for_a_stuck_object_names_the_controller_that_is_switched_off() {
     for (controllers, name) in [
         ("", Some("pvc-protection")),
         ("controllers: [pvc-protection]", Some("kubelet")),

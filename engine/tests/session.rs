@@ -61,7 +61,7 @@ fn every_way_of_playing_matches_the_scenario_runner() {
 }
 
 #[test]
-fn the_timeline_is_ordered_by_time_and_independent_of_slicing() {
+fn the_timeline_is_ordered_by_time_however_many_steps_each_advance_takes() {
     let timeline = |slice| {
         let mut session = Session::new(run("5s")).with(run("2s"));
         while !session.advance(slice).unwrap() {}

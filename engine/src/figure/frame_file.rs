@@ -31,9 +31,9 @@ pub struct FrameFile {
     pub source: ScenarioFile,
     /// The frames, in order.
     pub frames: Vec<Frame>,
-    /// The drawings at 288 px.
+    /// The drawings at a width of 288 px.
     pub narrow: Sheet,
-    /// The drawings at 640 px.
+    /// The drawings at a width of 640 px.
     pub wide: Sheet,
 }
 

@@ -26,7 +26,8 @@ impl Width {
 pub struct Viewport {
     /// The drawing has exactly this width.
     pub width: f64,
-    /// The drawing grows to this height, and exceeds it only if its content needs more. Without a height, it is compact.
+    /// The drawing grows to this height, and exceeds it only if its content needs more. If this is `None`, the drawing
+    /// is compact.
     pub height: Option<f64>,
     /// Whether the drawing has the app's buttons, such as "Fail zone".
     pub interactive: bool,

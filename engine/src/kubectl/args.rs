@@ -46,7 +46,7 @@ pub(super) enum FlagType {
     Bool,
     Integer,
     Text,
-    /// The flag's value is optional: `--flag` means this value, and `--flag=VALUE` sets another.
+    /// The flag's value is optional: a bare `--flag` gets the value stored here, and `--flag=VALUE` sets another.
     Optional(&'static str),
 }
 

@@ -10,7 +10,8 @@ use kubeloupe_formats::diagnosis::shell_word;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// The command that deletes an object. kubectl always sends a policy, so `None` becomes the default of the kind.
+/// The command that deletes an object. kubectl always sends a policy, so a `policy` of `None` becomes the kind's
+/// default propagation policy.
 pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>) -> String {
     let orphans = cluster.kinds.get(key.kind).default_policy == DefaultPolicy::OrphanDependents;
     let mut command = format!("kubectl delete {}", target(cluster, key));

@@ -118,7 +118,7 @@ fn tables(client: &Client<'_>, args: &Args, Selection { objects, kinds, .. }: &S
     tables.join(if headers { "\n\n" } else { "\n" })
 }
 
-/// Aligns rows of one kind, without the columns in which nothing is known.
+/// Formats the rows for objects of one kind as an aligned table. Omits each column in which no row has a value.
 fn table(rows: &[Vec<Cell>], headers: bool) -> String {
     let mut lines = vec![String::new(); rows.len() + usize::from(headers)];
     for (column, (heading, _)) in rows[0].iter().enumerate() {

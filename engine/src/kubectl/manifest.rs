@@ -70,8 +70,8 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     manifest
 }
 
-/// A Deployment that was read from a dump has no replica counts in its status. Until its first sync, they are summed
-/// from its ReplicaSets.
+/// A Deployment that was read from a dump has no replica counts in its status. Until its first sync, the counts are
+/// summed from its ReplicaSets.
 fn deployment_status(
     world: &World,
     object: &Object,

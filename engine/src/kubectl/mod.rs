@@ -84,7 +84,7 @@ pub fn run(context: Context<'_>, line: &str) -> Outcome {
     client.finish(result)
 }
 
-/// The namespace with the most objects, apart from those of Kubernetes itself; `default` if there is none.
+/// The namespace with the most objects, ignoring the `kube-*` namespaces; `default` if there is none.
 pub fn default_namespace(world: &World) -> String {
     let mut counts: Map<Name, usize> = Map::default();
     for object in world.api().objects() {

@@ -51,7 +51,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
 
 fn apply(client: &mut Client<'_>, object: &Object, form: &str, mut patch: Value) -> Result {
     if form == "strategic" && client.cluster().kinds.get(object.kind).custom {
-        // The API server refuses the content type, whatever the body is.
+        // The API server rejects a strategic merge patch of a custom resource, whatever the body is.
         return client.send("patch", object, json!({ "type": form }));
     }
     check_body_type(client, form, &patch)?;
@@ -190,7 +190,7 @@ fn check_fields(client: &mut Client<'_>, object: &Object, touched: Vec<String>) 
     Ok(())
 }
 
-/// Sends the difference between two states of an object. Returns whether there is one.
+/// Sends the difference between two states of an object. Returns whether the states differ.
 fn send(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value) -> Result<bool> {
     let (mut body, mut replicas) = (Value::Null, None);
     for field in METADATA

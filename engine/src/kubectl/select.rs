@@ -148,7 +148,7 @@ pub(super) fn kind(cluster: &Cluster, word: &str) -> Result<KindId> {
     )
 }
 
-/// The singular name of a kind, with its group only if that is needed to select it.
+/// The singular name of a kind, with its API group only if the name alone would not select this kind.
 pub(super) fn type_word(cluster: &Cluster, id: KindId) -> String {
     let word = cluster.names.text(cluster.kinds.get(id).kind).to_lowercase();
     if kind(cluster, &word).ok() == Some(id) {
@@ -193,8 +193,8 @@ fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Opti
     })?)
 }
 
-/// The NotFound error for an object. If its namespace is missing, every command except `delete` reports that instead.
-/// In a world without Namespace objects, all namespaces count as existing.
+/// The NotFound error for an object. If its namespace is missing, every command except `delete` reports the namespace
+/// as not found instead. In a world without Namespace objects, all namespaces count as existing.
 fn not_found(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &str) -> Error {
     let cluster = world.cluster();
     let missing = cluster.kind_named(NAMESPACE).filter(|&kind| {

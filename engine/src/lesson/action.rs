@@ -71,7 +71,7 @@ impl UserAction {
         action
     }
 
-    /// Adds the action to a scenario. It stops at a command that fails, and returns the output so far.
+    /// Adds the action to a scenario. If a kubectl command fails, skips the rest and returns the output so far.
     pub(super) fn apply(
         &self,
         draft: &mut ScenarioDraft,

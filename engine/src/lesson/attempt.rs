@@ -21,11 +21,11 @@ pub(super) const MOVE_TIME: Duration = Duration::from_secs(1);
 /// The challenge's scenario with the reader's commands and settings.
 ///
 /// Each change edits the scenario and plays it from the start, so opening that scenario in the app gives exactly the
-/// run that was evaluated.
+/// run against which the goals were evaluated.
 #[derive(Clone)]
 pub struct Attempt {
     pub(super) challenge: Rc<Challenge>,
-    /// The displayed moment, and the start of the latest change's animation.
+    /// Holds two moments: the one that is displayed, and the one at which the animation of the latest change starts.
     pub(super) cursor: Cursor,
     /// The virtual time since the reader last changed something.
     pub(super) waited: Duration,
@@ -110,7 +110,7 @@ impl Attempt {
     }
 
     /// Applies one input of the reader or of a solution: `wait`, the name of a move or of a setting's option, or a
-    /// kubectl command. Returns the command with its outcome, if there was one.
+    /// kubectl command. If the input ran a command, returns that command and its outcome.
     pub(super) fn apply_input(&mut self, input: &str, lang: Lang) -> Option<(String, Outcome)> {
         let (challenge, input) = (self.challenge.clone(), input.trim());
         let option = challenge

@@ -51,7 +51,7 @@ pub struct Challenge {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setting {
     pub label: Text,
-    /// The first is the default.
+    /// The first option is the default.
     pub options: Vec<SettingOption>,
 }
 
@@ -172,8 +172,8 @@ impl Challenge {
         lines.collect()
     }
 
-    /// Plays a solution. A failed command is an error even in a wrong solution. Otherwise, a typo in a command would be
-    /// enough to leave a goal unmet, and the check would pass.
+    /// Plays a solution. A failed command is an error even in a wrong solution. Otherwise, a wrong solution could leave
+    /// a goal unmet only because of a typo, and so pass its check.
     pub(super) fn try_solution(&self, solution: &[String], lang: Lang) -> Result<Attempt, String> {
         let attempt = Attempt::new(self.clone().into(), self.chosen_by(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;

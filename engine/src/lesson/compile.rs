@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The gap in pixels between variants, the runs that a lesson shows side by side.
 const GAP: f64 = 16.0;
 const MAX_PIXELS: f64 = 4_000.0;
-/// If the compiled JSON exceeds this size, it is compiled again without animations.
+/// If the compiled JSON exceeds this size, the lesson is compiled again without animations.
 const MAX_ANIMATED_BYTES: usize = 4_000_000;
 
 impl Layout {
@@ -263,7 +263,7 @@ impl Script {
 
 fn question(prediction: &Prediction, language: &Language) -> Question {
     let answers = prediction.choices.iter().map(|choice| {
-        // Omit a reason that is not in the language of the explanation. Generated ones exist only in English and
+        // Omit a reason that is not in the language of the explanation. Generated reasons exist only in English and
         // Chinese.
         let why = choice
             .reason

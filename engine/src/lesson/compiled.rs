@@ -91,8 +91,8 @@ pub(super) struct Script {
     /// The glossary entries that the text mentions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub terms: Vec<Term>,
-    /// The lesson starts with the first. The scenes of an option's own steps (a side branch) follow the scene that
-    /// offers the option.
+    /// The lesson starts with the first scene. The scenes of an option's own steps (a side branch) follow the scene
+    /// that offers the option.
     pub scenes: Vec<Scene>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub challenge: Option<ChallengeIntro>,
@@ -120,7 +120,7 @@ pub(super) struct Span {
     /// An index into the lesson's `terms`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub term: Option<usize>,
-    /// The key of the player's string that replaces this generated text.
+    /// The key under which the lesson's `strings` can replace this generated text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<&'static str>,
     /// The time that this generated text states.
@@ -208,11 +208,11 @@ pub(super) struct SceneOption {
     /// What the reader clicks in the picture to see this option, such as `Pod shop/web-1`. It might not be drawn.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
-    /// The commands that it stands for, one on each line.
+    /// The commands that the option stands for, one on each line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
     pub scene: usize,
-    /// Whether it continues with the next step, instead of starting a side branch.
+    /// Whether the option continues with the next step, instead of starting a side branch.
     #[serde(default, skip_serializing_if = "is_default")]
     pub main: bool,
 }

@@ -49,7 +49,8 @@ impl Cursor {
         self.story.event_at(self.to)
     }
 
-    /// The events that the reader has seen, and the rest. The deletion view shows all events of a step at once.
+    /// The events that the reader has seen, and the rest. The deletion view shows all events of a simulation step at
+    /// once.
     pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {
         let (events, shown) = (self.story.events(), self.to.event);
         let simultaneous = events[shown + 1..].iter().take_while(|event| {
@@ -60,8 +61,8 @@ impl Cursor {
         events.split_at(shown + 1 + simultaneous.count())
     }
 
-    /// The error for a pattern that has too few matches among the `later` events, with the warnings that may explain
-    /// it.
+    /// The error for a pattern that has too few matches among the `later` events, with any warnings that may explain
+    /// the error.
     pub(super) fn not_found(
         &self,
         pattern: &Pattern,
@@ -93,7 +94,7 @@ impl Cursor {
         (self.from, self.starts_with_jump) = (self.to, false);
     }
 
-    /// Moves the picture to a time, and continues the run if it ends earlier.
+    /// Moves the picture to a time, and extends the run if the run ends before that time.
     pub(super) fn wait_until(&mut self, time: Time) -> Result<(), LessonError> {
         if self.story.world().now() < time {
             let mut draft = ScenarioDraft::clone(&self.draft);

@@ -136,7 +136,7 @@ pub(super) fn one_of(field: &str, fields: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_one_of, fields = fields))
 }
 
-/// `field` is set, but has no meaning without `other`.
+/// The error for a `field` that is set but has no meaning without `other`.
 pub(super) fn requires(field: String, other: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_requires, other = other))
 }
@@ -178,7 +178,8 @@ pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k st
         })
 }
 
-/// Whether two names differ only in the order of two adjacent characters. In a short name, [`nearest`] misses that.
+/// Whether two names differ only in the order of two adjacent characters. [`nearest`] misses such a swap in a short
+/// name.
 fn is_transposed(first: &str, second: &str) -> bool {
     let common = first
         .bytes()
@@ -191,7 +192,7 @@ fn is_transposed(first: &str, second: &str) -> bool {
     }
 }
 
-/// A sentence to append to a message, or nothing if no known name is similar.
+/// A "did you mean" sentence to append to a message, or an empty string if no known name is similar.
 pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
     nearest_name(name, known).map_or_else(String::new, |name| {
         space(lang).to_owned() + &tr!(lang, lesson_did_you_mean, name = name)

@@ -13,7 +13,7 @@ const MAX_UNDO: usize = 100;
 /// A challenge in progress.
 pub struct Exercise {
     attempt: Attempt,
-    /// The earlier attempts, beginning with the initial one.
+    /// The undo history: the earlier states of `attempt`, beginning with the initial state.
     history: Vec<Attempt>,
     /// The wrong solutions that the author explained, each simulated to its end, with that explanation.
     wrong_solutions: Vec<(Attempt, Text)>,

@@ -101,7 +101,7 @@ pub(super) struct VariantSpec {
 pub(super) struct StepSpec {
     /// Moves the picture to the next matching event, or to a time since the start.
     pub(super) at: Option<EventOrTime>,
-    /// Moves to the nth next match of `at` instead.
+    /// Moves to the nth later match of `at`, instead of to the first.
     pub(super) nth: Option<NonZeroUsize>,
     /// The name of the variant that this step is about.
     #[serde(rename = "in")]
@@ -158,11 +158,11 @@ pub(super) struct OptionSpec {
     // YAML 1.1 reads the key `on` as `true`.
     #[serde(alias = "true")]
     pub(super) on: Option<String>,
-    /// The commands that it runs.
+    /// The kubectl commands that the option or move runs.
     #[serde(default, deserialize_with = "lines")]
     #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
     pub(super) kubectl: Vec<String>,
-    /// Scenario actions. Their `at` counts from the reader's choice.
+    /// Scenario actions. Their `at` is measured from the time of the reader's choice.
     #[serde(default)]
     pub(super) actions: Vec<Map<String, Value>>,
     /// Scenario fields to override. The run is played again from the start.
@@ -194,7 +194,7 @@ pub(super) struct ChallengeSpec {
     pub(super) set: Overrides,
     /// Runs all commands at this time, such as `1s`, instead of after the scenario's actions.
     pub(super) commands_at: Option<String>,
-    /// Stops the clock. A move then takes a second, and Wait takes this long, such as `10s`.
+    /// Stops the clock between inputs. A move then advances it by a second, and Wait by this duration, such as `10s`.
     pub(super) wait: Option<String>,
     /// With `wait`, the time at which the reader starts. The default is a second after the last action.
     pub(super) start_at: Option<String>,
@@ -246,7 +246,7 @@ pub(super) struct GoalSpec {
     pub(super) happens: Option<Pattern>,
     /// An event that must not happen.
     pub(super) never: Option<Pattern>,
-    /// How often it must happen: `3`, `"<= 3"` or `">= 3"`. The default is at least once.
+    /// How often the event in `happens` must happen: `3`, `"<= 3"` or `">= 3"`. The default is at least once.
     pub(super) times: Option<Scalar>,
     /// Counts only events at these times, such as `"< 2m"`.
     pub(super) at: Option<String>,
@@ -287,7 +287,7 @@ impl fmt::Display for Scalar {
     }
 }
 
-/// Accepts a value in place of `{ value }`.
+/// Reads a list of answers, and accepts a bare value as short for `{ value: … }`.
 fn answers<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Vec<AnswerSpec>>, D::Error> {
     let read = |value: &Value| match value.is_object() {
         true => AnswerSpec::deserialize(value),

@@ -145,7 +145,8 @@ impl Goal {
         self.verdict(story, moment) == Verdict::Met
     }
 
-    /// The goal's state at `cursor.to`, with the simulation step at which it changed if that was after `cursor.from`.
+    /// The goal's state at `cursor.to`, and, if the state has changed since `cursor.from`, the simulation step at which
+    /// it changed.
     pub(super) fn state(&self, cursor: &Cursor, language: &Language) -> GoalState {
         let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
         let verdict = self.verdict(story, to);

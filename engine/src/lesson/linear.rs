@@ -10,7 +10,7 @@ pub struct Lesson {
     pub title: Text,
     /// The question that the lesson answers.
     pub question: Text,
-    /// The view that draws it.
+    /// The view that draws the lesson.
     pub view: Lens,
     /// The runs that are shown side by side. There is at least one.
     pub variants: Vec<Variant>,

@@ -62,8 +62,8 @@ impl AuthoredMove {
 }
 
 impl Attempt {
-    /// The first right solution from this initial state, as the reader would play it. Consecutive waits are merged
-    /// into one.
+    /// The challenge's first right solution, as the reader would play it. `self` must be the initial state. Consecutive
+    /// waits are merged into one.
     pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
         let (challenge, lang, mut attempt) = (&self.challenge, language.labels, self.clone());
         let generated = |text: &str| language.rich(&Text::generated(lang, text));

@@ -12,7 +12,8 @@ use kubeloupe_formats::scenario::parse_duration;
 use std::collections::BTreeSet;
 
 const MAX_CHOICES: usize = 30;
-/// The author is warned if the nearest choice differs from the event's time by more than 25% and by more than this.
+/// The author is warned if the nearest choice differs from the event's time both by more than 25% and by more than this
+/// duration.
 const MIN_TIME_TOLERANCE: Duration = Duration::from_secs(2);
 
 /// A multiple-choice question that the run answers.
@@ -32,7 +33,7 @@ pub struct Choice {
     pub label: Text,
     /// The object, such as `Pod shop/web-1`, that the reader can click in the picture to select this choice.
     pub subject: Option<String>,
-    /// Whether the run confirms it.
+    /// Whether this answer matches what happens in the run.
     pub correct: bool,
     /// An explanation for a reader who gets this choice wrong.
     pub(super) reason: Option<Text>,
@@ -148,8 +149,8 @@ impl Prediction {
     }
 }
 
-/// Applies the author's labels and reasons. If a question with one answer has any reason from the author, all reasons
-/// that were generated from the run are dropped.
+/// Applies the author's labels and reasons. If the question has a single correct answer and the author wrote a reason
+/// for any choice, all reasons that were generated from the run are dropped.
 fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: bool) {
     let keeps_generated = multiple || specs.iter().all(|spec| spec.why.is_none());
     for (choice, spec) in choices.iter_mut().zip(specs) {

@@ -50,8 +50,9 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
     warnings
 }
 
-/// The warnings that may explain why an event never happens. If there are none, it reports a workload whose controller
-/// is off. [`run_warnings`] does not report that, because many lessons turn a controller off on purpose.
+/// The warnings that may explain why an event never happens. If [`run_warnings`] finds none, this function reports a
+/// workload whose controller is off. [`run_warnings`] does not report such a workload, because many lessons turn a
+/// controller off on purpose.
 pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let (mut causes, cluster) = (run_warnings(draft, scenario), &scenario.cluster);
     let idle = scenario.objects.iter().find_map(|object| {
@@ -102,7 +103,8 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
     warnings
 }
 
-/// An entry of `finalizers` that no object has, while a similar finalizer blocks a deletion.
+/// Warns if the scenario's `finalizers` names a finalizer that no object has, while a finalizer with a similar name
+/// blocks a deletion.
 fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonError> {
     let (names, scripted) = (&world.cluster().names, &scenario.config.finalizer_controllers);
     let terminating = world.api().objects().filter(|object| object.meta.is_deleting());

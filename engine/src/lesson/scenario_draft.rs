@@ -49,7 +49,8 @@ impl ScenarioDraft {
         self.tree["until"] = time.to_string().into();
     }
 
-    /// Adds an action of the reader. If the scenario's `until` is earlier than `at`, it becomes `at + until`.
+    /// Adds an action of the reader. If the scenario's `until` is earlier than `at`, the run is extended to
+    /// `at + until`.
     pub(super) fn add_user_action(&mut self, origin: String, mut action: Value, at: Time) {
         action["at"] = at.to_string().into();
         self.add_action(origin, action);
@@ -107,7 +108,8 @@ impl ScenarioDraft {
         }
     }
 
-    /// Applies the overrides at `field` as a JSON merge patch, except that `actions` are appended.
+    /// Applies `set` as a JSON merge patch, except that `actions` are appended. `field` is the path of `set` in the
+    /// lesson file.
     pub(super) fn apply(&mut self, field: String, set: &Overrides) -> Result<(), LessonError> {
         for (key, value) in set {
             let origin = format!("{field}.{key}");
@@ -136,7 +138,7 @@ impl ScenarioDraft {
         }
     }
 
-    /// A scenario with only the `expect.objects` that are written at `origin`.
+    /// A scenario whose only content is `objects`, as its `expect.objects`. `origin` is their path in the lesson file.
     pub(super) fn of_expectations(origin: String, objects: Value) -> Self {
         let mut draft =
             ScenarioDraft::new("", json!({ "kubeloupe": "v1", "expect": { "objects": objects } }));
@@ -161,7 +163,7 @@ impl ScenarioDraft {
         ScenarioFile::new(&self.name, self.tree.to_string())
     }
 
-    /// The path in the lesson file of a field of this scenario.
+    /// Converts the path of a field in this scenario to the path at which it is written in the lesson file.
     pub(super) fn origin(&self, field: &str) -> String {
         let mapped = self.origins.iter().rev().find_map(|(path, origin)| {
             let rest = field.strip_prefix(path)?;

@@ -49,7 +49,8 @@ pub fn is_lesson(source: Source<'_>) -> bool {
         return true;
     }
     if source.bytes.len() > MAX_BYTES {
-        // Too large to build a tree, but an oversized lesson must be refused instead of running as a plain scenario.
+        // The file is too large to parse into a tree. Look at its top-level keys anyway, so that an oversized lesson is
+        // refused instead of running as a plain scenario.
         let fields = serde_json::from_slice::<BTreeMap<String, IgnoredAny>>(source.bytes);
         return fields.is_ok_and(|fields| fields.contains_key("lesson"));
     }
@@ -58,7 +59,7 @@ pub fn is_lesson(source: Source<'_>) -> bool {
 }
 
 impl Script {
-    /// Reads and simulates a lesson, but not the challenge's solutions. `view` applies if the file names none.
+    /// Reads and simulates a lesson, but not the challenge's solutions. `view` is used if the file names no view.
     pub fn read(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
         Self::build(source, view).map_err(|error| error.locate(source))
     }

@@ -55,7 +55,7 @@ pub(super) struct Branch {
     /// What the reader clicks in the picture to see the option, such as `Pod shop/web-1`.
     pub on: Option<String>,
     pub action: UserAction,
-    /// Its first scene.
+    /// The index of the scene that the option leads to.
     pub scene: usize,
     pub is_main: bool,
     /// The first variant's run.
@@ -85,8 +85,8 @@ struct Resolver<'a> {
     result: Resolved,
 }
 
-/// Builds the scenes. A lesson without steps gets one for each important event of its first variant. If there is a
-/// challenge, the last scenes link to the index that its scene will have.
+/// Builds the scenes. A lesson without steps gets one scene for each important event of its first variant. If there is
+/// a challenge, the last scenes link to the index that the challenge's scene will have.
 pub(super) fn resolve(
     specs: Option<&[StepSpec]>,
     variants: &[VariantSpec],
@@ -301,8 +301,8 @@ impl Resolver<'_> {
         Ok(Vec::new())
     }
 
-    /// The cursor at which a prediction is evaluated. If the next step has options, it is in the run of the
-    /// main option, which is the one without `steps`.
+    /// The cursor at which a prediction is evaluated. If the next step has options, the cursor is in the run of the
+    /// main option (the option without `steps`).
     fn prediction_cursor(
         &self,
         field: &str,
@@ -368,8 +368,8 @@ impl Resolver<'_> {
     }
 }
 
-/// Moves each variant (or `only` one) to its `nth` next matching event. The other variants advance to just
-/// before the latest of those events.
+/// Moves each variant, or just the variant `only`, to its `nth` next matching event. Variants that are excluded or have
+/// no such event advance to just before the latest of those events.
 fn seek(
     field: &str,
     pattern: &Pattern,
@@ -380,7 +380,8 @@ fn seek(
     let (mut now, mut others) = (None, Vec::new());
     for (index, cursor) in cursors.iter_mut().enumerate() {
         let events = cursor.story.events();
-        // Search after the shown event, unless it is `start` or `end`, which several steps can match.
+        // Search after the shown event, but include that event if it is `start` or `end`, because several steps can
+        // match those.
         let from = match cursor.to == Moment::default() {
             true => 0,
             false => (cursor.to.event + 1).min(events.len() - 1),

@@ -17,7 +17,7 @@ pub(super) fn link(script: &mut Script) {
     }
 }
 
-/// Links the first mention of each term in `text`, unless the glossary does not exist in its language.
+/// Links the first mention of each term in `text`, if the glossary exists in the text's language.
 fn mark(text: &mut RichText, terms: &mut Vec<Term>) {
     let lang = Lang::of_tag(&text.lang);
     if text.lang.split('-').next() != lang.tag().split('-').next() {

@@ -81,7 +81,7 @@ impl Text {
         Language::new(lang.tag(), "").plain(self)
     }
 
-    /// The closest version to the wanted language, or else to the lesson's own, or else to English.
+    /// The translation that best matches the wanted language, or else the lesson's own language, or else English.
     fn choose(&self, wanted: &str, own: &str) -> &(String, Vec<Span>) {
         let closest = |wanted: &str| {
             let find = |is_match: &dyn Fn(&str) -> bool| self.0.iter().find(|(tag, _)| is_match(tag));
@@ -188,7 +188,7 @@ impl<'de> Deserialize<'de> for Text {
         };
         let versions = map.iter().map(|(tag, text)| match is_language_tag(tag) {
             true => read(tag, text),
-            // YAML 1.1 reads the tag of Norwegian as `false`.
+            // YAML 1.1 reads `no`, the language tag of Norwegian, as `false`.
             false if tag == "false" => read("no", text),
             false => Err(D::Error::custom(format!(
                 "`{tag}` is not a language tag such as `de`. If it is part of the text, put the text in quotes"

@@ -17,7 +17,7 @@ use serde::Serialize;
 /// Event details that are valid in a goal even if they occur in no run of the lesson.
 const COMMON_DETAILS: &str = "create update patch delete scale finalize solid dangling waiting graphChanges \
     attemptToDelete attemptToOrphan foregroundDeletion orphan Normal PartialDisruption FullDisruption";
-/// Warnings are limited, because finding the line of each one parses the file again.
+/// The number of warnings is limited, because finding the line of each one parses the file again.
 const MAX_WARNINGS: usize = 20;
 
 /// A field that is probably not what its author meant.
@@ -49,7 +49,7 @@ impl Warning {
     }
 }
 
-/// The warnings for a scenario without a `lesson` section, which was read from `source`.
+/// The warnings for a scenario that was read from `source` and has no `lesson` section.
 pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) -> Vec<Warning> {
     let tree = read_tree(source, Limits::default()).unwrap_or_default();
     Warning::list(

@@ -8,7 +8,7 @@ use kubeloupe_core::Map;
 use kubeloupe_core::nodes::{Kubelet, NodeFault, Nodes, ZoneKey};
 use kubeloupe_core::object::{Duration, Name, Time};
 
-/// In a cluster with more nodes, playback does not stop at the first heartbeat.
+/// In a cluster with more nodes than this, playback does not stop at the first heartbeat.
 const MAX_NODES_FOR_HEARTBEAT: usize = 4;
 /// After this many renewal intervals, every Lease in a stalled cache is visibly out of date.
 const INTERVALS_UNTIL_BEHIND: i64 = 3;

@@ -1,4 +1,4 @@
-//! What a run did to its nodes, zones and Pods: enough to draw any moment without the world.
+//! What a run did to its nodes, zones and Pods: enough to draw any moment without the simulated `World`.
 
 use super::{NodeStateFlags, Roster};
 use kubeloupe_core::nodes::{Limiter, NodeFlags, ZoneState};
@@ -118,7 +118,7 @@ pub(crate) enum PodSample {
     NotReady,
     Succeeded,
     Failed,
-    /// The Pod's toleration runs from `since`, and it is evicted at `due`.
+    /// The Pod's `tolerationSeconds` started counting down at `since`, and the Pod will be evicted at `due`.
     Tolerating {
         since: Time,
         due: Time,
@@ -208,7 +208,7 @@ impl<T> Default for Track<T> {
 }
 
 impl<T: PartialEq> Track<T> {
-    /// Returns whether the value has changed.
+    /// Records `value` at `position`, unless it equals the last value. Returns whether it was recorded.
     pub(super) fn set(&mut self, position: usize, value: T) -> bool {
         let is_changed = self.last() != Some(&value);
         if is_changed {

@@ -4,7 +4,8 @@ use kubeloupe_core::object::{ConditionStatus, Duration, Facts, Name, Object, Obj
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::text::Lang;
 
-/// The state of a node at one time. The lowest two bits hold its Ready status, and the constants name the others.
+/// The state of a node at one time. The lowest two bits hold its Ready status, and the associated constants name the
+/// other bits.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct NodeStateFlags(pub u16);
 
@@ -91,7 +92,7 @@ impl NodeStateFlags {
             .with(NodeStateFlags::EXCLUDED, excluded)
     }
 
-    /// The mark of the Ready condition alone.
+    /// The mark that the node would have if only its Ready condition were considered.
     pub(crate) fn status(self) -> Mark {
         NodeStateFlags(self.0 & STATUS_MASK).mark()
     }

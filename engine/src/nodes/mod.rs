@@ -57,7 +57,8 @@ pub fn zone_state(lang: Lang, state: Option<ZoneState>) -> &'static str {
     }
 }
 
-/// Nodes per second. [`Limiter::qps`] reports 1 for a stopped limiter, as upstream does.
+/// The rate in nodes per second, or 0 for a stopped limiter. [`Limiter::qps`] is not enough, because it reports 1 for a
+/// stopped limiter, as upstream does.
 pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
     if matches!(limiter, Limiter::Never) {
         0.0

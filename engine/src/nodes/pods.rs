@@ -25,7 +25,7 @@ impl PodTracker {
         }
     }
 
-    /// Returns whether any Pod has changed, or `None` once there are too many.
+    /// Samples every Pod. Returns whether any Pod has changed, or `None` once there are more than `max_pods` Pods.
     pub(super) fn sample(
         &mut self,
         world: &World,

@@ -11,9 +11,9 @@ use kubeloupe_core::sim::{Action, Config, Effect, Fault, InformerId, Watcher, Wo
 use kubeloupe_core::versions::Switch;
 use std::rc::Rc;
 
-/// In a cluster with more nodes, Leases are not sampled.
+/// In a cluster with more nodes than this, Leases are not sampled.
 const MAX_LEASES: usize = 200;
-/// In a cluster with more Pods, they are only counted.
+/// In a cluster with more Pods than this, the Pods are counted but not sampled individually.
 const MAX_PODS: usize = 2_000;
 /// A sample lists this many nodes from the head of a zone's taint queue, and only counts the rest.
 const MAX_QUEUED_NODES: usize = 12;
@@ -54,8 +54,8 @@ impl Recorder for NodeRecorder {
 
     fn record(&mut self, step: &RecordedStep<'_>) {
         let time = step.world.now();
-        // Sample the previous moment when the clock moves. The world after this step can be used for that, because such
-        // a step changes nothing else that is sampled.
+        // Sample the previous moment when the clock moves. The world after this step is valid for that sample, because
+        // a step that moves the clock changes nothing else that is sampled.
         if time != self.moment.time {
             self.sample(step.world);
         }
@@ -317,7 +317,7 @@ impl NodeRecorder {
 }
 
 impl NodeCounts {
-    /// Adds a node (1), or removes it (-1).
+    /// Adds a node to the counts if `change` is 1, or removes it if `change` is -1.
     fn count(&mut self, node: NodeStateFlags, change: isize) {
         let is_counted = !node.has(NodeStateFlags::EXCLUDED);
         let counters = [

@@ -12,11 +12,12 @@ use std::ops::Range;
 
 /// An event that follows another within this time belongs to the same key step.
 pub(crate) const KEY_STEP_WINDOW: Duration = Duration::from_millis(50);
-/// After each fault, playback stops at the first taints, up to this number.
+/// After each fault, playback stops when a node is tainted, but only for this many nodes.
 const MAX_TAINT_STEPS: usize = 3;
-/// A caption gets a second event only if it stays within this many bytes.
+/// A caption describes a second event only if the whole caption stays within this many bytes.
 const MAX_CAPTION_BYTES: usize = 230;
-/// The priority of events for a key step's caption, highest first. Unlisted events take precedence over these.
+/// The priority of events for a key step's caption, highest first. An event that is not listed has a higher priority
+/// than any listed event.
 #[rustfmt::skip]
 const CAPTION_ORDER: [&str; 14] = [
     "allZonesDown", "breakerOpened", "breakerClosed", "zoneState", "tainted", "evicted", "evictionScheduled",
@@ -171,7 +172,8 @@ impl NodeReport {
         }
     }
 
-    /// Names the queued node that gets the next token, if any will.
+    /// A caption that names the queued node that will get the next rate limiter token, or `None` if no node will get
+    /// one.
     fn next_taint(&self, time: Time, lang: Lang) -> Option<String> {
         let (history, position) = (&self.history, self.history.moment_at(time).position);
         let zones = history.zones.iter().filter_map(|zone| zone.at(position));

@@ -186,7 +186,7 @@ impl Group {
         self
     }
 
-    /// Makes the group a button, which the app identifies by `id`. Its label is the accessible name.
+    /// Makes the group a button, which the app identifies by `id`. The group's label is the button's accessible name.
     pub fn control(&mut self, id: impl Into<String>) -> &mut Self {
         self.control = Some(id.into());
         self

@@ -37,7 +37,7 @@ impl EdgeStyle {
         };
         if head > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
             pen.path(&arrowhead(&segments, head), Some(ink), None);
-            // A thick line would blunt the arrow's tip.
+            // End the line just short of the arrow's tip, which a thick line would blunt.
             if let Some(PathSegment::Curve(_, control, tip)) = segments.last_mut() {
                 let fraction = 3.0 / (control.x - tip.x).hypot(control.y - tip.y).max(3.0);
                 *tip = Point::new(

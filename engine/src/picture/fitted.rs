@@ -1,6 +1,7 @@
 use super::{Layered, Layout, Placement, Point, Rect, Size, find_root, route};
 
-/// The [`Layered`] layout within a fixed width, for small graphs. Layers that are too wide wrap.
+/// The [`Layered`] layout within a fixed width, for small graphs. A layer that is too wide is wrapped into several
+/// rows.
 ///
 /// Each returned rectangle is as high as its row.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -154,7 +155,7 @@ impl Fitted {
         }
     }
 
-    /// Routes an edge through the nearest gap in each row between its ends.
+    /// Routes an edge through the nearest gap in each row that lies between the edge's two ends.
     fn detour(&self, nodes: &[Rect], (owner, dependent): (usize, usize)) -> Vec<Point> {
         let [from, to] =
             [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));

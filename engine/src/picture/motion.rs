@@ -53,8 +53,8 @@ impl Transition {
     /// A change in place.
     pub const CHANGE: Self = Self::Change(350);
 
-    /// The transition for an idle period of virtual time. It plays 1 s in 0.7 s of real time, 30 s in 2.1 s, and 5
-    /// minutes in 3.3 s.
+    /// The transition for an idle period of virtual time. It plays 1 s of virtual time in 0.7 s of real time, 30 s in
+    /// 2.1 s, and 5 minutes in 3.3 s.
     pub fn elapse(duration: Duration) -> Self {
         let seconds = duration.0.max(0) as f64 / 1e9;
         Self::Elapse((300.0 + 520.0 * seconds.ln_1p()).min(4000.0) as u32)
@@ -120,7 +120,7 @@ impl Clip {
         self.groups
     }
 
-    /// Stores the groups that are new, and returns the indexes of all.
+    /// Stores each of `groups` that the clip does not have yet, and returns the index of every one of `groups`.
     pub(crate) fn intern(&mut self, groups: Vec<Group>) -> Vec<usize> {
         groups.into_iter().map(|group| self.index_of(group)).collect()
     }

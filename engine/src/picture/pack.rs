@@ -20,8 +20,8 @@ pub fn preferred_row_width(sizes: impl Iterator<Item = Size>, gap: f64) -> f64 {
 /// Packs boxes into rows of about `width`, keeping their order. Returns each box's position and row, and the total
 /// size.
 ///
-/// `rows` has the row of each box in the previous layout. If any is set, those boxes keep their rows and a new box
-/// joins the row of its predecessor, so that no box changes rows when another grows.
+/// `rows` has the row of each box in the previous layout. If any entry is `Some`, each box that had a row keeps it and
+/// a new box joins the row of its predecessor, so that no box changes rows when another grows.
 pub fn pack_rows(sizes: &[Size], rows: &[Option<u32>], width: f64, gap: f64) -> (Vec<Point>, Vec<u32>, Size) {
     let keeps_rows = rows.iter().any(Option::is_some);
     let mut assigned_rows: Vec<u32> = Vec::with_capacity(sizes.len());

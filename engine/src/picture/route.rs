@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 /// The endpoints (ports) are spread along the owner's bottom border and the dependent's top border. They are sorted by
 /// the position of the other end, so that edges neither cross nor overlap at a border.
 ///
-/// `bends` has the points that a layout computed for each edge, from border to border. The inner points are kept.
+/// `bends` has the points that a layout computed for each edge, from border to border. The points between its two ends
+/// are kept.
 pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -> Vec<Vec<Point>> {
     // An edge that closes a cycle runs upwards. It is routed like the others, and then reversed.
     let is_upward =
@@ -43,7 +44,8 @@ pub fn route(nodes: &[Rect], edges: &[(usize, usize)], bends: Vec<Vec<Point>>) -
             y: lower.y,
         };
         let path = &mut routed[index];
-        // Drop a single bend. A layout adds one to every edge between adjacent layers, where it is not needed.
+        // If the edge has only one bend, drop it. A layout adds a bend to every edge between adjacent layers, where it
+        // is not needed.
         let inner_points = if path.len() > 3 {
             path[1..path.len() - 1].to_vec()
         } else {

@@ -47,7 +47,7 @@ impl<R: Recorder> Run<R> {
         self.seek(self.position)
     }
 
-    /// Removes a branch and its descendants. If the current one is among them, moves to where `branch` started.
+    /// Removes a branch and its descendants. If the current branch is among them, moves to where `branch` started.
     pub fn remove(&mut self, branch: BranchId) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
         for removed in self.history.remove(branch)?.into_iter().rev() {
@@ -73,8 +73,8 @@ impl<R: Recorder> Run<R> {
 
     /// Makes [`advance`](Run::advance) continue from the position, for example with another schedule.
     ///
-    /// Later steps are kept if they belong to the first branch or the user has seen them; the run then branches at the
-    /// first step that differs.
+    /// The steps after the position are kept if they belong to the first branch or the user has seen them. In that
+    /// case, a new branch starts at the first new step that differs from them. Otherwise, they are discarded.
     pub fn reschedule(&mut self) -> Result<(), HistoryError> {
         self.frontier = self.position.max(self.initial_requests);
         if self.branch() == BranchId::default() || self.current_data().visited > self.frontier {

@@ -16,8 +16,8 @@ use std::sync::Arc;
 
 /// One simulated cluster and its steps.
 ///
-/// [`advance`](Run::advance) simulates ahead of the *position*, the step that the user sees. Both share one world, so
-/// call [`seek`](Run::seek) after advancing and before reading [`world`](Run::world).
+/// [`advance`](Run::advance) simulates ahead of the *position*, the step that the user sees. Simulating and viewing use
+/// the same world, so call [`seek`](Run::seek) after advancing and before reading [`world`](Run::world).
 #[derive(Clone, Debug)]
 pub struct Run<R> {
     /// Collects data from each new step.
@@ -98,7 +98,8 @@ impl<R: Recorder> Run<R> {
         Run::new(scenario.world(scenario.seed), recorder).playing(scenario)
     }
 
-    /// Takes the actions, schedule and end from `scenario`. The world must have interned the scenario's names.
+    /// Takes the actions, schedule and end from `scenario`. The scenario's names must already be interned in the run's
+    /// world.
     #[must_use]
     pub fn playing(mut self, scenario: Arc<Scenario>) -> Self {
         self.schedule = scenario.schedule;
@@ -210,7 +211,8 @@ impl<R: Recorder> Run<R> {
         )
     }
 
-    /// Discards the steps after the position and continues with `scenario`, which must have the same actions so far.
+    /// Discards the steps after the position and continues with `scenario`, which must match the current scenario in
+    /// the actions performed so far.
     pub fn amend(&mut self, scenario: Arc<Scenario>) -> Result<(), HistoryError> {
         self.truncate()?;
         self.scenario = Some(scenario);
@@ -224,7 +226,7 @@ impl<R: Recorder> Run<R> {
     pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
         let position = position.min(self.length());
         self.history.seek(position.saturating_sub(1))?;
-        // Effects are not stored, so the last step is repeated.
+        // Effects are not stored, so apply the last step again to get its effects.
         self.effects = match self
             .history
             .action(self.history.position())
@@ -238,8 +240,8 @@ impl<R: Recorder> Run<R> {
         Ok(())
     }
 
-    /// The world at the position, mutable so that the names in a new request can be interned. Only a run without
-    /// history may change its state.
+    /// The world at the position, mutable so that the names in a new request can be interned. Callers may change the
+    /// simulated state only if the run keeps no history.
     pub fn world_mut(&mut self) -> Result<&mut World, HistoryError> {
         self.history.seek(self.position)?;
         Ok(self.history.world_mut())

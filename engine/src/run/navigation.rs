@@ -1,4 +1,4 @@
-//! Queries for navigating among the steps of a run, and for reproducing them.
+//! Queries for navigating among the steps of a run, and for reproducing those steps.
 
 use super::Run;
 use crate::recorder::Recorder;
@@ -40,8 +40,8 @@ impl<R: Recorder> Run<R> {
         (0..self.actions_done(self.length())).map(after).collect()
     }
 
-    /// If the next step is a controller's whole sync of one item, the action that starts it and stops before its
-    /// first request.
+    /// If the next step is a controller's whole sync of one item, returns the action that only starts that sync and
+    /// pauses before its first request.
     pub fn step_into(&self) -> Option<Action> {
         match self.action(self.position)? {
             Action::Attempt(worker) => Some(Action::Take(*worker)),
@@ -157,7 +157,7 @@ impl<R: Recorder> Run<R> {
         })
     }
 
-    /// How many of the initial requests the current branch shares with the first.
+    /// How many of the initial requests the current branch shares with the first branch.
     fn shared_initial_requests(&self) -> usize {
         let parent = |branch: BranchId| self.history.branches().nth(branch.0)?.1;
         let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));

@@ -1,4 +1,5 @@
-/// Abbreviations by lowercase kind, sorted for binary search. They are kubectl's short names where it has one.
+/// Abbreviations by lowercase kind, sorted for binary search. If kubectl has a short name for a kind, that is the
+/// abbreviation.
 const SHORT_NAMES: &[(&str, &str)] = &[
     ("apiservice", "apisvc"),
     ("certificatesigningrequest", "csr"),

@@ -85,7 +85,7 @@ enum_view! {
     Agent(sim::Agent, cx) {
         /// The kubelet removes a Pod whose grace period has ended.
         Kubelet(r#ref) => "kubelet" { r#ref: String }
-        /// A controller syncs the object: the built-in `controller` if that is set, or else the owner of `finalizer`.
+        /// A controller syncs the object: the built-in `controller` if set, or else the one that handles `finalizer`.
         Finalizer { key, finalizer } =>
             #[serde(serialize_with = "crate::compat::serialize_finalizer_agent")]
             #[cfg_attr(test, ts(type = r#"{ type: "finalizer", ref: string, finalizer: string, controller?: string }"#))]

@@ -49,7 +49,7 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
             if let NodeAction::One(choice) = action {
                 id.extend([" ", &choice_subject(cx.cluster, *choice)]);
-                // A Pod name may have been used on several nodes.
+                // Include the node, because Pods with the same name may have run on several nodes.
                 if let NodeChoice::EvictionPod(_, node) = choice {
                     id.extend([" ", cx.text(*node)]);
                 }

@@ -64,7 +64,7 @@ enum_view! {
         NodeObserved { node, was, rule } => "nodeObserved" {
             rule: String, r#ref: String = node, node: ObjectIdentity, was: Option<ObjectIdentity>,
         }
-        /// A virtual node took its identity from another dependent's reference (GC-25).
+        /// A virtual node's identity was replaced with the identity in another dependent's owner reference (GC-25).
         NodeReidentified { node, was, rule } => "nodeReidentified" {
             rule: String, r#ref: String = node, node: ObjectIdentity, was: ObjectIdentity,
         }
@@ -109,7 +109,7 @@ enum_view! {
         MonitorsStarted { count, rule } => "monitorsStarted" { rule: String, count: u64 }
         /// The garbage collector started watching a resource.
         MonitorStarted { kind, rule } => "monitorStarted" { rule: String, kind: String }
-        /// The garbage collector stopped watching a resource. Its nodes stay in the graph.
+        /// The garbage collector stopped watching a resource. The graph keeps the nodes for that resource's objects.
         MonitorStopped { kind, rule } => "monitorStopped" { rule: String, kind: String }
         /// A monitor started failing, or recovered.
         MonitorBroke { kind, fails } => "monitorBroke" { kind: String, fails: bool }

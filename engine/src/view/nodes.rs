@@ -68,7 +68,7 @@ struct_view! {
     ZoneMetrics(metrics: nodes::ZoneMetrics, cx) {
         /// The number of nodes that count towards zone health.
         size: u32 = metrics.size,
-        /// The number of those that are not ready.
+        /// The number of counted nodes that are not ready.
         unhealthy: u32 = metrics.unhealthy,
         /// The percentage of healthy nodes.
         health: f64 = metrics.health(),
@@ -216,7 +216,7 @@ enum_view! {
         Silent { node, since, grace } => "silent" { node: String, since: String, grace: String }
         /// The health check skipped a node (NL-7).
         Skipped { node, why } => "skipped" { node: String, why: SkipReason }
-        /// The Lease cache is stale, so health checks pause until it reaches this resourceVersion (CB-6).
+        /// The Lease cache is stale, so health checks pause until it catches up to resourceVersion `version` (CB-6).
         LeaseRecorded { node, version } => "leaseRecorded" { node: String, version: String = version.to_string() }
         /// A node was added to its zone's taint queue (NT-7).
         Queued { node, zone } => "queued" { node: String, zone: String }
@@ -226,7 +226,7 @@ enum_view! {
         Token { zone, node, tainted } => "token" { node: String, zone: String, tainted: bool }
         /// The controller started tracking a zone, with an empty queue and a full token bucket (ZN-11).
         ZoneAdded { zone, qps } => "zoneAdded" { zone: String, qps: f64 }
-        /// The health check counted no nodes in a zone, so its state was dropped (ZN-6).
+        /// The health check counted no nodes in a zone, so the zone's state was dropped (ZN-6).
         ZoneForgotten { zone } => "zoneForgotten" { zone: String }
         /// A zone's state changed (ZN-6). `swapped` is true if its rate limiter was replaced (RQ-6).
         ZoneChanged { zone, from, to, size, not_ready, qps, swapped } => "zoneChanged" {

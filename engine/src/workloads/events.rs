@@ -95,7 +95,7 @@ fn add_sync_events(
     let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
     let uses_expectations = step.world.config().expectations;
     // A retry after a rejected request does not start a new phase (see `Timeline`), so that playback does not stop at
-    // each one. Repeated deletions by a controller without expectations do not start one either.
+    // each retry. Repeated deletions by a controller without expectations do not start a phase either.
     let is_repeated = own.find(|earlier| earlier.scales()).is_some_and(|earlier| {
         earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
     });
@@ -288,8 +288,8 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
         if sent <= earlier || batch.created + rejected < size {
             continue;
         }
-        // A batch is not important if `batchFailed` follows, or if the whole sync is one step, in which case all of its
-        // batches have the same picture.
+        // A batch is not important if a `batchFailed` event follows it, or if the whole sync is one step, in which case
+        // all of its batches have the same picture.
         let importance = if rejected > 0 || sync.start == step.position {
             Importance::Never
         } else {

@@ -19,8 +19,8 @@ const MIN_IDLE: Duration = Duration::from_millis(200);
 pub struct Recording {
     /// The key events.
     pub timeline: Timeline,
-    /// The `namespace/name` of the *focused* ReplicaSet, whose counts are sampled. If empty, the first one to have
-    /// replicas is chosen.
+    /// The `namespace/name` of the *focused* ReplicaSet, whose counts are sampled. If this is empty, the first
+    /// ReplicaSet to have replicas becomes the focus.
     pub focus: String,
     /// The `namespace/name` of every ReplicaSet seen so far.
     pub replica_sets: BTreeSet<String>,
@@ -30,7 +30,8 @@ pub struct Recording {
     pub effects: Vec<(usize, Time, WorkloadEffect)>,
     /// The syncs of all ReplicaSets, in order.
     pub syncs: Vec<SyncRecord>,
-    /// The position at which each object was created and the index of that effect, by UID.
+    /// For each object's UID, the position at which the object was created, and the index of the creation among that
+    /// step's effects.
     pub(super) created: Map<Name, (usize, usize)>,
     /// The position, UID and resource version of each lost watch event.
     pub(super) lost: Vec<(usize, Name, u64)>,
@@ -101,9 +102,9 @@ pub enum RequestKind {
 pub struct Batch {
     /// The number of create requests in the batch.
     pub size: usize,
-    /// How many have succeeded.
+    /// How many of its requests have succeeded.
     pub created: usize,
-    /// How many have failed.
+    /// How many of its requests have failed.
     pub rejected: usize,
 }
 
@@ -114,7 +115,7 @@ impl Batch {
 }
 
 impl SyncRecord {
-    /// Whether it decided to create or delete Pods.
+    /// Whether the sync decided to create or delete Pods.
     pub(super) fn scales(&self) -> bool {
         self.creations + self.deletions > 0
     }
@@ -138,7 +139,7 @@ impl SyncRecord {
         self.requests.last().map(|request| request.0)
     }
 
-    /// Whether it has ended at `position`.
+    /// Whether the sync has ended by `position`.
     pub fn has_ended(&self, position: usize) -> bool {
         self.end.is_some_and(|end| end <= position)
     }

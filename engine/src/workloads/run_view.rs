@@ -24,9 +24,10 @@ pub struct RunView {
     pub position: usize,
     /// The effects of the last step.
     pub effects: Vec<Effect>,
-    /// The ReplicaSet in [`Recording::focus`], and at most one that shares its owner or selects its Pods.
+    /// The ReplicaSet in [`Recording::focus`], and at most one other ReplicaSet that shares its owner or selects its
+    /// Pods.
     pub sets: Vec<SetView>,
-    /// Their Pods and the namespace's unowned Pods, oldest first.
+    /// The Pods of `sets` and the namespace's unowned Pods, oldest first.
     pub pods: Vec<PodView>,
     /// The extra watch delay of Pods and of ReplicaSets.
     pub lags: [Duration; 2],
@@ -39,7 +40,7 @@ pub struct RunView {
 /// A ReplicaSet and its expectations.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SetView {
-    /// The key in the work queue; empty until it is first queued.
+    /// The key in the work queue; empty until the ReplicaSet is first queued.
     pub key: Name,
     pub name: String,
     pub counts: Sample,
@@ -149,7 +150,7 @@ impl RunView {
         }
     }
 
-    /// The view without effects.
+    /// Builds a view whose `effects` is empty.
     pub(crate) fn of(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
         let informers = [POD, REPLICA_SET].map(|kind| {
             world.informers().get(InformerId {

@@ -11,16 +11,17 @@ use kubeloupe_core::sim::{InformerId, Watcher, World};
 use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
 use std::collections::BTreeSet;
 
-/// For this long after its start, a sync is highlighted and its requests are drawn.
+/// How long a sync stays highlighted and its requests stay drawn, measured from the sync's start.
 pub(crate) const SYNC_HIGHLIGHT_TIME: Duration = Duration::from_millis(200);
 
 /// One run at one moment. An animation uses intermediate scenes that mix the fields of two steps.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
     pub time: Time,
-    /// The ReplicaSet in [`Recording::focus`], and at most one that shares its owner or selects its Pods.
+    /// The ReplicaSet in [`Recording::focus`], and at most one other ReplicaSet that shares its owner or selects its
+    /// Pods.
     pub sets: Vec<SetView>,
-    /// Their Pods and the namespace's unowned Pods, oldest first.
+    /// The Pods of `sets` and the namespace's unowned Pods, oldest first.
     pub pods: Vec<ScenePod>,
     /// The extra watch delay of Pods and of ReplicaSets.
     pub lags: [Duration; 2],

@@ -9,7 +9,7 @@ static LINKED: AtomicBool = AtomicBool::new(!cfg!(feature = "chinese-on-demand")
 /// The text that was passed to [`supply`].
 static SUPPLIED: OnceLock<String> = OnceLock::new();
 
-/// Starts the line that names a file in the supplied text.
+/// The prefix of each line that names a file in the supplied text.
 const HEADING: &str = "\n### file ";
 
 /// Keeps the Chinese messages in the compiled program, in spite of the `chinese-on-demand` feature.

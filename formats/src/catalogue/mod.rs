@@ -106,7 +106,7 @@ pub enum Piece<T> {
     Slot(T),
 }
 
-/// Encloses the name of a slot while a message is formatted.
+/// The character that is placed before and after the name of a slot while a message is formatted.
 const MARKER: char = '\0';
 
 /// Returns a file's Chinese text if it is compiled in; see [`chinese::if_linked`].
@@ -115,12 +115,12 @@ type LinkedSource = fn() -> Option<&'static str>;
 /// One Fluent file in every language. Each language is parsed on first use.
 pub struct Catalogue {
     sources: [&'static str; 2],
-    /// Set if the Chinese text can be supplied later, and then used instead of `sources`. Holds the file's path in
-    /// `locales/zh-Hans`, and the function that returns the compiled-in text.
+    /// `Some` if the Chinese text can be supplied later. In that case, the Chinese entry of `sources` is not used.
+    /// Holds the file's path in `locales/zh-Hans`, and the function that returns the compiled-in text.
     chinese: Option<(&'static str, LinkedSource)>,
     bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
-    /// Keeps the messages without variables that cannot be borrowed from the file's text, such as those that span
-    /// several lines, so that each is allocated only once.
+    /// Some messages without variables, such as those that span several lines, cannot be borrowed from the file's text.
+    /// They are kept here, so that each is allocated only once.
     assembled: Mutex<Vec<&'static str>>,
 }
 

@@ -1,4 +1,4 @@
-//! Keeps released programs working.
+//! Keeps programs that were written against earlier releases of this crate working.
 //!
 //! Released enums such as [`Problem`](crate::Problem) are exhaustive, so newer values are encoded in their existing
 //! variants. Only this module knows the encodings. Other code matches on [`ProblemKind`](crate::error::ProblemKind).
@@ -10,7 +10,7 @@ pub(crate) mod renamed;
 pub use action::as_scale;
 pub(crate) use action::lose_events;
 
-// These auto traits are part of the public API of `DeletionAnalysisRun`. Implement them explicitly, because it has a
-// boxed future, which lacks them.
+// These auto traits are part of the public API of `DeletionAnalysisRun`. Implement them explicitly, because the type
+// contains a boxed future, which does not implement them.
 impl std::panic::UnwindSafe for crate::forecast::DeletionAnalysisRun {}
 impl std::panic::RefUnwindSafe for crate::forecast::DeletionAnalysisRun {}

@@ -23,7 +23,7 @@ macro_rules! message {
 }
 pub(super) use message;
 
-/// Formats a duration in the largest unit that fits twice, such as `90s` or `4h`.
+/// Formats a duration in the largest unit that gives a value of at least 2, such as `90s` or `4h`.
 pub(super) fn short_duration(duration: Duration) -> String {
     match duration.0.max(0) / 1_000_000_000 {
         seconds @ ..120 => format!("{seconds}s"),

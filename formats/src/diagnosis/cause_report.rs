@@ -12,7 +12,7 @@ use kubeloupe_core::object::Object;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The number of objects that a sentence names; the rest are counted.
+/// The maximum number of objects that a sentence names. For any further objects, it gives only a count.
 const MAX_NAMED: usize = 12;
 
 /// The root cause of one or more findings.
@@ -64,11 +64,12 @@ pub struct StepReport {
 pub struct EffectsReport {
     /// The stuck objects that this step alone removes.
     pub frees: Vec<String>,
-    /// The other objects that it deletes.
+    /// The other objects that this step deletes.
     pub deletes: Vec<String>,
     /// The objects that are deleted once the related causes are fixed too and operators have finished.
     pub deletes_later: Vec<String>,
-    /// The volumes whose data is destroyed in either case, and the deleted claims whose volumes are not in the input.
+    /// The volumes whose data is destroyed, whether by this step alone or later, and the deleted claims whose volumes
+    /// are not in the input.
     pub data_loss: Vec<String>,
 }
 
@@ -128,7 +129,8 @@ impl Findings {
             warnings: Vec::new(),
             notes: Vec::new(),
         };
-        // Warn here about the data lost by deletions that need no remedy or have none, because no later step does.
+        // Warn in the `confirm` step about the data lost by deletions that need no remedy or have none, because no
+        // later step warns about that data.
         let findings = cause
             .findings
             .iter()

@@ -138,7 +138,8 @@ pub(super) fn object_args(cluster: &Cluster, key: ObjectKey) -> String {
     }
 }
 
-/// JSON patch operations that remove `finalizers`, last first, so that the remaining indexes stay valid.
+/// JSON patch operations that remove `finalizers`, starting with the highest index, so that the remaining indexes stay
+/// valid.
 fn remove_finalizer_operations(cluster: &Cluster, object: &Object, finalizers: &[Name]) -> Vec<Value> {
     let mut operations = Vec::new();
     for (index, finalizer) in object.meta.finalizers.iter().enumerate().rev() {

@@ -10,7 +10,8 @@ use kubeloupe_core::{Map, Set};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct DataAtRisk {
-    /// Maps each claim to the volume that deleting it destroys. Omits claims whose volume's reclaim policy is Retain.
+    /// Maps each claim to the volume that is destroyed if the claim is deleted. Omits claims whose volume's reclaim
+    /// policy is Retain.
     pub(super) volumes: Map<ObjectKey, String>,
     /// Claims whose data may be lost, because the input does not show their volume's reclaim policy. Such a claim maps
     /// to itself. A pod in a terminating namespace maps to the claims that it mounts and that are not in the input.

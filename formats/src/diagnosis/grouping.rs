@@ -124,8 +124,9 @@ fn stranded_finding(stranded: &Stranded) -> Finding {
     }
 }
 
-/// Adds the input's Namespace conditions to the chains of blockers. The chains lack them, because the simulated
-/// namespace controller overwrites conditions that report something it does not simulate, such as a failing webhook.
+/// Adds the input's Namespace conditions to the chains of blockers. The chains lack these conditions, because the
+/// simulated namespace controller overwrites any condition that reports a problem that is not simulated, such as a
+/// failing webhook.
 fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
     let holds = cx.active_obstacles().flat_map(|(_, obstacle)| {
         obstacle
@@ -169,8 +170,8 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
     }
 }
 
-/// Corrects the simulated outcomes. An object is stuck only if one of its causes is, and a finding that depends on a
-/// redacted UID cannot be verified.
+/// Corrects the simulated outcomes. An object is stuck only if one of its causes has the outcome `Stuck`, and a finding
+/// that depends on a redacted UID cannot be verified.
 fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(RootCause, Set<ObjectKey>)]) {
     let mut most_severe: Map<ObjectKey, Outcome> = Map::default();
     for (cause, objects) in blocking {

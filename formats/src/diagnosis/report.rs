@@ -166,14 +166,14 @@ pub struct FinalizerReport {
     pub source: String,
 }
 
-/// A fix with what to check before running it.
+/// A fix, together with the checks to make before running it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AdvisedFix {
     /// Read-only commands to run first.
     pub confirm: Vec<String>,
-    /// The risks of the edits, and the data that their steps destroy.
+    /// The risks of the edits, and the data loss warnings of the steps that the edits come from.
     pub risks: Vec<String>,
     /// Indexes into `causes`, whose steps list what else is deleted.
     pub causes: Vec<usize>,

@@ -30,8 +30,8 @@ enum Root {
     Node(Name),
     /// This Job keeps its finalizer on a failed pod until it has retried the pod's completion index.
     JobRetry(ObjectKey),
-    /// This pod uses a terminating PersistentVolumeClaim. If several pods do, this is the first that is not
-    /// terminating.
+    /// This pod uses a terminating PersistentVolumeClaim. If several pods use the claim, this is the first of them that
+    /// is not terminating.
     ClaimInUse(ObjectKey),
     ClaimUsersUnknown {
         overdue: bool,
@@ -60,8 +60,8 @@ pub(super) fn causes(
     let graph = WaitGraph::new(waits);
     let mut holds: Map<ObjectKey, Vec<(usize, HeldRequest)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
-        // Skip the updates that a stalled controller does not make. The finalizer that it leaves in place is reported
-        // as the cause instead.
+        // Do not treat a stalled controller's missing updates as a cause. The finalizer that the controller leaves in
+        // place is reported as the cause instead.
         for (object, held) in obstacle
             .holds
             .iter()
@@ -122,8 +122,8 @@ fn explains(held: HeldRequest, wait: &Wait) -> bool {
     }
 }
 
-/// Finds the root of `wait`. `object_waits` has all waits of the same object. Returns `None` for a wait that ends when
-/// another one does.
+/// Finds the root of `wait`. `object_waits` has all waits of the same object. Returns `None` for a wait that has no
+/// root of its own, because it ends as soon as another wait ends.
 fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root> {
     let object = &wait.object;
     let mut pods = object_waits

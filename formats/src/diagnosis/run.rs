@@ -158,7 +158,7 @@ async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace
 }
 
 /// Finds the problems of a finished run and their causes. `obstacles` are the blockers that no simulated controller
-/// models, such as a failing webhook. If it is `None`, they are looked for in the input.
+/// models, such as a failing webhook. If `obstacles` is `None`, the input is searched for such blockers.
 async fn analyse(
     run: &ForecastRun,
     mut options: DiagnosisOptions,
@@ -225,8 +225,8 @@ async fn analyse(
     }
 }
 
-/// The edits that resolve the other causes that block the same objects, including the finalizers of operators that are
-/// still working.
+/// The edits that resolve every other cause that blocks any of the same objects as the cause at `cause_index`. They
+/// include removing the finalizers of operators that are still working.
 fn related(causes: &[RootCause], cause_index: usize, findings: &[Finding]) -> Vec<Edit> {
     let shared: Set<_> = causes[cause_index]
         .findings

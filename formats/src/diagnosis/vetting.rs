@@ -12,8 +12,8 @@ use kubeloupe_core::object::ObjectKey;
 /// time would be quadratic.
 const MAX_SIMULATED: usize = 50;
 
-/// Removes the remedies that the input does not justify, before any is simulated. It also replaces the object in each
-/// edit with its state in the input, from which the commands are built.
+/// Removes the remedies that the input does not justify, before any is simulated. Also replaces the object in each edit
+/// with that object's state in the input, because the commands are built from that state.
 pub(super) fn before_trials(
     view: &View<'_>,
     findings: &[Finding],
@@ -47,8 +47,8 @@ pub(super) fn before_trials(
                 is_verified && !(changes_owners && unverified.contains(&found.key()))
             })
         });
-        // Offer no command to finish a deletion that has not started in the snapshot. It may be an artefact of
-        // incomplete input.
+        // Offer no command to finish a deletion that has not started in the snapshot. Such a deletion may be an
+        // artefact of incomplete input.
         let has_started = |key| !is_snapshot || view.get(key).is_some_and(|found| found.meta.is_deleting());
         let mut affected = cause.findings.iter().map(|index| &findings[*index]);
         let (is_real, is_webhook) = (

@@ -120,7 +120,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     let (found, expected) = (ends(real), ends(simulated));
     let mut unmatched: SortedSet<&(String, String)> = expected.difference(&found).collect();
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
-    // edge to such an owner may really lead to any of them, including the edge's own source.
+    // edge to such an owner may really lead to any of those dependents, including the edge's own source.
     let mut dependents: SortedMap<&str, Vec<&str>> = SortedMap::new();
     let is_missing = |uid: &String| real.vertices.get(uid).is_none_or(|owner| owner.is_missing);
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
@@ -162,7 +162,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
 }
 
 fn compare(uid: &str, real: &DotVertex, simulated: &DotVertex, differences: &mut Vec<Difference>) {
-    // The dump omits the namespace of a missing owner, so it cannot be compared.
+    // The dump omits the namespace of a missing owner, so that namespace cannot be compared.
     let namespaces_known = !real.is_missing && !simulated.is_missing;
     let same = real.api_version == simulated.api_version
         && real.kind == simulated.kind

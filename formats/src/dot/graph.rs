@@ -41,7 +41,7 @@ pub struct DotEdge {
     /// uid of the owner.
     pub owner: String,
     /// Whether the edge may point to the wrong owner. Upstream indexes a missing owner under its dependent's uid, so an
-    /// edge to that dependent can be drawn to the missing owner instead (GC-62).
+    /// edge that should end at that dependent can end at the missing owner instead (GC-62).
     pub is_doubtful: bool,
 }
 

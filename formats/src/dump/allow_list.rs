@@ -1,4 +1,5 @@
-//! Copies the fields that the simulated controllers read into compact JSON while parsing. Everything else is skipped.
+//! While an object is parsed, copies some of its fields into compact JSON: those that the simulated controllers read.
+//! Everything else is skipped.
 
 use crate::input::{Failed, MapReader, Seed, SeqReader, Token};
 use crate::json::write_text;
@@ -186,8 +187,8 @@ fn write_key(json: &mut String, key: &str) {
     json.push(':');
 }
 
-/// Appends the allowed part of a value to a JSON string. Returns whether an enclosing array keeps the value, which it
-/// does unless the value has no allowed fields or only `incidental` ones.
+/// Appends the allowed part of a value to a JSON string. Returns whether an enclosing array should keep the value:
+/// `false` if the value has no allowed fields or only `incidental` ones.
 struct Copy<'a>(&'a Filter, &'a mut String);
 
 impl Seed for Copy<'_> {

@@ -1,4 +1,4 @@
-//! Support bundles of troubleshoot.sh. Some of their files omit the kind, which then follows from the path.
+//! Support bundles of troubleshoot.sh. Some of their files omit the kind, which is then derived from the file's path.
 
 use super::collector::Collector;
 use super::draft::DraftFacts;

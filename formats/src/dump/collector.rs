@@ -16,7 +16,7 @@ use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 
-/// Everything read so far. It is unrelated to the garbage collector.
+/// Everything read so far. Despite its name, this type is unrelated to the garbage collector.
 #[derive(Default)]
 pub(crate) struct Collector {
     pub(crate) drafts: Vec<Draft>,
@@ -126,7 +126,8 @@ impl Collector {
         self.notes.push(Note::FileSkipped(error));
     }
 
-    /// Keeps the objects that remain after the watch events. Call it after the last source.
+    /// Replays the watch events, and keeps only the objects that exist afterwards. Call this after reading the last
+    /// source.
     pub(super) fn replay_watch_events(&mut self) {
         if self.watch_events.is_empty() {
             return;
@@ -232,7 +233,8 @@ impl Collector {
         self.newest = self.newest.max(Some(unix_ns));
     }
 
-    /// Whether a note, or a draft that may get one, still lacks its line number. Each is examined only once.
+    /// Whether a line number is still missing from a note, or from a draft that may get a note later. Each note and
+    /// draft is examined only once.
     pub(super) fn needs_line(&mut self) -> bool {
         let (notes, drafts) = self.located;
         let any_lacks_line = self.notes.iter().skip(notes).any(lacks_line)

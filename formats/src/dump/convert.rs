@@ -49,7 +49,7 @@ pub(crate) fn object_of(
         DraftFacts::Undecided(parts) => parts.into_facts_of(kind_name, names),
         facts => facts,
     };
-    // Another API group may have a kind with the same name.
+    // Match on the group too, because another API group may have a kind with the same name.
     let facts = match (names.text(kinds.get(kind).group), facts) {
         ("", DraftFacts::Pod(pod, fields)) => Facts::Pod(PodFacts {
             detail: fields.map(|fields| Arc::new(fields.into_pod(epoch, names))),

@@ -12,7 +12,8 @@ use crate::picture::{Clip, Drawing, Ink, Pen, Rect, Transition, fit};
 use crate::text::format_time;
 use kubeloupe_formats::text::Lang;
 
-/// The real time of the transition to one drawing, and the limit for a whole animation, in milliseconds.
+/// The duration of the transition to one drawing, and the maximum duration of a whole animation, in milliseconds of
+/// real time.
 const TRANSITION_MS: u32 = 650;
 const MAX_CLIP_MS: u32 = 4500;
 /// If an animation spans more events than this, only the last ones are shown.

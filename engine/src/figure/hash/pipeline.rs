@@ -8,7 +8,8 @@ use kubeloupe_core::hash::{Template, Value};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-/// The limits on the template fields and on the characters of an excerpt that are kept. No picture has room for more.
+/// How many template fields are kept, and how many characters of each excerpt of the hashed text. No picture has room
+/// for more.
 const MAX_FIELDS: usize = 12;
 const MAX_EXCERPT_CHARS: usize = 600;
 /// The most occurrences of a field's value that are checked when searching the hashed text for that field.
@@ -22,7 +23,8 @@ pub struct HashPipeline {
     pub(super) field_count: usize,
     /// The start of the hashed text.
     pub(super) head: String,
-    /// The hashed text of a changed field, or else of the first image, and the text that follows it.
+    /// The part of the hashed text to highlight, and the text that follows it. That part is a changed field or, if no
+    /// field changed, the first image.
     pub(super) focus: Option<(String, String)>,
     pub(super) bytes: usize,
     /// `status.collisionCount`.

@@ -10,8 +10,8 @@ use kubeloupe_formats::text::Lang;
 /// The most replicas that are drawn as circles. A larger count is shown as a number.
 const MAX_PODS: i32 = 5;
 
-/// If `is_searching` is set, the controller has not found the ReplicaSet with the current template yet, so that one
-/// is not marked.
+/// Draws the ReplicaSets and marks the one that has the current template. `is_searching` omits the mark, because the
+/// controller has not found that ReplicaSet yet.
 pub(super) fn draw_replica_sets(
     drawing: &mut Drawing,
     frame: &Frame,

@@ -126,7 +126,7 @@ impl Steps<'_> {
         }
     }
 
-    /// Draws as many fields as fit, and counts the rest.
+    /// Draws as many template fields as fit, and the number of omitted fields.
     fn template(&self, drawing: &mut Drawing) {
         let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
         let (rect, padding, height) = (layout.template, layout.padding, layout.pill_height);
@@ -224,7 +224,7 @@ impl Steps<'_> {
         let (left, middle) = (layout.padding + 4.0, layout.name.height / 2.0);
         let right = layout.name.width - left;
         let prefix = truncate_mono(prefix, size, right - left - mono_width(hash, size));
-        // Both parts are anchored where they meet, so that they join in any font.
+        // The name's prefix and the hash are both anchored at the point where they meet, so that they join in any font.
         let join_x = left + mono_width(&prefix, size);
         pen.text(
             label(&prefix, join_x, middle, size, Ink::Text)

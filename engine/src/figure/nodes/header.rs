@@ -8,7 +8,7 @@ use crate::text::format_time;
 use kubeloupe_core::object::Time;
 
 const ROW_HEIGHT: f64 = 26.0;
-/// In a narrower picture, the circuit breaker has its own row and the API server is omitted.
+/// In a picture narrower than this, the circuit breaker has its own row and the API server is omitted.
 const ONE_ROW_WIDTH: f64 = 760.0;
 const ARROW_WIDTH: f64 = 44.0;
 

@@ -1,4 +1,4 @@
-//! The legend for the symbols in the nodes' boxes, if those are too small for labels.
+//! The legend for the symbols in the nodes' boxes, shown if the boxes are too small for labels.
 
 use super::scene::{bar, circle, mark_colours, occurring_marks};
 use super::tile_layout::Detail;

@@ -1,5 +1,5 @@
 //! Draws a zone's taint queue, its rate limiter and the reason for its rate. The limiter is drawn as a ring, the
-//! *gate*, which one queued node passes for each token.
+//! *gate*. Each token lets one queued node pass through the gate.
 
 use super::layout::Density;
 use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, circle};
@@ -42,7 +42,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         scene.zone(zone, scene.frame.zones),
         scene.zone(zone, scene.frame.queues).queued,
     );
-    // Until the controller has seen the zone, draw the limiter that it will create.
+    // Until the controller has seen the zone, draw the limiter that the controller will create for it.
     let limiter = sample
         .limiter
         .clone()

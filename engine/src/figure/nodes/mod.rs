@@ -1,4 +1,5 @@
-//! The picture of the nodes view: every zone with its nodes, their Leases and Pods, its taint queue and its rate limiter.
+//! The picture of the nodes view: every zone with its nodes, their Leases and Pods, its taint queue and its rate
+//! limiter.
 
 mod header;
 mod layout;

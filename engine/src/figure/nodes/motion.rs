@@ -11,13 +11,13 @@ use kubeloupe_core::object::{Duration, Time};
 
 /// A longer animation is sped up to this length.
 const MAX_MILLIS: u32 = 6_000;
-/// If there are more changes, only the last one is shown layer by layer.
+/// If an animation has more changes than this, only the last one is shown layer by layer.
 const MAX_LAYERED_CHANGES: usize = 4;
 /// Of the changes that are not shown layer by layer, at most this many get a beat.
 const MAX_SINGLE_BEAT_CHANGES: usize = 8;
 /// The shortest interval of virtual time that is animated.
 const MIN_ELAPSED: Duration = Duration::from_millis(300);
-/// The longest interval in which each Lease renewal is shown. In a longer one, they would only flicker.
+/// The longest interval in which each Lease renewal is shown. In a longer interval, the renewals would only flicker.
 const MAX_RENEWALS_SHOWN: Duration = Duration::from_secs(65);
 
 struct Plan<'a> {
@@ -104,8 +104,8 @@ fn min_drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     }
 }
 
-/// The changes after `from` and up to `to`. Each has the bits of its layers. Changes within [`KEY_STEP_WINDOW`] of each other
-/// are merged.
+/// The changes after `from` and up to `to`. Each has a bit mask of the layers that it affects. Changes within
+/// [`KEY_STEP_WINDOW`] of each other are merged.
 fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Moment, u8)> {
     let [start, end] = [from, to].map(|moment| {
         history

@@ -1,5 +1,5 @@
-//! Draws the Pods of a node as circles. A ring shows the rest of a Pod's `tolerationSeconds`, and a new Pod moves in
-//! from the Pod that it replaces.
+//! Draws the Pods of a node as circles. A ring shows how much of a Pod's `tolerationSeconds` remains, and a new Pod
+//! moves in from the Pod that it replaces.
 
 use super::scene::{Scene, circle};
 use super::tile::Tile;

@@ -15,8 +15,8 @@ pub(super) const BAD: Colours = (Ink::Deleted, Ink::DeletedBg);
 pub(super) const NEUTRAL: Colours = (Ink::Heading, Ink::Sunk);
 pub(super) const BOLD_WIDTH_FACTOR: f64 = 1.12;
 
-/// For each part of the picture, the simulation step whose state it shows. An animation advances them one by one, to
-/// show causes before their effects.
+/// For each part of the picture, the simulation step whose state it shows. An animation advances the parts one by one,
+/// to show causes before their effects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Frame {
     /// The time on the clock, and the step whose Leases are shown.

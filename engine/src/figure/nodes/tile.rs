@@ -91,7 +91,8 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         Some(stroke),
     );
 
-    // Put the text in a separate group. Inside the button, it would have to be part of the accessible name.
+    // Put the text in a separate group. If it were inside the tile's button, it would have to be part of the button's
+    // accessible name.
     let pen = drawing.group(format!("label:{node}"), tile.origin.x, tile.origin.y);
     let ((size, baseline), label) = (layout.title, &layout.labels[node]);
     let mut title = Line::new(label, left, baseline, Ink::Text).size(size);
@@ -163,7 +164,8 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
     })
 }
 
-/// Each bar is full when its Lease is as old as the grace period.
+/// Draws the ages of the node's Lease and its cached copy as bars. A bar is full when its Lease is as old as the grace
+/// period.
 fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: usize, tile: &Tile) {
     let (lang, moment, grace) = (
         scene.lang,

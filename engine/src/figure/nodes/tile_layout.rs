@@ -265,7 +265,8 @@ impl PodGrid {
     }
 }
 
-/// The most complete form of the nodes' names that fits, and whether `state_width` fits beside it.
+/// The most complete form of the nodes' names that fits, and whether a state label of width `state_width` fits beside
+/// the names.
 fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Vec<String>, bool) {
     let roster = &history.roster;
     let by_zone = roster.zones.iter().map(|zone| &roster.nodes[zone.nodes.clone()]);
@@ -300,7 +301,7 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
     (fitting.collect(), false)
 }
 
-/// The names without their domains, and without the words with which all of them start.
+/// The nodes' names without their domains, and without the leading words that all the names share.
 fn short_names(nodes: &[RosterNode]) -> Vec<&str> {
     let names = nodes.iter().map(|node| match node.name.split_once('.') {
         Some((host, _)) if host.starts_with(char::is_alphabetic) => host,

@@ -32,8 +32,8 @@ pub(super) fn panel(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Draws the arrow from the controller to the API server, the latest requests at its tip, and the number of rejected
-/// ones.
+/// Draws the arrow from the controller to the API server, the latest requests at the arrow's tip, and the number of
+/// rejected requests.
 pub(super) fn requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (x, top, end) = (layout.requests, layout.watch.y, bottom(layout.watch));

@@ -87,7 +87,7 @@ fn counter_place(canvas: &Canvas<'_>, index: usize) -> Point {
     )
 }
 
-/// A title, with the ReplicaSet's name if there are two.
+/// A title, with the ReplicaSet's name if the scene has more than one ReplicaSet.
 fn title_with_replica_set(canvas: &Canvas<'_>, title: &str, width: f64) -> String {
     match canvas.scene.sets.len() {
         2.. => fit(
@@ -181,7 +181,7 @@ fn expectations(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// The distance between the rows of the sync, and the middle of one of them.
+/// The distance between the rows of the sync's box, and the `y` of the middle of `row`.
 fn sync_row(area: Rect, row: usize) -> (f64, f64) {
     let pitch = (area.height - 8.0) / SYNC_ROWS;
     (pitch, area.y + 4.0 + (row as f64 + 0.5) * pitch)
@@ -276,7 +276,7 @@ fn sync(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Draws the slow start batches and the totals of their requests. If not all fit, the earliest are omitted.
+/// Draws the slow start batches and the totals of their requests. If not all batches fit, the earliest are omitted.
 fn batches(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
     let (area, size) = (layout.sync, layout.small);

@@ -1,12 +1,13 @@
 //! The layout of the expectations picture for one run.
 //!
 //! The parts form a loop. Requests go up from the sync to the API server. Each Pod has a column, in which its watch
-//! events come down to the cache. The cache lowers the expectations, which the next sync checks.
+//! events come down to the cache. Each event that arrives there lowers the expectations' counters, which the next sync
+//! checks.
 
 use crate::figure::Viewport;
 use crate::picture::Rect;
 
-/// A narrower picture has the sync below the expectations instead of beside them.
+/// In a picture narrower than this, the sync is below the expectations instead of beside them.
 const MIN_WIDE_WIDTH: f64 = 560.0;
 /// The most height that the picture uses beyond its minimum. More would only widen the gaps.
 const MAX_EXTRA_HEIGHT: f64 = 280.0;

@@ -19,11 +19,11 @@ use canvas::{Canvas, centred_on};
 use kubeloupe_formats::text::Lang;
 use layout::{Layout, bottom};
 
-/// In a narrower viewport, compared runs are stacked.
+/// In a viewport narrower than this, compared runs are stacked.
 const MIN_SIDE_BY_SIDE_WIDTH: f64 = 740.0;
 const GAP: f64 = 24.0;
 
-/// Draws a run, or a run with expectations beside one without.
+/// Draws one run, or compares two: one in which the controller uses expectations and one in which it does not.
 ///
 /// In an interactive picture, a button's id is the index of its run, a colon, and one of `api-server`, `controller`,
 /// `watch`, `events`, `event:POD` (an index into [`Scene::pods`]), `pod:INDEX` (see [`ScenePod::index`]), and

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer clip is sped up to this length.
 const MAX_MILLIS: u32 = 5_500;
-/// A shorter interval gets no beat, unless a watch event arrives in it.
+/// An interval shorter than this gets no beat, unless a watch event arrives in it.
 const MIN_ELAPSED: Duration = Duration::from_millis(200);
 
 struct Motion<'a> {
@@ -90,7 +90,7 @@ impl Motion<'_> {
         self.beat(Transition::CHANGE, &|scene, target| scene.clone_from(target));
     }
 
-    /// Applies `change` to each scene and its target, and adds a beat if that has an effect.
+    /// Applies `change` to each scene and its target, and adds a beat if any scene changed.
     fn beat(&mut self, transition: Transition, change: &dyn Fn(&mut Scene, &Scene)) {
         let before = self.scenes.clone();
         for (scene, target) in self.scenes.iter_mut().zip(&self.target.1) {
@@ -125,7 +125,7 @@ fn deliver(scene: &mut Scene, target: &Scene) {
 }
 
 /// Shows the observed creations and deletions moving to the counters, unless a sync starts or sends requests before
-/// `target`, which also changes the counters.
+/// `target`. Such a sync also changes the counters.
 fn observe(scene: &mut Scene, target: &Scene) {
     if let (Some(now), Some(later)) = (scene.counters.expected, target.counters.expected)
         && scene.requests.sync == target.requests.sync

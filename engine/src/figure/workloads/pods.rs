@@ -15,7 +15,7 @@ const NAME_LENGTH: usize = 5;
 enum PodStyle {
     Ready,
     Pending,
-    /// An active Pod that exceeds its ReplicaSet's replicas.
+    /// An active Pod that is surplus to its ReplicaSet's desired replicas.
     Extra,
     Terminating,
     Finished,
@@ -26,7 +26,7 @@ enum PodStyle {
 pub(super) fn pitch(canvas: &Canvas<'_>) -> Option<f64> {
     let width = canvas.layout.watch.width;
     let narrowest = if canvas.interactive { 25.0 } else { 19.0 };
-    // With a few fixed widths, a new Pod rarely moves the others.
+    // Choose from a few fixed column widths, so that adding a Pod rarely moves the other Pods.
     let count = canvas.scene.pods.len() as f64;
     let fitting = [6.0, 8.0, 12.0, 16.0, 24.0]
         .into_iter()
@@ -68,8 +68,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     }
 }
 
-/// Whether each Pod exceeds its ReplicaSet's replicas. The surplus consists of the Pods chosen for deletion, and then
-/// of the newest.
+/// For each Pod, whether it is surplus to its ReplicaSet's desired replicas. The Pods chosen for deletion count as
+/// surplus first, and then the newest Pods.
 fn extra_pods(scene: &Scene) -> Vec<bool> {
     let mut extra = vec![false; scene.pods.len()];
     for (index, set) in scene.sets.iter().enumerate() {

@@ -78,7 +78,7 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
     for (column, pod) in scene.pods.iter().enumerate() {
         let mut own: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
         own.dedup_by_key(|event| event.version);
-        // The first event to arrive is in front, and only it can be clicked.
+        // The event that will arrive first is drawn in front, and is the only one that can be clicked.
         for (index, event) in own.into_iter().enumerate().rev() {
             let (x, y) = (column_x(canvas, pitch, column), event_y(canvas, event));
             let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));

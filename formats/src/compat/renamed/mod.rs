@@ -1,6 +1,8 @@
-//! Former names of renamed public items. Each module re-exports its own from here.
+//! Former names of renamed public items. Each of the crate's modules re-exports the former names of its items from
+//! here.
 //!
-//! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type alias.
+//! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type
+//! alias.
 
 pub(crate) mod dump;
 pub(crate) mod forecast;

@@ -79,7 +79,7 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
 }
 
 /// Explains why the pod remains on a tainted node, and returns whether it tolerates the taint indefinitely. Returns
-/// `None` if the node lifecycle controller has not added its NoExecute taint.
+/// `None` if the node lifecycle controller has not added a NoExecute taint to the node.
 fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
     let fields = cx.view.fields(node);
     let is_failure = |key: &str| {

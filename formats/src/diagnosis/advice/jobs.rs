@@ -6,8 +6,8 @@ use crate::diagnosis::cause::{Remedy, RootCause, message};
 use kubeloupe_core::object::Object;
 use std::sync::Arc;
 
-/// Explains the `pods` that keep the `batch.kubernetes.io/job-tracking` finalizer because `job` waits to retry their
-/// completion indexes.
+/// Explains the `pods` that keep the `batch.kubernetes.io/job-tracking` finalizer because `job` is waiting to retry
+/// their completion indexes.
 pub(in crate::diagnosis) fn awaiting_retry(
     cx: &Context<'_>,
     job: &Arc<Object>,

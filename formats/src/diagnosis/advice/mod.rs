@@ -26,7 +26,7 @@ use std::sync::{Arc, OnceLock};
 /// How long an operator may take to remove its finalizer before the deletion counts as stuck.
 const FINALIZER_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The number of objects per group that the evidence and the read-only commands name.
+/// The maximum number of objects from one group that are named in the evidence and in the read-only commands.
 const MAX_EXAMPLES: usize = 3;
 
 /// The input of a diagnosis.
@@ -64,8 +64,8 @@ impl Context<'_> {
         self.is_snapshot() && self.options.time_is_known && age < FINALIZER_TIMEOUT
     }
 
-    /// Whether the object's deletion is probably still in progress: when the snapshot was taken, it was recent, had not
-    /// started, or was in its grace period.
+    /// Whether the object's deletion is probably still in progress: when the snapshot was taken, the deletion was
+    /// recent, had not started, or was in its grace period.
     pub(super) fn is_finalizing(&self, object: &Object) -> bool {
         let found = self
             .view

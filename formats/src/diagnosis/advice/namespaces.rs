@@ -1,5 +1,5 @@
-//! What the conditions and `spec.finalizers` of a Namespace report. Removing the namespace controller's own finalizer
-//! is never offered, because that leaves the content in storage.
+//! Causes that are found in the conditions and `spec.finalizers` of a Namespace. Removing the namespace controller's
+//! own finalizer is never offered, because that leaves the content in storage.
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};

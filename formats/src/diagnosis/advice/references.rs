@@ -49,7 +49,8 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
     }))
 }
 
-/// Explains an owner that waits for dependents that the garbage collector cannot process: the targets of `waits`.
+/// Explains an owner that is waiting for dependents that the garbage collector cannot process. The targets of `waits`
+/// are those dependents.
 pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
     let checks = cx.check(
         "get",
@@ -167,7 +168,7 @@ fn owner_check(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     ))
 }
 
-/// Explains findings that cannot be verified. All of them must lack the same information.
+/// Explains findings that cannot be verified. The same missing input must be the reason for all of `findings`.
 pub(in crate::diagnosis) fn unverified(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
     let cause = match missing_command(cx.view.cluster, first) {

@@ -1,5 +1,5 @@
-//! Claims and volumes that are still in use. Removing their protection finalizers is never offered: it can delete the
-//! storage under a running pod.
+//! Claims and volumes that are still in use. Removing their protection finalizers is never offered, because doing so
+//! can delete the storage under a running pod.
 
 use super::{Context, MAX_EXAMPLES, delete};
 use crate::diagnosis::cause::{Remedy, RootCause, message};

@@ -5,7 +5,7 @@ use kubeloupe_core::object::{Name, ObjectKey, OwnerReference};
 use kubeloupe_core::{Map, Set};
 
 impl Assembly<'_> {
-    /// The key of the owner that `reference` names from `namespace`, ignoring the uid.
+    /// The key of the owner that `reference` names, given that the dependent is in `namespace`. The uid is ignored.
     fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
         let known = self.kinds.known(reference.api_version, reference.kind);
         let kind = known.or_else(|| {
@@ -23,8 +23,8 @@ impl Assembly<'_> {
         })
     }
 
-    /// Gives an object without a uid the one in its dependents' owner references, if they all agree and no other object
-    /// has that uid.
+    /// If an object has no uid, takes the uid from its dependents' owner references, provided that they all agree and
+    /// no other object has that uid.
     pub(super) fn take_uids_from_references(&mut self) {
         let mut candidates: Map<ObjectKey, Option<Name>> = self
             .objects
