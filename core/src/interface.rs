@@ -6,7 +6,7 @@ use crate::model::{
 use crate::object::Time;
 use alloc::vec::Vec;
 
-/// The parts of the world that a controller can access. Storage is not one of them.
+/// The parts of the world that a controller can access. The API server's storage is not one of them.
 pub(crate) struct Context<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) config: &'a Config,

@@ -37,7 +37,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// Records `units` of work. For a pass over a list that cannot pause, give the length of the list.
+    /// Records `units` of work. If a loop over a list cannot pause, pass the length of the list.
     #[inline]
     pub fn spend(&mut self, units: usize) -> Pause {
         self.spent += units;
@@ -83,7 +83,8 @@ impl<T> Job<T> {
         Job(Box::pin(work))
     }
 
-    /// Runs one slice, and returns the result when there is one. Do not call it again after that.
+    /// Runs one slice, and returns the result when there is one. Do not call this method again once it has returned the
+    /// result.
     pub fn advance(&mut self) -> Option<T> {
         resume(self.0.as_mut())
     }
@@ -106,7 +107,7 @@ impl<T> fmt::Debug for Job<T> {
 pub struct Repeatable<T>(Option<Job<T>>);
 
 impl<T> Repeatable<T> {
-    /// Runs one slice of the current job, or of the one from `start` if there is none.
+    /// Runs one slice of the current job, calling `start` first to create a job if there is none.
     pub fn advance(&mut self, start: impl FnOnce() -> Job<T>) -> Option<T> {
         let result = self.0.get_or_insert_with(start).advance()?;
         self.0 = None;
@@ -136,7 +137,8 @@ pub fn complete<T>(work: impl Future<Output = T>) -> T {
     }
 }
 
-/// Copies a shared value of `len` entries if it is large enough to need its own slice. Returns whether it did.
+/// Copies a shared value of `len` entries if it is so large that the copy needs a slice of its own. Returns whether it
+/// made a copy.
 pub(crate) fn unshare<T: Clone>(len: usize, value: &mut Arc<T>) -> bool {
     let copies = len >= SLICE && Arc::strong_count(value) > 1;
     if copies {

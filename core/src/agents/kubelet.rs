@@ -4,7 +4,8 @@ use super::SendRequest;
 use crate::model::{Cluster, Config, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 
-/// Returns when the kubelet finishes stopping a terminating pod, or `None` if it will not confirm the deletion.
+/// Returns the time at which the kubelet finishes stopping a terminating pod, or `None` if the kubelet will not confirm
+/// the deletion.
 ///
 /// The kubelet uses the whole grace period, starting when the event `arrives`. For a pod that was `loaded` already
 /// terminating, the grace period ends at its `deletionTimestamp`.
@@ -12,7 +13,7 @@ pub(super) fn stop_time(pod: &Object, config: &Config, arrives: Time, loaded: bo
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
-    // If heartbeats are simulated, a node can fail or recover later, so it is checked when the timer fires, not here.
+    // If heartbeats are simulated, a node can fail or recover later, so the node is checked when the timer fires.
     let silent = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
     let silent = silent || config.unconfirmed_pods.contains(&pod.meta.uid);
     if facts.node == Name::EMPTY || silent || pod.meta.grace_period_is_zero() {

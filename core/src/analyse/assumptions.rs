@@ -9,8 +9,8 @@ use alloc::vec::Vec;
 
 /// Returns placeholders for referenced owners whose kind is served, but has no objects in the dump.
 ///
-/// Such owners are assumed to exist, because a dump of only pods does not imply that there are no ReplicaSets. Verdicts
-/// that depend on one report [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
+/// Such owners are assumed to exist, because a dump of only pods does not imply that there are no ReplicaSets. A
+/// verdict that depends on such an owner reports [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
 pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Object>> {
     let seen_kinds: Set<KindId> = objects.iter().map(|object| object.kind).collect();
     let (dumped, mut assumed) = (Uids::of(objects), Set::default());

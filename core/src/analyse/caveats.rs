@@ -52,7 +52,7 @@ pub enum Concern {
     WorkloadIncomplete,
     /// The claim is assumed to be in use, because pods or their specs are missing.
     ClaimUsersUnknown,
-    /// The claim is deleted, and the snapshot lacks it or its volume.
+    /// The claim is deleted, and the snapshot lacks the claim or its volume.
     VolumeUnknown,
     /// The snapshot lacks some of the resources that this Argo CD or Flux object manages.
     InventoryIncomplete,
@@ -73,13 +73,13 @@ pub enum Concern {
     /// `helm uninstall` does not delete the object.
     HelmKeeps,
     /// The object has the `helm.sh/resource-policy` annotation in the cluster but not in the manifest, so Helm ignores
-    /// it.
+    /// the annotation.
     HelmIgnoresPolicy,
     /// Like [`Concern::VolumeUnknown`], where the cause is that the user is not allowed to list claims or volumes.
     VolumeForbidden,
     /// The new pod is on a node whose kubelet does not respond.
     NodeUnresponsive,
-    /// No node that fits the new pod can reach its volume.
+    /// None of the nodes that the new pod could run on can reach the pod's volume.
     VolumeUnreachable,
     /// The new pod needs a ConfigMap or Secret that is deleted or does not exist.
     ConfigurationMissing,
@@ -144,7 +144,7 @@ impl Caveat {
     }
 
     /// The claim whose data may be lost, although no volume is forecast to be destroyed. If the claims are unknown,
-    /// this is their Namespace.
+    /// returns their Namespace instead.
     pub fn claim_at_risk(&self) -> Option<ObjectKey> {
         match *self {
             Caveat::About(

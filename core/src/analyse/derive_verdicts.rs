@@ -258,7 +258,7 @@ impl FinalState<'_> {
                 }
                 _ => waits.push(WaitsFor::Finalizer(finalizer)),
             }
-            // For the CRD cleanup and `orphan` finalizers, also add the objects that prevent their removal.
+            // For the CRD cleanup and `orphan` finalizers, also add the objects that prevent the finalizer's removal.
             if finalizer == Name::CUSTOM_RESOURCE_CLEANUP {
                 let instances = self.instances(now);
                 waits.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));

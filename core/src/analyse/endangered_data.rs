@@ -25,8 +25,8 @@ pub(super) fn add_endangered_claims(
             concerns.extend(stranded_claim(cx, volume, &nodes).map(|claim| (Concern::VolumeStranded, claim)));
         }
     }
-    // Some operators delete claims during finalization instead of owning them. A finalizer with `pvc` in its
-    // name suggests this.
+    // Some operators delete claims during finalization instead of owning them. A finalizer with `pvc` in its name
+    // suggests such an operator.
     let deletes_claims = |object: &&&Object| {
         let mut finalizers = object.meta.finalizers.iter().map(|finalizer| cx.text(*finalizer));
         cx.cluster.kinds.get(object.kind).custom
@@ -66,8 +66,8 @@ pub(super) fn add_endangered_claims(
     }
 }
 
-/// The volume's claim, if its data is on one of the removed `nodes` and no other node can reach it. A volume that is
-/// tied only to a zone or region is network storage, which outlives its nodes.
+/// The volume's claim, if the volume is on one of the removed `nodes` and no other node can reach the volume. A volume
+/// that is tied only to a zone or region is network storage, which outlives its nodes.
 fn stranded_claim(cx: &mut ReconcileContext<'_>, volume: &Object, nodes: &[&Object]) -> Option<ObjectKey> {
     let fields = cx.fields(volume);
     let selector = startup::node_affinity(&fields);

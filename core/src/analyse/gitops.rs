@@ -1,4 +1,4 @@
-//! Reports what Argo CD and Flux leave in place, and which data would be lost if they did delete it.
+//! Reports what Argo CD and Flux leave in place, and which data would be lost if they deleted those objects anyway.
 
 use super::caveats::{Caveat, Concern, claim_concern};
 use super::ownership::owner_of;
@@ -56,8 +56,8 @@ impl ForecastRun {
     }
 }
 
-/// A caveat for each [`Exemption`] that, at the end of the run, still keeps objects of `owner` in place or blocks its
-/// finalization.
+/// A caveat for each [`Exemption`] that, at the end of the run, still keeps objects of `owner` in place or blocks the
+/// finalization of `owner`.
 fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     let inventory = operators::inventory(cx, owner);

@@ -45,8 +45,8 @@ impl Impact {
         }
     }
 
-    /// Whether the verdict is relevant to the deletion. It is if the deletion causes it, if its object is a target of
-    /// the deletion, or if its object is in a target Namespace whose delete request was accepted.
+    /// Whether the verdict is relevant to the deletion. A verdict is relevant if the deletion causes it, or if its
+    /// object is a target of the deletion or is in a target Namespace whose delete request was accepted.
     pub fn is_relevant(&self, verdict: &Verdict) -> bool {
         is_relevant(&self.cluster, &self.forecast, verdict)
     }
@@ -149,7 +149,8 @@ impl ImpactRun {
         self.run.steps()
     }
 
-    /// Takes up to `steps` steps, and returns the result when there is one. Do not call it again after that.
+    /// Takes up to `steps` steps, and returns the result when there is one. Do not call this method again once it has
+    /// returned the result.
     pub fn advance(&mut self, steps: u64, baseline: Option<&Baseline>) -> Option<Impact> {
         if self.run.unshare() || !self.run.advance(steps.min(SLICE_STEPS)) {
             return None;

@@ -8,8 +8,8 @@ use crate::sim::World;
 use crate::workloads::controller_of;
 use alloc::vec::Vec;
 
-/// Identifies a created object across runs, in which its uid and generated name differ: its kind, its namespace, and
-/// the uid of its controller if that existed at the start.
+/// Identifies a created object by its kind, its namespace and, if its controller existed at the start, the controller's
+/// UID. The object's own UID and generated name cannot be used, because they differ between runs.
 pub(super) type Origin = (KindId, Name, Option<Name>);
 
 pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {

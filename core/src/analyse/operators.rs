@@ -1,5 +1,5 @@
-//! Finds the workload that removes a finalizer. Kubernetes does not record this, so it is inferred from ownership and
-//! from names.
+//! Finds the workload that removes a finalizer. Kubernetes does not record which workload that is, so it is inferred
+//! from ownership and from names.
 
 use super::ownership::owner_of;
 use super::{Caveat, Fate, Forecast, Impact};
@@ -36,7 +36,7 @@ fn is_workload(cluster: &Cluster, object: &Object) -> bool {
         .any(|kind| cluster.is_kind(object.kind, kind))
 }
 
-/// For each custom kind, the workloads that share an owner with its CRD, as in a Crossplane package.
+/// For each custom kind, the workloads that share an owner with the kind's CRD, as in a Crossplane package.
 fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<&'a Object>> {
     let mut owned: Map<Name, Vec<&Object>> = Map::default();
     for workload in start.iter().filter(|object| is_workload(cluster, object)) {

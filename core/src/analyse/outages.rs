@@ -18,7 +18,7 @@ pub struct Outage {
     pub object: ObjectKey,
     /// Identifies the kind of failure in reports and messages.
     pub reason: &'static str,
-    /// The referenced object whose absence causes the outage, if that is the cause.
+    /// The referenced object whose absence causes the outage, or `None` if the outage has another cause.
     pub missing: Option<ObjectKey>,
     /// `true` if the run deletes `missing`, and `false` if it was never in the snapshot.
     pub is_deleted: bool,
@@ -114,7 +114,7 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
                 if !uses_references(cx, object) {
                     continue;
                 }
-                // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer does.
+                // An old ReplicaSet that still has pods can refer to objects that its Deployment no longer refers to.
                 let referrer = cx
                     .self_or_controller(object, DEPLOYMENT)
                     .filter(|key| cx.active(*key).is_some());
@@ -130,7 +130,7 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
 }
 
 /// Whether the object remains and still needs the objects that it refers to. A finished Job and a ReplicaSet without
-/// replicas do not.
+/// replicas do not need them.
 fn uses_references(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     let is_idle = cx.is(object.kind, REPLICA_SET) && cx.fields(object)["spec"]["replicas"] == 0
         || cx.is(object.kind, JOB) && job::is_finished(&cx.fields(object));

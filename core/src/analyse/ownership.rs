@@ -28,8 +28,8 @@ pub(super) fn owner_of<'a>(
     (owner.meta.uid == reference.uid).then_some(owner)
 }
 
-/// Returns the objects from which no chain of owners leads to an object without existing owners. Each one is in an
-/// ownership cycle, or is a transitive dependent of one.
+/// Returns the objects whose chains of owners never reach a root, that is, an object without existing owners. Each
+/// returned object is in an ownership cycle, or is a transitive dependent of an object in a cycle.
 pub(super) async fn rootless_objects(kinds: &Kinds, api: &ApiServer, pace: &mut Pace) -> Set<ObjectKey> {
     let mut unreached: Map<ObjectKey, &Object> = Map::default();
     for object in api.objects() {
@@ -57,8 +57,8 @@ pub(super) async fn rootless_objects(kinds: &Kinds, api: &ApiServer, pace: &mut 
     unreached.into_keys().collect()
 }
 
-/// Whether following the first existing owner a few times leads to an object without one. This fast path covers nearly
-/// every object and does not allocate.
+/// Whether following the first existing owner a few times leads to an object without existing owners. This fast path
+/// covers nearly every object and does not allocate.
 fn is_near_root(kinds: &Kinds, api: &ApiServer, object: &Object) -> bool {
     const DEPTH: usize = 6;
     let mut chain = core::iter::successors(Some(object), |object| owners(kinds, api, object).next());

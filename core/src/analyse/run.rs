@@ -17,8 +17,9 @@ use alloc::vec::Vec;
 
 /// A forecast in progress. It advances a bounded number of steps at a time, so the caller can report progress.
 ///
-/// The run first *settles*: the controllers process their initial work, as those of the dumped cluster already had.
-/// It then sends the delete requests. Changes made while settling are part of the forecast.
+/// The run first *settles*: the controllers process their initial work, which the real cluster's controllers had
+/// finished before the dump. The run then sends the delete requests. Changes made while settling are part of the
+/// forecast.
 #[derive(Clone, Debug)]
 pub struct ForecastRun {
     question: Question,
@@ -36,7 +37,7 @@ pub struct ForecastRun {
     started_at: Time,
     /// When the delete requests were sent, or `None` while the run is settling.
     requested_at: Option<Time>,
-    /// The targets that were already terminating, and that their delete request did not change.
+    /// The targets that were already terminating and were not changed by their delete request.
     unchanged: Vec<ObjectKey>,
     /// `None` while the run continues.
     end: Option<RunEnd>,
@@ -69,8 +70,8 @@ impl Default for ForecastLimits {
     }
 }
 
-/// The result of a run that deletes nothing. A forecast is compared with it to find the outcomes that would also occur
-/// without the deletion.
+/// The result of a run in which the user deletes nothing. A forecast is compared with it to find the outcomes that
+/// would also occur without the deletion.
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
     pub(super) fates: Arc<Map<ObjectId, (Fate, Option<Time>)>>,
@@ -135,7 +136,8 @@ impl ForecastRun {
         }
     }
 
-    /// Starts a run that deletes nothing. Times are relative to now, whether or not the controllers are idle.
+    /// Starts a run in which the user deletes nothing. Times are relative to the current time of `world`, whether or
+    /// not the controllers are idle.
     pub fn from_now(world: World, assumed_uids: Set<Name>) -> Self {
         let question = Question {
             delete: Vec::new(),
@@ -164,9 +166,9 @@ impl ForecastRun {
         false
     }
 
-    /// Copies one large part of the world that this run still shares with a clone, and returns whether there was one.
-    /// The next step would otherwise copy all shared parts at once, so callers that work in [slices](crate::job) call
-    /// this until it returns `false`.
+    /// Copies one large part of the world that this run still shares with a clone, and returns whether it copied a
+    /// part. The next step would otherwise copy all shared parts at once, so callers that work in [slices](crate::job)
+    /// call this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
         let is_idle = self.end.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
         // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied parts
@@ -188,8 +190,8 @@ impl ForecastRun {
         }
     }
 
-    /// Replaces the run's interned strings with `names`, which must be an extension of them. If each run receives the
-    /// names of the previous one, the same string has the same [`Name`] in all of them, even for created objects.
+    /// Replaces the run's interned strings with `names`, which must extend the current ones. If each run receives the
+    /// names of the previous run, a string has the same [`Name`] in every run, even for created objects.
     #[must_use]
     pub fn with_names(mut self, names: Arc<crate::object::Names>) -> Self {
         self.world.cluster_mut().names = names;
@@ -346,7 +348,8 @@ impl ForecastRun {
         }
     }
 
-    /// Diagnoses the cluster from a finished run that deleted nothing. Times are relative to the start of the run.
+    /// Diagnoses the cluster from a finished run in which the user deleted nothing. Times are relative to the start of
+    /// the run.
     ///
     /// The fixes are candidates: they are neither simulated nor checked for safety. Their order must not change,
     /// because `#v1/` permalinks refer to them by index. For advice to users, use `Findings` in `kubeloupe-formats`.
@@ -375,7 +378,7 @@ impl ForecastRun {
         }
     }
 
-    /// Returns the baseline for other runs. This run must not delete anything.
+    /// Returns the baseline for other runs. This run's question must have no objects to delete.
     pub fn baseline(&self) -> Baseline {
         complete(self.baseline_in_slices(&mut Pace::default()))
     }
@@ -411,7 +414,7 @@ pub(super) struct RunView<'a> {
     pub(super) quiescent: bool,
 }
 
-/// Returns `at` relative to `origin`, or 0 if it is earlier.
+/// Returns `at` relative to `origin`, or 0 if `at` is before `origin`.
 pub(super) fn since(origin: Time, at: Time) -> Time {
     Time::START.max(Time::START + (at - origin))
 }

@@ -71,7 +71,7 @@ pub enum Reason {
     DefinitionDeleted,
     /// The object's Service was removed. This variant is also the value of [`Reason::RECONCILED`].
     ServiceRemoved,
-    /// The pod's node has a taint that the pod does not tolerate, or its toleration expired.
+    /// The pod's node has a taint that the pod does not tolerate, or the pod's toleration expired.
     Evicted,
     /// The pod's ReplicaSet had more pods than desired.
     ScaledDown,
@@ -166,7 +166,7 @@ pub struct Verdict {
     /// The object as it was at the start, or as created.
     pub object: Arc<Object>,
     pub fate: Fate,
-    /// When the fate takes effect. `None` if it has no time, as for a stuck object.
+    /// When the fate takes effect. `None` if there is no such time, as for a stuck object.
     pub at: Option<Time>,
     /// The object's own events in chronological order, followed by those of its owner, and so on up to the target of
     /// the deletion.
@@ -175,8 +175,8 @@ pub struct Verdict {
     pub waits_for: Vec<WaitsFor>,
     /// The assumptions that the verdict depends on.
     pub assumes: Vec<Assumption>,
-    /// Whether the object has the same fate in the [`Baseline`](super::Baseline), so that the deletion is not the
-    /// cause.
+    /// Whether the object has the same fate in the [`Baseline`](super::Baseline), which means that the deletion is not
+    /// the cause.
     pub anyway: bool,
 }
 
@@ -231,7 +231,7 @@ pub struct Forecast {
     pub end: Time,
     /// Whether the run reached a state in which nothing changes any more.
     pub quiescent: bool,
-    /// The targets that were already terminating, and that their delete request did not change (API-13, API-16, NS-2).
+    /// The targets that were already terminating and were not changed by their delete request (API-13, API-16, NS-2).
     pub unchanged: Vec<ObjectKey>,
     /// The number of simulation steps.
     pub steps: u64,

@@ -42,8 +42,8 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         self.check_crd_not_terminating(target.kind)?;
         let mut object = create.object.clone();
-        // The body's namespace must match the path's, and is dropped if the path has none (upstream:
-        // `rest.EnsureObjectNamespaceMatchesRequestNamespace`).
+        // The namespace in the request body must match the one in the URL, and is dropped if the URL has none
+        // (upstream: `rest.EnsureObjectNamespaceMatchesRequestNamespace`).
         let sent = object.meta.namespace;
         if sent != Name::EMPTY && target.namespace != Name::EMPTY && sent != target.namespace {
             return Err(Response::refused(Reason::BadRequest));

@@ -265,7 +265,8 @@ fn pod_grace(object: &Object, requested: Option<i64>) -> i64 {
 fn carry_over_grace_period(options: &mut DeleteOptions, before: &Object, response: &Response) {
     let has_grace = matches!(before.facts, Facts::Pod(_));
     let is_terminating = before.meta.is_deleting();
-    // The grace period of a pod that is already terminating carries over only if it is not 0 and the options have none.
+    // The grace period of a pod that is already terminating carries over only if that period is not 0 and the options
+    // specify no grace period.
     if !has_grace
         || is_terminating && (before.meta.grace_period_is_zero() || options.grace_period_s.is_some())
     {

@@ -1,11 +1,11 @@
-//! A *hold* makes the API server fail some requests for one object. It reproduces a failure that a dump of a cluster
-//! shows but whose cause is not simulated, such as a broken admission webhook.
+//! A *hold* makes the API server fail some requests for one object. It reproduces a failure that is visible in a dump
+//! of a cluster, without simulating the cause, such as a broken admission webhook.
 
 use super::ApiServer;
 use crate::model::{Actor, Cluster, Request, Verb};
 use crate::object::{Name, ObjectKey};
 
-/// The requests for an object that a hold makes fail.
+/// The type of request that fails because of a hold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum HeldRequest {

@@ -43,7 +43,8 @@ pub(super) fn tolerations(pod: &PodFacts) -> &[Toleration] {
     pod.detail.as_deref().map_or(&[], |detail| &detail.tolerations)
 }
 
-/// Only `tolerationSeconds` of an existing toleration may change (upstream: `validateOnlyAddedTolerations`).
+/// Whether `new` contains the toleration `old`. Only its `tolerationSeconds` may differ (upstream:
+/// `validateOnlyAddedTolerations`).
 fn is_kept(old: &Toleration, new: &[Toleration]) -> bool {
     new.iter().any(|new| {
         *new == Toleration {

@@ -7,7 +7,7 @@ use crate::sorted::sort_by_key;
 use crate::versions::Switch;
 use alloc::vec::Vec;
 
-/// Drops each reference that equals an earlier one in every field. Versions before 1.20 keep them (API-2).
+/// Drops each reference that equals an earlier one in every field. Versions before 1.20 keep the duplicates (API-2).
 pub(super) fn deduplicated(cluster: &Cluster, references: &List<OwnerReference>) -> List<OwnerReference> {
     if references.len() < 2 || !cluster.has(Switch::ApiDuplicateOwnersDropped) {
         return references.clone();
@@ -34,8 +34,8 @@ pub(super) fn patched(references: &List<OwnerReference>, patch: &OwnerPatch) -> 
 
 /// Applies a strategic merge patch keyed by UID: deletions first, then each listed entry is updated or added.
 ///
-/// Listed entries follow the patch's order (GC-59). The others keep their order, and each stays ahead of the first
-/// listed entry that followed it.
+/// Entries that the patch lists follow the patch's order (GC-59). The others keep their order, and each stays ahead of
+/// the first listed entry that came after it in `references`.
 fn merged(references: &List<OwnerReference>, directives: &[OwnerDirective]) -> List<OwnerReference> {
     let mut deleted = Set::default();
     let mut listed: Vec<OwnerReference> = Vec::new();
@@ -82,7 +82,8 @@ fn overlay(entry: &mut OwnerReference, patch: &OwnerReference) {
     entry.block_owner_deletion = patch.block_owner_deletion.or(entry.block_owner_deletion);
 }
 
-/// Merges two lists, preserving the order of each. An `unpatched` entry goes first only if it came first in `live`.
+/// Merges two lists, preserving the order of each. An `unpatched` entry goes before the next `from_patch` entry only if
+/// the two are in that order in `live`.
 fn interleaved(
     unpatched: &[OwnerReference],
     from_patch: &[OwnerReference],

@@ -115,7 +115,8 @@ impl ApiServer {
         self.store.of_kind(kind)
     }
 
-    /// The objects of one kind in a namespace, or in all namespaces if it is empty, in etcd key order.
+    /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key
+    /// order.
     pub fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
         self.store.list(names, kind, namespace)
     }
@@ -134,8 +135,8 @@ impl ApiServer {
         self.last_version
     }
 
-    /// Ensures that the latest resourceVersion is not 0, which a real server never returns and controllers cannot
-    /// compare (RS-30).
+    /// Ensures that the latest resourceVersion is not 0. A real server never returns 0, and controllers cannot compare
+    /// it with other resourceVersions (RS-30).
     pub(crate) fn ensure_nonzero_version(&mut self) {
         self.last_version = self.last_version.max(1);
     }

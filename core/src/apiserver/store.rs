@@ -4,8 +4,8 @@ use crate::sorted::sort_by;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The object store. Lookups and writes take constant time, and the cost of a list depends only on its length. The
-/// slots of removed objects are reused.
+/// The object store. Lookups and writes take constant time, and the cost of a list request depends only on the number
+/// of objects returned. The slots of removed objects are reused.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Store {
     slots: Vec<Slot>,
@@ -126,7 +126,8 @@ impl Store {
         collections.flat_map(|&collection| self.of_collection(collection))
     }
 
-    /// The objects of one kind in a namespace, or in all namespaces if it is empty, in etcd key order.
+    /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key
+    /// order.
     pub(super) fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
         let mut listed: Vec<Arc<Object>> = if namespace == Name::EMPTY {
             self.of_kind(kind).cloned().collect()

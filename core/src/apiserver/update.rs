@@ -1,4 +1,4 @@
-//! PATCH, and the final write that it shares with PUT.
+//! Handles PATCH, and performs the final write for both PATCH and PUT.
 
 use super::server::{ApiResult, Context};
 use super::{ApiServer, labels, namespace, node_facts, references, validation};
@@ -22,7 +22,7 @@ impl ApiServer {
         }
         self.check_namespace_for_update(cx, target.namespace)?;
         let stored = self.stored(&target.key())?.clone();
-        // The patched name and namespace must match the path. This is checked before any other field.
+        // The patched name and namespace must match those in the URL. This is checked before any other field.
         let namespace_mismatch = patch
             .namespace
             .is_some_and(|namespace| namespace != Name::EMPTY && namespace != target.namespace);

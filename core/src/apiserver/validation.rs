@@ -43,7 +43,7 @@ pub(super) fn validate_update(cluster: &Cluster, old: &Object, new: &Object) -> 
     validate_metadata(cluster, new.kind, &new.meta, &mut causes);
     if cluster.kinds.get(new.kind).custom {
         // Upstream validates the metadata of a custom resource three times, so repeat these checks to report the same
-        // causes. It checks finalizer names only once.
+        // causes. Upstream checks finalizer names only once.
         for _ in 0..2 {
             validate_owner_references(cluster, &new.meta.owner_references, &mut causes);
             validate_immutable_fields(&old.meta, &new.meta, &mut causes);

@@ -6,7 +6,7 @@
 //! | [`ActionKind::LoseNext`] | [`Fault::LoseEvents`] with the discriminant of an [`EventLoss`] as its count |
 //! | [`ActionKind::Extended`] | A PUT of `NAME/VERB` with the argument as its `generation`. A real name has no slash. |
 //!
-//! Add no other encoding. A new action is a new variant of [`ExtendedAction`].
+//! Add no other encoding. To add an action, add a variant to [`ExtendedAction`].
 
 use crate::apiserver::intern;
 use crate::controllers::reconciler_named;
@@ -39,7 +39,7 @@ pub enum ActionKind {
     Extended { action: ExtendedAction, target: Target },
 }
 
-/// An action on one object whose request depends on the state of the cluster when it runs.
+/// An action on one object. The request that it sends depends on the state of the cluster when the action runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ExtendedAction {
@@ -148,7 +148,8 @@ impl EventLoss {
 }
 
 impl Informers {
-    /// Makes an informer lose its next `count` events, or those of the [`EventLoss`] that `count` encodes.
+    /// Makes an informer lose its next `count` events, or, if `count` encodes an [`EventLoss`], the next events that
+    /// match that loss.
     pub fn lose_next(&mut self, id: InformerId, count: u32) {
         match EventLoss::from_count(count) {
             Some(loss) => self.lose_matching_events(id, loss),

@@ -11,8 +11,8 @@ use alloc::boxed::Box;
 
 /// Owns the controllers of a world and routes queues and informers to them.
 ///
-/// Add new controllers only at the end of [`Manager::all`]. Its order determines the order of steps, which permalinks
-/// depend on.
+/// Add new controllers only at the end of [`Manager::all`]. The order of that array determines the order of steps,
+/// which permalinks depend on.
 #[derive(Clone, Debug)]
 pub(crate) struct Manager {
     pub(crate) gc: GarbageCollector,

@@ -107,15 +107,15 @@ impl Config {
         self.start_pods_by_default();
     }
 
-    /// The argument of the last [`Config::select`], if there was one.
+    /// The controllers passed to the last call of [`Config::select`], or `None` if it was never called.
     pub fn selected(&self) -> Option<ControllerSet> {
         self.overrides.controllers.map(ControllerSet)
     }
 
     /// Whether the initial objects are a snapshot of a running cluster, such as a dump.
     ///
-    /// Controllers have already synced a snapshot, so they only react to changes. An object that is missing from it may
-    /// still exist.
+    /// The real controllers have already synced the objects of a snapshot, so the simulated ones only react to changes.
+    /// An object that is missing from a snapshot may still exist in the real cluster.
     pub fn is_snapshot(&self) -> bool {
         self.overrides.snapshot
     }

@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 
 /// Once this many terminating dependents block an owner, a forecast or diagnosis stops requeueing them. Upstream
 /// requeues them on every attempt to process an owner in foreground deletion, although processing them does nothing
-/// (GC-32). That takes a quadratic number of steps.
+/// (GC-32). Upstream's behaviour takes a quadratic number of steps.
 const SKIP_TERMINATING_THRESHOLD: u32 = 1_024;
 
 const QUEUE: QueueName = QueueName::AttemptToDelete;
@@ -313,7 +313,7 @@ impl RunningAttempt<'_> {
         Next::End(Outcome::Success(QueueReason::Done, RULE))
     }
 
-    /// Classifies the references from index `first`, stopping at the first owner that needs a GET (upstream:
+    /// Classifies the references starting at index `first`, stopping at the first owner that needs a GET (upstream:
     /// `classifyReferences`; GC-38).
     fn classify(&mut self, first: usize, shared: &mut SharedState, cx: &mut GcContext) -> Next {
         const RULE: Rule = Rule("GC-39");

@@ -230,7 +230,8 @@ impl RunningAttempt<'_> {
         })
     }
 
-    /// Starts patching the first dependent, from index `first`, whose kind the REST mapper still knows.
+    /// Starts patching the next dependent, searching from index `first`. A dependent whose kind the REST mapper no
+    /// longer knows is skipped and counts as a failure.
     fn next_patch(&mut self, first: usize, mapper: &RestMapper) -> Option<Next> {
         for dependent in first..self.dependents.len() {
             let change = ReferenceChange::Strip(&[self.identity.uid]);

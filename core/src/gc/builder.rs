@@ -51,8 +51,8 @@ impl SharedState {
 
     /// Marks a virtual node as observed, and returns the node that now represents the object (GC-13).
     ///
-    /// A node's identity is immutable, so a node whose identity was wrong is replaced. The old one may still be queued
-    /// (GC-31).
+    /// A node's identity is immutable, so a node whose identity was wrong is replaced. The replaced node may still be
+    /// in a work queue (GC-31).
     fn observe_virtual_node(&mut self, node: NodeId, observed: Identity, cx: &mut GcContext) -> NodeId {
         const RULE: Rule = Rule("GC-13");
         let was = self.graph[node].identity();
@@ -396,8 +396,9 @@ fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
     });
 }
 
-/// Picks the next identity to try for a UID, from the references that disagree with `absent`. That is the smallest one
-/// that sorts after `absent`, or else the smallest of all (upstream: `getAlternateOwnerIdentity`; GC-25).
+/// Picks the next identity to try for a UID, from the references that disagree with `absent`. The result is the
+/// smallest identity that sorts after `absent`, or else the smallest of all (upstream: `getAlternateOwnerIdentity`;
+/// GC-25).
 fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Names) -> Option<Identity> {
     let is_cluster_scoped = absent.namespace == Name::EMPTY;
     let (mut larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);

@@ -178,7 +178,8 @@ impl GarbageCollector {
                 .any(|worker| worker.request().is_some())
     }
 
-    /// Resumes a worker with the response to its request, and runs it until it needs another or finishes.
+    /// Resumes a worker with the response to its request, and runs it until it needs to send another request or
+    /// finishes.
     pub fn handle_response(&mut self, worker: WorkerId, response: &Response, cx: &mut GcContext) {
         let number = worker.number as usize;
         match worker.queue {
@@ -238,7 +239,8 @@ impl GarbageCollector {
         &self.shared.graph
     }
 
-    /// Checks the graph's invariants (GC-4) and looks for leaked nodes. Any result indicates a bug in the collector.
+    /// Checks the graph's invariants (GC-4) and looks for leaked nodes. Any returned violation indicates a bug in the
+    /// collector.
     pub fn check(&self) -> Vec<GraphViolation> {
         let mut violations = self.shared.graph.check();
         violations.extend(self.shared.graph.leaked(|node| self.shared.is_queued(node)));
@@ -286,7 +288,7 @@ impl GarbageCollector {
         }
     }
 
-    /// The item that a worker is processing, or `None` if it is idle.
+    /// The item that a worker is processing, or `None` if the worker is idle.
     pub fn item_of(&self, worker: WorkerId) -> Option<Item> {
         let number = worker.number as usize;
         let node = match worker.queue {

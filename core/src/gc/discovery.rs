@@ -61,7 +61,8 @@ impl Deletable {
     }
 }
 
-/// Returns the resources that support delete, list and watch (GC-70). Partial results count despite an error.
+/// Returns the resources that support delete, list and watch (GC-70). If discovery returned an error, its partial
+/// results are used anyway.
 pub fn deletable_resources(names: &Names, discovery: &Discovery) -> SortedSet<Resource> {
     let mut discovered = SortedSet::new();
     for list in &discovery.lists {

@@ -118,7 +118,7 @@ fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<
         names.compare(left.identity.uid, right.identity.uid)
     });
     let mut vertices: Vec<Vertex> = linked.iter().map(|node| Vertex::of(node)).collect();
-    // Maps a UID to the vertex at which its edges end.
+    // Maps a UID to the vertex that stands for that UID in edges.
     let mut vertex_by_uid: Map<Name, Name> = linked
         .iter()
         .map(|node| (node.identity.uid, node.identity.uid))

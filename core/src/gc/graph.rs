@@ -26,7 +26,7 @@ pub struct Graph {
 /// A violated invariant of the graph (GC-4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GraphViolation {
-    /// A node references an owner that was added before it, but is not among that owner's dependents.
+    /// A node is missing from its owner's dependents, although the owner was added to the graph before the node.
     MissingDependent { owner: Identity, dependent: Identity },
     /// A node has a dependent that does not reference it.
     StrayDependent { owner: Identity, dependent: Identity },
@@ -45,7 +45,7 @@ impl Index<NodeId> for Graph {
 }
 
 impl Graph {
-    /// Returns a node, detached or not, unless it was freed.
+    /// Returns a node, even a detached one. Returns `None` if the node was freed.
     pub fn get(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id)
     }
@@ -277,7 +277,7 @@ impl Graph {
     }
 
     /// Saves the node's current dependents in `detached_dependents`, and pins them so that they are not freed before
-    /// it.
+    /// the node is.
     fn freeze(&mut self, id: NodeId) {
         let dependents: Box<[NodeId]> = self.dependents(id).collect();
         for &dependent in &dependents {
@@ -311,7 +311,7 @@ impl Graph {
         }
     }
 
-    /// Adds a node to a digest by identity. Its ID is omitted, because that only reflects creation order.
+    /// Adds a node to a digest by identity. The node's ID is omitted, because the ID only reflects creation order.
     pub(super) fn digest_id(&self, id: NodeId, cluster: &Cluster, digester: &mut Digester) {
         let Some(node) = self.get(id) else { return };
         node.identity().digest(cluster, digester);

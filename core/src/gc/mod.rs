@@ -1,6 +1,7 @@
 //! The garbage collector: the ownership graph, its builder, and the delete and orphan workers.
 //!
-//! It never calls the API server directly. The caller passes in watch events and responses, and reads the next request.
+//! The collector never calls the API server directly. The caller passes in watch events and responses, and reads the
+//! next request.
 
 mod absent_owner_cache;
 mod attempt_to_delete;

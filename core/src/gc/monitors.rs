@@ -14,7 +14,8 @@ pub struct Monitors {
 impl Monitors {
     /// Starts and stops monitors to match `desired`, skipping the ignored resources (upstream: `syncMonitors`; C-16).
     ///
-    /// Returns the resources that got no monitor because `is_mapped` rejected them. The others are still started.
+    /// Returns the resources that got no monitor because `is_mapped` rejected them. Monitors for the other resources
+    /// are started regardless.
     pub fn sync(
         &mut self,
         names: &Names,

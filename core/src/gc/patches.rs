@@ -75,7 +75,7 @@ pub(super) enum ReferenceChange<'a> {
 }
 
 /// Patches owner references with a strategic merge patch, falling back to a JSON merge patch if the server does not
-/// support that (GC-58, GC-59).
+/// support strategic merge (GC-58, GC-59).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct ReferencePatch {
     identity: Identity,
@@ -146,7 +146,7 @@ impl ReferencePatch {
     }
 
     /// Reads the object for a merge patch: from the monitor's cache if possible, otherwise with a GET. Both use the
-    /// node's namespace, even if the kind is cluster-scoped.
+    /// graph node's namespace, even if the kind is cluster-scoped.
     fn fall_back(&mut self, change: ReferenceChange, cx: &GcContext) -> Progress {
         let Identity {
             api_version,

@@ -22,7 +22,7 @@ pub struct ResourceSync {
     accepted: SortedSet<Resource>,
     monitors: Monitors,
     waiting: Option<MonitorWait>,
-    /// In 1.31 and earlier: a round found changed resources, and the resync has not succeeded yet.
+    /// Whether a round found changed resources and the resync has not succeeded yet. Set only in 1.31 and earlier.
     resyncing: bool,
     next_round: Time,
     failing: Option<RepeatingFailure>,
@@ -59,7 +59,7 @@ impl ResourceSync {
         }
     }
 
-    /// Starts a round with the given discovery result, if one is due.
+    /// Starts a round with the given discovery result, if a round is due.
     pub fn round(
         &mut self,
         names: &Names,
@@ -158,12 +158,12 @@ impl ResourceSync {
         self.next_round + Duration(skipped.saturating_mul(interval))
     }
 
-    /// The timeout of the current wait for monitors, if there is one.
+    /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
     pub fn waits_until(&self) -> Option<Time> {
         self.waiting.as_ref().map(|waiting| waiting.until)
     }
 
-    /// Returns whether a resync is in progress or awaiting a retry. Always `false` from 1.32.
+    /// Returns whether a resync is in progress or awaiting a retry. Always `false` in 1.32 and later.
     pub fn is_resyncing(&self) -> bool {
         self.resyncing
     }

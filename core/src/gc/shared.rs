@@ -30,7 +30,7 @@ pub(super) struct SharedState {
 /// an item is to reset its backoff.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Outcome {
-    /// The item is forgotten, unless its node is still virtual, in which case it is requeued.
+    /// The item is forgotten, unless its node is still virtual, in which case the item is requeued.
     Success(QueueReason, Rule),
     /// The item is forgotten.
     Forget(QueueReason, Rule),

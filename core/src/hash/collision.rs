@@ -5,9 +5,10 @@
 pub enum ExistingReplicaSet {
     /// The ReplicaSet is not in the cache.
     NotCached,
-    /// The Deployment controls it (compared by UID), and the templates are equal apart from the hash label.
+    /// The Deployment controls the ReplicaSet (its controller reference has the Deployment's UID), and the templates
+    /// are equal apart from the hash label.
     OwnAndEqual,
-    /// It has another controller or another template.
+    /// The ReplicaSet has a different controller or a different template.
     Other,
 }
 
@@ -31,7 +32,8 @@ pub fn deployment_collision(count: Option<i32>, existing: ExistingReplicaSet) ->
     }
 }
 
-/// What the StatefulSet controller does after its create fails with `AlreadyExists` and it has read that revision.
+/// What the StatefulSet controller does after creating a revision fails with `AlreadyExists` and it has read the
+/// existing revision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StatefulSetCollision {
     /// Use the existing revision, regardless of its owner.
@@ -49,12 +51,14 @@ pub fn stateful_set_collision(count: i32, same_bytes: bool) -> StatefulSetCollis
     }
 }
 
-/// What the DaemonSet controller does after its create fails with `AlreadyExists` and it has read that revision.
+/// What the DaemonSet controller does after creating a revision fails with `AlreadyExists` and it has read the existing
+/// revision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DaemonSetCollision {
     /// Use the existing revision.
     Use,
-    /// The live DaemonSet's `collisionCount` differs from the cached one. Return an error and leave it unchanged.
+    /// The live DaemonSet's `collisionCount` differs from the cached one. Return an error and leave the count
+    /// unchanged.
     Stale,
     /// Write this `collisionCount` to the live object's status and return the `AlreadyExists` error.
     Count(i32),

@@ -161,8 +161,8 @@ impl<'v> Decoder<'v> {
                     }
                     other => return Err(self.wrong_type(Expected::Quantity, other)),
                 };
-                // Upstream trims whitespace from the raw JSON string. Control characters are escaped there, so they
-                // are not trimmed.
+                // Upstream trims whitespace from the raw JSON string. Control characters are still escaped in that
+                // string, so they are not trimmed.
                 let text = text.trim_matches(|c: char| c.is_whitespace() && !c.is_control());
                 match Quantity::parse(text) {
                     Ok(_) => Ok(Some(Value::text(text))),

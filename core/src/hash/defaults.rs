@@ -167,7 +167,8 @@ fn default_downward_item(item: &mut ValueMap) {
     if_present(item, "resourceFieldRef", default_divisor);
 }
 
-/// DF-11: a missing divisor is stored as `0`, which dumps differently from an unset quantity.
+/// DF-11: a missing divisor is stored as `0`, which go-spew prints differently from an unset quantity, so the hash
+/// differs.
 fn default_divisor(field: &mut ValueMap) {
     set_default_text(field, "divisor", "0");
 }

@@ -41,7 +41,8 @@ impl Sink for String {
 pub(super) struct DumpOptions {
     /// The version `1.minor` whose types the template was decoded into.
     pub(super) minor: u32,
-    /// Whether the object has been encoded, which caches the strings of its quantities, except map values (QT-10).
+    /// Whether the object has been encoded. Encoding caches the string of each quantity that is not a map value
+    /// (QT-10).
     pub(super) encoded: bool,
     pub(super) zone: Zone,
 }

@@ -43,8 +43,8 @@ impl Prepared {
     }
 }
 
-/// Writes a string that is the same for two decoded values exactly if they are semantically equal. Writes nothing for
-/// a value that equals an absent one.
+/// Writes the normal form of a decoded value. Two values have the same normal form if and only if they are semantically
+/// equal. Writes nothing for a value that equals an absent one.
 pub(super) fn normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
     match leaf(ty) {
         Some(Leaf::Quantity) => return out.push_str(&quantity(value).normal_form()),

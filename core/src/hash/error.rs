@@ -32,7 +32,7 @@ pub enum HashError {
     },
     /// A string is not a valid timestamp.
     Time { field: String, text: Box<str> },
-    /// The field is in the content of `managedFields`, whose dump format is not modelled (SP-12).
+    /// The field is in the content of `managedFields`, whose go-spew output is not modelled (SP-12).
     Unsupported(String),
     /// Fields that no version of Kubernetes has.
     UnknownFields(Vec<String>),

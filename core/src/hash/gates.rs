@@ -10,8 +10,8 @@ pub(super) fn is_recorded(minor: u32) -> bool {
     matches!(minor, 29 | 30 | 32..=37)
 }
 
-/// Field patterns, with the minor versions in which their gate is off. `[]` matches every list element, `*` the three
-/// container lists, `probe` the three probes, and `hook` the two lifecycle hooks.
+/// Field patterns, with the minor versions in which their gate is off. `[]` matches every list element, `*` matches the
+/// three container lists, `probe` matches the three probes, and `hook` matches the two lifecycle hooks.
 const DROPPED: &[(&str, core::ops::RangeInclusive<u32>)] = &[
     ("spec.hostUsers", 29..=32),
     ("spec.securityContext.supplementalGroupsPolicy", 31..=32),
@@ -134,7 +134,7 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
         walk(template, pattern, &mut String::new(), &mut reset, &mut changed);
     }
     if STOP_SIGNAL_DROPPED.contains(&minor) {
-        // A lifecycle with only `stopSignal` becomes nil. One that was already empty is kept.
+        // A lifecycle with only `stopSignal` becomes nil. A lifecycle that was already empty is kept.
         let mut drop = |map: &mut ValueMap, name: &str| {
             let Some(Value::Map(lifecycle)) = map.get_mut(name) else {
                 return false;

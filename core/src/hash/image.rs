@@ -75,7 +75,8 @@ fn is_valid_host(host: &str) -> bool {
     port.is_none_or(numeric) && (labels(name) || address)
 }
 
-/// Lower-case letters and digits, joined by a dot, one or two underscores, or dashes.
+/// Whether `component` consists of runs of lower-case letters and digits, joined by a dot, one or two underscores, or
+/// dashes.
 fn is_path_component(component: &str) -> bool {
     let alphanumeric = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9');
     let bytes = component.as_bytes();

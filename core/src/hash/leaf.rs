@@ -1,4 +1,5 @@
-//! Go types with custom JSON unmarshalling. Their dump shows internal state that the JSON form does not have.
+//! Go types with custom JSON unmarshalling. Their *dump*, the go-spew output that is hashed, shows internal state that
+//! the JSON form does not have.
 
 use super::Quantity;
 use super::schema::{Kind, Type};
@@ -32,7 +33,7 @@ pub(super) fn leaf(ty: &Type) -> Option<Leaf> {
 }
 
 /// Dumps a quantity's internal state. `text` is `None` for an unset quantity. `encoded` means that encoding has cached
-/// its string (QT-10).
+/// the quantity's string (QT-10).
 pub(super) fn dump_quantity(text: Option<&str>, minor: u32, encoded: bool, write: &mut impl FnMut(&str)) {
     let mut quantity = Quantity::decoded(text, minor);
     if encoded {

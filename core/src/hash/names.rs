@@ -10,8 +10,8 @@ const MAX_REVISION_PREFIX_BYTES: usize = 223;
 
 /// Returns the name of a Deployment's ReplicaSet (HS-8).
 ///
-/// With `truncate`, the Deployment's name is shortened to make the result fit, unless that would leave it empty.
-/// Otherwise the result can be too long for the API server. See [`truncates_replica_set_names`].
+/// With `truncate`, the Deployment's name is shortened to make the result fit, unless nothing of that name would
+/// remain. Without truncation, the result can be too long for the API server. See [`truncates_replica_set_names`].
 pub fn replica_set_name(deployment: &str, hash: &str, truncate: bool) -> String {
     let max_parent_bytes = MAX_NAME_BYTES.saturating_sub(1 + hash.len());
     let parent = if truncate && max_parent_bytes > 0 {
@@ -32,8 +32,8 @@ pub fn controller_revision_name(parent: &str, hash: &str) -> String {
     format!("{}-{hash}", truncate_to(parent, MAX_REVISION_PREFIX_BYTES))
 }
 
-/// Returns the `generateName` of a ReplicaSet's pods: its name and a dash, or only its name if the dash would make the
-/// prefix invalid (RS-19).
+/// Returns the `generateName` of a ReplicaSet's pods: the ReplicaSet's name and a dash, or only the name if the dash
+/// would make the prefix invalid (RS-19).
 pub fn pod_generate_name(replica_set: &str) -> String {
     let dashed = format!("{replica_set}-");
     // Upstream validates the prefix with its last two bytes replaced by one letter.

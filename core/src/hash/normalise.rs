@@ -1,5 +1,5 @@
-//! Changes other than defaulting that storage makes to a template: quantities become canonical, and empty collections
-//! become nil because protobuf cannot distinguish the two (DF-12, DF-24 … DF-26).
+//! The changes that the API server makes when it stores a template, apart from defaulting: quantities become canonical,
+//! and empty collections become nil because protobuf cannot distinguish the two (DF-12, DF-24 … DF-26).
 
 use super::decode::json_field_type;
 use super::leaf::{Leaf, leaf};

@@ -35,7 +35,7 @@ impl PodTemplateHash {
 /// Pass `None` if the status has no `collisionCount`. That gives a different hash from `Some(0)` (HS-3).
 ///
 /// # Errors
-/// Returns an error if the API server would fail to decode the template, or if it has an unsupported field.
+/// Returns an error if the API server would fail to decode the template, or if the template has an unsupported field.
 pub fn pod_template_hash(
     template: &Template,
     minor: u32,
@@ -61,7 +61,8 @@ impl Prepared {
         with_collision_count(state, collision_count)
     }
 
-    /// Returns the hash state after the dump. Pass it to [`with_collision_count`] to get the hash for any count.
+    /// Returns the state after hashing the template's go-spew output. Pass it to [`with_collision_count`] to get the
+    /// hash for any count.
     pub fn dump_state(&self) -> Fnv1a {
         let mut state = Fnv1a::default();
         dump(&self.value, self.dump_options(), &mut state);

@@ -17,7 +17,8 @@ pub enum Form {
     Manifest,
     /// A template as the API server stored it. [`prepare`] only makes empty lists and maps nil.
     Stored,
-    /// A template in a Go client before it is sent. Even empty lists are preserved. No controller sees this form.
+    /// A template that a Go client has decoded but not yet sent. Even empty lists are preserved. No controller sees
+    /// this form.
     Decoded,
 }
 
@@ -31,7 +32,7 @@ pub enum Certainty {
     DefaultsNotRecorded,
 }
 
-/// A template decoded into the types of one version, ready to be hashed or dumped.
+/// A template decoded into the types of one version, ready to be hashed or printed in go-spew's format.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Prepared {
     /// The version `1.minor`.
@@ -50,7 +51,7 @@ pub struct Prepared {
 /// Converts a template to the form that the controllers of `1.minor` see.
 ///
 /// # Errors
-/// Returns an error if the API server would fail to decode the template, or if it has an unsupported field.
+/// Returns an error if the API server would fail to decode the template, or if the template has an unsupported field.
 pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, HashError> {
     let Decoded { mut value, unknown } = decode(template.value(), minor)?;
     let mut gated = Vec::new();
@@ -121,7 +122,8 @@ pub fn unknown_fields(template: &Template) -> Result<Vec<String>, HashError> {
     let mut minor = NEWEST_MINOR;
     while minor > OLDEST_MINOR && !unknown.is_empty() {
         minor -= 1;
-        // A version may report only the unknown parent of a field, so match ancestors and descendants too.
+        // If a version lacks a field's parent, it reports the parent instead of the field, so match ancestors and
+        // descendants too.
         let unknown_in_minor = decode(template.value(), minor)?.unknown;
         unknown.retain(|field| {
             unknown_in_minor
@@ -147,7 +149,7 @@ impl Prepared {
         }
     }
 
-    /// Whether the dump contains a time, and so depends on [`Self::zone`] (SP-12).
+    /// Whether the hashed text contains a timestamp, and so depends on [`Self::zone`] (SP-12).
     pub fn depends_on_zone(&self) -> bool {
         let metadata = self.value.get("metadata").unwrap_or(&Value::Null);
         let is_set = |name| {

@@ -21,8 +21,8 @@ pub fn revision_data(template: &Prepared, integers: Integers) -> String {
     go_json(&Value::from(vec![("spec".into(), spec)]), integers)
 }
 
-/// Computes FNV-1 over the data and the decimal digits of `probe`, the `collisionCount`, if there is one (upstream:
-/// `HashControllerRevision`). The StatefulSet controller always passes a count, starting at 0 (HS-17).
+/// Computes FNV-1 over the data and, if `probe` is set, its decimal digits (upstream: `HashControllerRevision`).
+/// `probe` is the `collisionCount`. The StatefulSet controller always passes a count, starting at 0 (HS-17).
 pub fn revision_hash(data: &str, probe: Option<i32>) -> String {
     let mut state = Fnv1::default();
     state.write(data.as_bytes());

@@ -5,7 +5,7 @@ use alloc::string::String;
 const ALPHABET: &[u8; 27] = b"bcdfghjklmnpqrstvwxz2456789";
 
 /// Maps each character to the alphabet, using its code point modulo 27. If `text` has multi-byte characters, the result
-/// is padded with NULs to the same length in bytes.
+/// is padded with NULs to the length of `text` in bytes.
 pub fn safe_encode(text: &str) -> String {
     let mut encoded: String = text
         .chars()

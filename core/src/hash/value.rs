@@ -89,7 +89,7 @@ impl Value {
         }
     }
 
-    /// Returns the map, first replacing the value with an empty map if it is not one.
+    /// Returns the value as a map. A value that is not a map is first replaced with an empty map.
     pub fn as_map_mut(&mut self) -> &mut ValueMap {
         if !matches!(self, Value::Map(_)) {
             *self = Value::Map(ValueMap::default());

@@ -1,8 +1,8 @@
 //! Hash maps and sets with a deterministic iteration order.
 //!
 //! Entries are stored in insertion order, and removing one moves the last entry into its position. Hashes never affect
-//! the order. This is `IndexMap`'s layout, but the public API returns slice and `Vec` iterators over `(K, V)`, which
-//! `IndexMap` cannot provide.
+//! the order. `IndexMap` has the same layout, but cannot provide the slice and `Vec` iterators over `(K, V)` that this
+//! crate's public API returns.
 
 mod index;
 mod map;

@@ -42,7 +42,7 @@ impl Informers {
         self.by_kind.entry(id.kind).or_default().push(position);
     }
 
-    /// Sends one object of the initial list to every informer of its kind.
+    /// Sends one object of the initial list to every informer that watches the object's kind.
     pub fn list(&mut self, event: &WatchEvent, due: Time) {
         self.send(event, due);
         for &position in self.by_kind.get(&event.object.kind).into_iter().flatten() {
@@ -121,7 +121,7 @@ impl Informers {
         informers.clone().next().is_some() && informers.all(Informer::is_synced)
     }
 
-    /// Sends an event to every informer of its kind, to arrive at `due`.
+    /// Sends an event to every informer that watches the object's kind, to arrive at `due`.
     pub fn send(&mut self, event: &WatchEvent, due: Time) {
         self.sequence += 1;
         let sequence = self.sequence;
@@ -224,7 +224,7 @@ impl Informers {
         limit - remaining
     }
 
-    /// Copies one large store that is shared with a clone, and returns whether there was one.
+    /// Copies one large store that is shared with a clone, and returns whether it copied a store.
     pub(crate) fn unshare(&mut self) -> bool {
         self.informers.iter_mut().any(Informer::unshare)
     }
@@ -240,7 +240,7 @@ impl Informers {
         self.deliver(id)
     }
 
-    /// Updates an informer's entry in `heads`. `head` is the arrival time and sequence number in its previous entry.
+    /// Updates an informer's entry in `heads`. `head` is the arrival time and sequence number in the entry to replace.
     fn reindex_head(&mut self, position: usize, head: Option<(Time, u64)>) {
         if let Some((due, sequence)) = head {
             self.heads.remove(&(due, sequence, position));

@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 pub enum EventLoss {
     /// The next ADDED event.
     Add = u32::MAX - 1,
-    /// Every event of the next object to be deleted, from the one that sets its `deletionTimestamp` to its DELETED
+    /// Every event of the next object to be deleted, from the event that sets its `deletionTimestamp` to its DELETED
     /// event.
     Deletion = u32::MAX - 2,
 }

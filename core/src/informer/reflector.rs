@@ -76,8 +76,8 @@ pub(super) struct PendingEvent {
 /// An event as the informer's handlers receive it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Delivery {
-    /// Unless the object was deleted, this is `Modified` if it was already cached and `Added` if not, whatever the type
-    /// of the watch event.
+    /// `Deleted` for a deletion. For any other watch event, `Modified` if the object was already cached, and `Added` if
+    /// it was not.
     pub change: Change,
     /// The previously cached object.
     pub old: Option<Arc<Object>>,
@@ -190,7 +190,7 @@ impl Informer {
         self.pending.front()
     }
 
-    /// Applies the next event or batch to the store, unless the previous one is still undelivered.
+    /// Applies the next event or batch to the store, unless the previous event or batch is still undelivered.
     ///
     /// Returns whether it applied anything. If so, [`undelivered`](Self::undelivered) returns those events.
     pub(super) fn update_store(&mut self, now: Time) -> bool {
@@ -316,8 +316,8 @@ impl Informer {
         Some(lost.event)
     }
 
-    /// Drops the first arrived watch event that the filter matches. It looks past the head of the queue, because events
-    /// enter the store in batches.
+    /// Drops the first arrived watch event that the filter matches. The search continues past the head of the queue,
+    /// because events enter the store in batches.
     pub(super) fn drop_filtered(&mut self, now: Time) -> Option<WatchEvent> {
         if self.filter.is_empty() || self.initial_remaining > 0 || !self.is_ready_to_pop() {
             return None;

@@ -130,7 +130,7 @@ pub enum Fault {
         /// The delay in addition to the watch latency.
         by: Duration,
     },
-    /// The workload controllers lose their next events of a kind.
+    /// The workload controllers lose their next watch events for objects of `kind`.
     LoseEvents {
         kind: KindId,
         /// The number of events, or a value that encodes an [`EventLoss`](crate::informer::EventLoss); see

@@ -135,7 +135,7 @@ impl Config {
         self.stateful_set_controller || self.daemon_set_controller
     }
 
-    /// Sets [`Config::pod_start`] to two seconds if it is unset, a controller creates pods, and kubelets are enabled.
+    /// If a controller creates pods and kubelets are enabled, sets an unset [`Config::pod_start`] to two seconds.
     pub fn start_pods_by_default(&mut self) {
         if (self.makes_pods() || self.reconcilers_create_pods()) && self.kubelet {
             self.pod_start = self.pod_start.or(Some(Self::POD_START));
@@ -152,9 +152,10 @@ impl Config {
         self.overrides.step_by_request = on;
     }
 
-    /// Decides a race in the node lifecycle controller (ND-4). If `true`, one node is still tainted during the health
-    /// check that stops its zone's evictions. `None` means `false`, unless [`Config::set_random_taint_order`] lets the
-    /// seed decide.
+    /// Decides a race in the node lifecycle controller (ND-4). The controller's periodic health check can stop the
+    /// evictions in a zone. If `true`, one node of that zone gets a new NoExecute taint anyway, because the loop that
+    /// adds taints runs before the check has finished. `None` means `false`, unless [`Config::set_random_taint_order`]
+    /// lets the seed decide.
     pub fn taint_during_pass(&self) -> Option<bool> {
         self.overrides.taint_during_pass
     }

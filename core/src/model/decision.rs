@@ -63,10 +63,11 @@ pub enum Decision {
     UnmappedKind { reference: OwnerReference },
     /// A cluster-scoped object refers to an owner of a namespaced kind.
     ScopeMismatch { reference: OwnerReference },
-    /// The object cannot be read: the REST mapper does not know its kind, or it is namespaced but has no namespace.
+    /// The object cannot be read: the REST mapper does not know its kind, or the kind is namespaced but the object has
+    /// no namespace.
     Unreadable,
-    /// The DELETE had a conflict, but the owner references are unchanged, so it is retried with only the UID as a
-    /// precondition.
+    /// The DELETE had a conflict, but the owner references are unchanged, so the DELETE is retried with only the UID as
+    /// a precondition.
     RetryWithUidOnly,
     /// The outcome of a sync of a terminating namespace.
     Namespace(NamespaceDecision),

@@ -130,9 +130,9 @@ pub enum Effect {
         added: Vec<OwnerReference>,
         /// References that were removed.
         removed: Vec<OwnerReference>,
-        /// Whether the node is now marked `beingDeleted`.
+        /// Whether this change marked the node as `beingDeleted`.
         being_deleted: bool,
-        /// Whether the node is now marked `deletingDependents`.
+        /// Whether this change marked the node as `deletingDependents`.
         deleting_dependents: bool,
         rule: Rule,
     },
@@ -190,10 +190,10 @@ pub enum Effect {
     MonitorsStarted { count: u64, rule: Rule },
     /// The garbage collector started to watch a kind.
     MonitorStarted { kind: KindId, rule: Rule },
-    /// The garbage collector stopped watching a kind. Its nodes stay in the graph.
+    /// The garbage collector stopped watching a kind. The nodes of that kind stay in the graph.
     MonitorStopped { kind: KindId, rule: Rule },
-    /// An injected fault started (`fails` is `true`) or stopped (`false`) making a monitor's list and watch requests
-    /// fail.
+    /// An injected fault that makes a monitor's list and watch requests fail began (`fails` is `true`) or ended
+    /// (`false`).
     MonitorBroke { kind: KindId, fails: bool },
     /// The garbage collector's workers started after waiting for its monitors.
     WorkersStarted {

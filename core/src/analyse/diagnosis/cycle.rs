@@ -13,7 +13,7 @@ pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<
         let references = object.meta.owner_references.iter();
         references.filter_map(move |reference| index.owner(reference, object.meta.namespace))
     };
-    // Topologically remove the objects that no cycle leads to (Kahn's algorithm). This removes nearly all of them.
+    // Topologically remove the objects that no cycle leads to (Kahn's algorithm). Few objects remain afterwards.
     let mut pending_owners: Vec<u32> = alloc::vec![0; count];
     let mut ready: Vec<u32> = Vec::new();
     let mut edges: Vec<(u32, u32)> = Vec::new();

@@ -85,7 +85,7 @@ pub enum Outcome {
     Uncollectable,
     /// The object remains, but loses an owner reference.
     LosesReference,
-    /// The object remains unchanged. The problem has an effect only if something else happens.
+    /// The object remains unchanged. The problem has no effect until something in the cluster changes.
     Stays,
     /// The outcome is unknown. See [`Finding::missing`].
     CannotVerify,
@@ -139,7 +139,7 @@ pub enum ReferenceFault {
     WrongName,
     /// The UID belongs to an object whose kind is not served under this `apiVersion`.
     WrongApiVersion,
-    /// The owner was recreated: an object with its name has another UID and is newer than the dependent.
+    /// The owner was recreated: an object with the owner's name has another UID and is newer than the dependent.
     Recreated,
     /// An object with the owner's name exists, but has another UID.
     WrongUid,

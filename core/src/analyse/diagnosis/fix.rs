@@ -90,7 +90,7 @@ impl Fix {
 }
 
 impl Edit {
-    /// Returns the actions that apply the edit to `world`. There are none if its object no longer exists.
+    /// Returns the actions that apply the edit to `world`. There are none if the edit's object no longer exists.
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
         self.add_to(&mut actions, world, &mut Vec::new());

@@ -136,7 +136,7 @@ impl<'a> ObjectIndex<'a> {
     }
 
     /// Returns the key of the owner that `reference` names, for a dependent in `namespace`. Returns `None` if the kind
-    /// is not served, or if it is namespaced and the dependent is not.
+    /// is not served, or if the kind is namespaced and the dependent is cluster-scoped.
     pub(super) fn key_of(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
         let kind = self.cluster.kinds.served(reference.api_version, reference.kind)?;
         let namespaced = self.cluster.kinds.get(kind).is_namespaced();

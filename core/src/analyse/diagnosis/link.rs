@@ -54,7 +54,7 @@ pub enum Blocker {
     Discovery(GroupFailure),
     /// Discovery as a whole fails with this error (NS-12).
     WholeDiscovery(Name),
-    /// A namespace condition that reports content that is not in the dump (NS-15).
+    /// A namespace condition that reports remaining content, although the dump has none of that content (NS-15).
     Condition(ConditionFact),
     /// An entry in the namespace's `spec.finalizers` that the namespace controller does not remove (NS-11).
     SpecFinalizer(Name),
@@ -62,7 +62,7 @@ pub enum Blocker {
     Grace { node: Name },
     /// The kubelet of this node, which is unresponsive.
     SilentNode(Name),
-    /// The kubelet of this node, which has not confirmed termination long after the pod's grace period ended.
+    /// The kubelet of this node, which has not confirmed termination although the pod's grace period ended long ago.
     Unconfirmed(Name),
     /// The pod has a grace period but no node, so no kubelet can confirm its termination.
     NoNode,

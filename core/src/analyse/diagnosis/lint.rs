@@ -266,7 +266,7 @@ fn references_fix(
     }
 }
 
-/// Returns the fix that removes the finalizers that would block the object's deletion, then deletes it.
+/// Returns the fix that deletes the object, after removing any finalizers that would block the deletion.
 fn delete_fix(object: &Arc<Object>) -> Fix {
     let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();

@@ -49,7 +49,7 @@ pub(super) fn live<'w>(world: &'w World, object: &Object) -> Option<&'w Arc<Obje
     (live.meta.uid == object.meta.uid).then_some(live)
 }
 
-/// Diagnoses the cluster from a finished run that deleted nothing.
+/// Diagnoses the cluster from a finished run in which the user deleted nothing.
 pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
     let view = run.view();
     let (world, log, assumed_uids) = (view.world, view.log, view.assumed_uids);
@@ -366,7 +366,8 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Sets the end time of each link that waits for an object that the run removes.
+    /// For each link that waits for an object, sets the end time to the time at which the run removes that object, if
+    /// it does.
     fn set_end_times(&self, wait_chain: &mut Chain) {
         for link in &mut wait_chain.links {
             if link.at.is_some() {

@@ -91,7 +91,7 @@ fn best_uid_match<'a>(
 }
 
 /// Returns `reference` changed to point to `owner`. Returns `None` if the owner's kind is not served, or if the owner
-/// is namespaced and `object` is not in its namespace.
+/// is namespaced and `object` is not in the owner's namespace.
 pub(super) fn corrected(
     index: &ObjectIndex<'_>,
     object: &Object,

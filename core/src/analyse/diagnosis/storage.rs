@@ -7,7 +7,8 @@ use crate::object::{Name, Object, ObjectKey};
 use crate::sim::World;
 use alloc::vec::Vec;
 
-/// For a claim or volume and its protection finalizer, the pods or the claim that use it.
+/// Maps a claim or volume, paired with its protection finalizer, to its users: the pods that use the claim, or the
+/// claim that is bound to the volume.
 pub(super) type Users = Map<(ObjectKey, Name), Vec<ObjectKey>>;
 
 /// The users of the terminating claims and volumes. There are none in a world without reconcilers.

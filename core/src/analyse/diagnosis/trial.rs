@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 pub struct TrialResult {
     /// The objects whose edits the API server refused.
     pub refused: Set<ObjectKey>,
-    /// Objects that the fix removes by itself, in the first stage of [`trial`].
+    /// Objects that are removed by the fix alone, in the first stage of [`trial`].
     pub removed: Map<ObjectKey, Arc<Object>>,
     /// Objects that the fix alone leaves terminating.
     pub terminating: Map<ObjectKey, Arc<Object>>,
@@ -30,13 +30,13 @@ pub struct TrialResult {
     pub complete: bool,
 }
 
-/// Simulates a fix. `baseline` is a finished run that deleted nothing.
+/// Simulates a fix. `baseline` is a finished run in which the user deleted nothing.
 ///
 /// The first stage applies the fix alone. The second applies `related`, the edits that resolve the other blockers of
 /// the same objects, and lets operators and kubelets finish the deletions that have started. This reveals deletions
 /// that only a combination of fixes causes.
 pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &mut Pace) -> TrialResult {
-    // If the fix should keep an object that the baseline deletes, restart from the initial state and apply it there.
+    // If the fix should keep an object that the baseline deletes, apply the fix to the initial state instead.
     let is_deleted =
         |object: &Arc<Object>| live(baseline.world(), object).is_none_or(|now| now.meta.is_deleting());
     let restarts = fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);

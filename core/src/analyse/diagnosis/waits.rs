@@ -20,9 +20,9 @@ pub struct Wait {
     /// The terminating object, at the end of the run.
     pub object: Arc<Object>,
     pub blocker: Blocker,
-    /// The object that it waits for, if the blocker is an object.
+    /// The object that `object` waits for, if the blocker is an object.
     pub target: Option<Arc<Object>>,
-    /// The edit that ends the wait, whether or not it is safe.
+    /// The edit that ends the wait, whether or not the edit is safe.
     pub edit: Option<Edit>,
 }
 

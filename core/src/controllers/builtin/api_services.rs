@@ -97,8 +97,8 @@ fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()
             .map_or(cx.is_terminating(service.namespace), |service| {
                 lost_pods(cx, service)
             });
-    // Make the APIService available again only if this controller marked it as down, which it records in the
-    // simulation-only field `status.lostBackend`. If it was unavailable from the start, the cause is unknown.
+    // Make the APIService available again only if this controller marked it as down, as recorded in the simulation-only
+    // field `status.lostBackend`. If the APIService was unavailable from the start, the cause is unknown.
     if down != failing && (down || cx.fields(api_service)["status"]["lostBackend"] == true) {
         cx.plan.discovery = Some((group_version, down));
         let rule = if down { Rule("CTL-23") } else { Rule("CTL-24") };

@@ -1,6 +1,6 @@
-//! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the
-//! work of a CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster
-//! has or had a VolumeAttachment for it.
+//! The attach/detach controller (upstream: `reconcile` in `volume/attachdetach/reconciler`). It also does the work of a
+//! CSI driver's external-attacher. A driver is assumed to require attachment only if the cluster has or had a
+//! VolumeAttachment for that driver.
 
 use super::{placement, pod_gc, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, items, kinds::*, text};
@@ -99,7 +99,7 @@ fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Opt
 }
 
 /// Whether the pod is on this node. In a run on a snapshot, the node that the real scheduler would choose for a new pod
-/// is unknown, so such a pod counts as being on every node that it fits.
+/// is unknown, so such a pod counts as being on every node that it can run on.
 fn is_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),
@@ -167,7 +167,8 @@ fn attach(cx: &mut ReconcileContext<'_>, volume: &Object, pod: &Object, driver: 
     let assigned = cx.key(NODE, Name::EMPTY, pods::node(pod));
     let mut nodes = assigned.into_iter().chain(cx.list(NODE, None).map(Object::key));
     let node = nodes.find(|node| is_on(cx, pod, Some(*node)))?;
-    // The name of an attachment is a hash of its volume and node, so an earlier name is used again.
+    // The name of an attachment is a hash of its volume and node, so reuse the name of an earlier attachment of this
+    // volume to this node.
     let earlier = cx
         .related_including_deleted(volume.key())
         .find(|one| node_of(cx, one) == Some(node));

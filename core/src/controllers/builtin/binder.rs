@@ -100,7 +100,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .get(key)
             .zip(uid)
             .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
-        // A `claimRef` without a UID only reserves the volume for a claim that may not exist yet.
+        // A `claimRef` without a UID is only a reservation, so its claim may not exist yet.
         let gone = cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
@@ -183,8 +183,8 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     }
 }
 
-/// Creates a volume for the claim, if its StorageClass allows that. `has_consumer` means that a scheduled pod uses the
-/// claim.
+/// Creates a volume for the claim, if the claim's StorageClass allows provisioning. `has_consumer` means that a
+/// scheduled pod uses the claim.
 fn provision(cx: &mut ReconcileContext<'_>, claim: &Object, has_consumer: bool) -> Option<()> {
     let fields = cx.fields(claim);
     if fields["spec"]["volumeName"].is_string() {

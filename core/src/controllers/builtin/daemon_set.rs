@@ -98,8 +98,8 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-/// The nodes that should run a pod, with the pods they have. Also deletes finished pods, and pods on nodes that they no
-/// longer fit.
+/// The nodes that should run a pod, each with the DaemonSet's pods on that node. Also deletes finished pods, and pods
+/// that may no longer run on their node.
 fn placements<'a>(
     cx: &mut ReconcileContext<'a>,
     set: &Object,

@@ -1,5 +1,5 @@
 //! The Endpoints and EndpointSlice controllers (upstream: `syncService` in `endpoint` and `endpointslice`). Only the
-//! objects are simulated, not the addresses in them.
+//! existence of the Endpoints and EndpointSlice objects is simulated, not the addresses in them.
 
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*};
 use crate::model::Rule;

@@ -80,15 +80,16 @@ pub(crate) fn is_finished(job: &Value) -> bool {
     })
 }
 
-/// Whether the Job controller removes the tracking finalizer from all of the Job's pods. It does once the Job has
-/// finished. With `backoffLimitPerIndex`, it does as soon as the Job meets a failure condition, even in a terminating
-/// namespace, where [`sync_job`] does nothing.
+/// Whether the Job controller removes the tracking finalizer from all of the Job's pods. It removes them once the Job
+/// has finished. With `backoffLimitPerIndex`, it removes them as soon as the Job meets a failure condition, even in a
+/// terminating namespace, where [`sync_job`] does nothing.
 fn releases_pods(job: &Value) -> bool {
     is_finished(job) || job_policy::has_index_limit(&job["spec"]) && job_policy::failure_rule(job).is_some()
 }
 
-/// Whether the Job has counted the pod's failure, and the pod keeps its tracking finalizer until a pod with the same
-/// index replaces it. The pod's simulation-only field `status.held` records this.
+/// Whether the failed pod is waiting for a replacement with the same index. The Job has already counted such a pod's
+/// failure, but the pod keeps its tracking finalizer until it is replaced. The pod's simulation-only field
+/// `status.held` records this state.
 fn awaits_index_replacement(cx: &mut ReconcileContext<'_>, pod: &Object) -> bool {
     cx.fields(pod)["status"]["held"] == true
 }

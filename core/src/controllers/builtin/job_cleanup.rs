@@ -100,7 +100,7 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             history.push((cx.fields(other), other));
         }
     }
-    // Start times are in UTC, so they sort as text. A Job without one is the newest.
+    // Start times are in UTC, so they sort as text. A Job without a start time counts as the newest.
     let order = |position: usize| {
         let (fields, job) = &history[position];
         let started = text(&fields["status"]["startTime"]);

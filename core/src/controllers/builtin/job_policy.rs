@@ -77,8 +77,8 @@ fn ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 /// Returns the changes to a Job's status after `pod` has succeeded or failed.
 ///
 /// Some fields exist only in the simulation. `backoff` and `failedAt` are the number of failures since the last success
-/// and the time of the latest one, which upstream keeps in memory. `retries` has both for each index, which upstream
-/// derives from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
+/// and the time of the latest failure. Upstream keeps them in memory. `retries` has the same two values for each index.
+/// Upstream derives those from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
 pub(super) fn status_after(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old) = (&job["spec"], &job["status"]);
     let next = |counter: &Value| pods::count_or(counter, 0) + 1;

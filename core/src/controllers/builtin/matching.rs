@@ -55,8 +55,9 @@ fn bytes(quantity: &Value) -> Option<i64> {
         .or_else(|| Some(Quantity::parse(quantity.as_str()?).ok()?.value()))
 }
 
-/// The best of the `candidates` for the claim: one that is reserved for it, or else the smallest of those with the
-/// fewest access modes. `consumer` is a pod that uses the claim, which a `WaitForFirstConsumer` class requires.
+/// The best of the `candidates` for the claim: a volume that is reserved for the claim, or else the smallest of those
+/// with the fewest access modes. `consumer` is a pod that uses the claim. A `WaitForFirstConsumer` class requires such
+/// a pod.
 pub(super) fn best_volume<'a>(
     cx: &mut ReconcileContext<'a>,
     claim: &Object,
@@ -110,7 +111,7 @@ pub(super) fn best_volume<'a>(
     best.map(|(_, volume)| volume)
 }
 
-/// Whether some node fits both the pod and the node affinity of the volume with this `spec`.
+/// Whether some node can run the pod and also matches the volume's node affinity. `volume` is the volume's spec.
 fn can_reach(cx: &mut ReconcileContext<'_>, pod: &Object, volume: &Value) -> bool {
     let required = &volume["nodeAffinity"]["required"];
     required.is_null()

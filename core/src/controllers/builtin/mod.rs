@@ -61,8 +61,9 @@ pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
 
 /// The allow-list of fields outside `metadata` that controllers read, as dotted paths.
 ///
-/// A path passes through arrays and selects the whole value at its end. The suffix `!` selects only the presence of a
-/// value. The suffix `?` selects a field only if the array element has another selected field.
+/// Where a path reaches an array, it continues in each element. It selects the whole value at its end. The suffix `!`
+/// selects only the presence of a value. The suffix `?` selects a field only if the array element has another selected
+/// field.
 pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
     let reads = declarations()
         .flat_map(|one| one.reads)
@@ -83,9 +84,9 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
         .copied()
 }
 
-/// Whether [`fields_read`] lists a field of this kind, so that the metadata of its objects is not enough. CRDs are an
-/// exception: their schemas make them too large to request in full, and only one check in `LIMITS` reads a field of
-/// theirs.
+/// Whether [`fields_read`] lists a field of this kind, which means that the metadata of its objects is not enough. CRDs
+/// are an exception: their schemas make them too large to request in full, and only one check in `LIMITS` reads a field
+/// of theirs.
 pub fn needs_body(group: &str, kind: &str) -> bool {
     (group, kind) != super::kinds::CRD && fields_read().any(|(read, _)| read == (group, kind))
 }

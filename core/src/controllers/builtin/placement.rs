@@ -68,7 +68,7 @@ pub(super) fn taints(node: &Object) -> &[Taint] {
     }
 }
 
-/// Whether a pod with this spec matches the node and tolerates its taints of the given effects.
+/// Whether a pod with this spec matches the node and tolerates the node's taints that have one of `effects`.
 pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, effects: &[Name]) -> bool {
     let taints: Vec<Taint> = taints(node)
         .iter()
@@ -96,7 +96,7 @@ pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, e
         })
 }
 
-/// Whether the node matches a `NodeSelector`. An absent one matches every node.
+/// Whether the node matches a `NodeSelector`. An absent selector matches every node.
 pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &Object) -> bool {
     let terms = items(&selector["nodeSelectorTerms"]);
     let term_matches = |term: &Value| {

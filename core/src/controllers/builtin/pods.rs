@@ -223,7 +223,7 @@ pub(super) fn claim_pods<'a>(
 }
 
 /// Creates a pod of `owner` from `template`. Its name is the owner's name, a dash and `suffix`. If `suffix` is empty,
-/// the API server generates one.
+/// the API server generates the suffix.
 pub(super) fn create(
     cx: &mut ReconcileContext<'_>,
     owner: &Object,

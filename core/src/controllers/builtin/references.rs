@@ -32,8 +32,8 @@ pub(crate) enum Purpose {
     /// Starting its containers. Upstream: `makeEnvironmentVariables` in the kubelet, and `SetUpAt` in its volume
     /// plugins.
     Startup,
-    /// Pulling its images. Upstream: `getPullSecretsForPod` in the kubelet, which tries the pull without a missing
-    /// Secret.
+    /// Pulling its images. Upstream: `getPullSecretsForPod` in the kubelet, which ignores a missing Secret and tries
+    /// the pull anyway.
     ImagePull,
     /// Provisioning or resizing its volumes. Upstream: `provisionClaim` in `volume/persistentvolume`, and the
     /// PersistentVolumeClaimResize admission plugin.
@@ -47,7 +47,8 @@ pub(crate) enum Purpose {
 type Reference = (GroupKind, Purpose, &'static str, &'static str);
 
 /// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE`) and from a
-/// CronJob (`JOB_TEMPLATE`). Each row is a [`Reference`], and may end with the field that makes it optional.
+/// CronJob (`JOB_TEMPLATE`). Each row is a [`Reference`], and may end with the name of the field that marks the
+/// reference as optional.
 macro_rules! pod_references {
     ($($kind:expr, $purpose:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
         const POD_REFERENCES: &[Reference] = &[$(($kind, Purpose::$purpose, $path, $name)),*];
@@ -165,8 +166,8 @@ pub(crate) fn missing_for_admission(cx: &mut ReconcileContext<'_>, workload: &Ob
 }
 
 /// Whether the snapshot shows that this ConfigMap does not exist. Every namespace has `kube-root-ca.crt`, which has no
-/// labels. A snapshot that includes it was probably not filtered, and is assumed to list all ConfigMaps of that
-/// namespace.
+/// labels. A snapshot that includes `kube-root-ca.crt` was therefore probably not filtered by label, and is assumed to
+/// list all ConfigMaps of that namespace.
 pub(crate) fn is_missing_config_map(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> bool {
     let root_ca = cx.key_named(CONFIG_MAP, key.namespace, "kube-root-ca.crt");
     let root_ca = root_ca.and_then(|root_ca| cx.last_known(root_ca));

@@ -19,19 +19,19 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 pub(crate) enum StartupBlocker {
     /// No node fits, or a claim or its storage is gone.
     Unschedulable,
-    /// No node that fits the pod matches the node affinity of its volumes.
+    /// None of the nodes that the pod could run on matches the node affinity of the pod's volumes.
     VolumeUnreachable,
     /// A ConfigMap or Secret is gone.
     ConfigurationMissing,
     /// In the snapshot, no pod of the same template is ready.
     TemplateUnready {
-        /// Whether those pods have a node.
+        /// Whether the snapshot's pods of that template have a node.
         scheduled: bool,
     },
 }
 
 impl StartupBlocker {
-    /// Whether the scheduler still binds the pod to a node.
+    /// Whether the scheduler binds the pod to a node despite this blocker.
     pub(crate) fn allows_binding(self) -> bool {
         matches!(
             self,
@@ -79,8 +79,8 @@ pub(crate) fn node_affinity(volume: &Value) -> &Value {
     &volume["spec"]["nodeAffinity"]["required"]
 }
 
-/// Checks that a node fits both the pod and the node affinity of its volumes (upstream: `checkBoundClaims` in the
-/// scheduler's VolumeBinding plugin).
+/// Checks that some node can run the pod and also matches the node affinity of the pod's volumes (upstream:
+/// `checkBoundClaims` in the scheduler's VolumeBinding plugin).
 fn storage_blocker(
     cx: &mut ReconcileContext<'_>,
     pod: &Object,
@@ -101,7 +101,7 @@ fn storage_blocker(
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
             && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
-    // If no known node matches the volumes' node affinity, the snapshot may just omit that node.
+    // If no known node matches the volumes' node affinity, the snapshot may just omit the node that does.
     let is_known = cx.list_including_deleted(NODE, None).any(|node| {
         with_affinity
             .iter()

@@ -55,7 +55,7 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
         return pods::adopters(cx, object, STATEFUL_SET);
     }
     let claim = cx.text(object.meta.name);
-    // A claim is named TEMPLATE-POD, and a pod SET-ORDINAL.
+    // A claim is named TEMPLATE-POD, and a pod is named SET-ORDINAL.
     let key = |kind, name| cx.key(kind, object.meta.namespace, cx.cluster.names.find(name)?);
     let pods = claim.match_indices('-').map(|(at, _)| &claim[at + 1..]);
     pods.filter(|pod| {

@@ -129,8 +129,8 @@ pub(super) fn create_claim(
     cx.create(Rule("CTL-12"), claim, template);
 }
 
-/// Returns the object if it is terminating. Otherwise adds the protection finalizer, unless the object has it or comes
-/// from a snapshot.
+/// Returns the object if it is terminating. Otherwise adds the protection finalizer, unless the object already has the
+/// finalizer or comes from a snapshot.
 fn protect_or_get_terminating<'a>(
     cx: &mut ReconcileContext<'a>,
     key: ObjectKey,

@@ -53,8 +53,8 @@ pub(super) fn webhook_may_refuse(
         let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
             any_rule_matches(cx, rules, operation, object) && selects(cx, webhook, object)
         };
-        // Check whether the webhook is down only after its rules match, because that check lists all pods in the
-        // namespace of its Service.
+        // Match the webhook's rules first. Checking whether the webhook is down is slower, because it lists all pods in
+        // the namespace of the webhook's Service.
         let mut failure = None;
         let mut fails = |cx: &mut ReconcileContext<'_>| {
             *failure.get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_down(cx, webhook))
@@ -96,7 +96,7 @@ pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>
 }
 
 /// Whether a ValidatingAdmissionPolicyBinding with the `Deny` action matches a deletion, or matches a replacement pod
-/// and was created after the pod that it replaces.
+/// and is newer than the deleted pod.
 pub(super) fn policy_may_refuse(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
@@ -180,8 +180,8 @@ fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, o
     })
 }
 
-/// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If its Namespace is not in the
-/// snapshot, the `namespaceSelector` is assumed to match.
+/// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If the object's Namespace is not
+/// in the snapshot, the `namespaceSelector` is assumed to match.
 fn selects(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
     let subjects = [
         ("namespaceSelector", namespace_of(cx, object)),

@@ -1,5 +1,5 @@
-//! Indexes what a deletion did, so that the checks in [`LIMITS`](super::LIMITS) look only at the objects that it
-//! touched.
+//! Indexes what a deletion did, so that the checks in [`LIMITS`](super::LIMITS) look only at the objects that the
+//! deletion touched.
 
 use crate::controllers::pods;
 use crate::controllers::reconcile::{ReconcileContext, kinds::*};
@@ -29,7 +29,7 @@ pub(crate) struct Disruption<'a> {
     /// One of the new pods.
     pub(crate) replacement: Option<&'a Object>,
     pub(crate) loses_ready_pod: bool,
-    /// Whether the snapshot lacks what is needed to simulate its controller.
+    /// Whether the snapshot lacks what is needed to simulate the workload's controller.
     pub(crate) is_incomplete: bool,
 }
 

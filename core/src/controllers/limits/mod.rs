@@ -1,8 +1,8 @@
 //! The *limits* of the simulation: behaviours that can change the outcome of a deletion but are not simulated.
 //!
-//! Each limit has a check that finds the objects that make it relevant to a given deletion. A check requires evidence
-//! in the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the table, with the messages
-//! in `locales/*/formats/limits.ftl`.
+//! Each limit has a check, which finds the objects that make the limit relevant to a given deletion. A check requires
+//! evidence in the snapshot, so that an ordinary deletion reports nothing. `docs/forecast.md` lists the limits, and
+//! their messages are in `locales/*/formats/limits.ftl`.
 
 mod admission;
 mod changes;
@@ -15,7 +15,7 @@ use super::reconcile::{ReconcileContext, kinds::*, select, text};
 use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
-/// The annotation of the flow control objects that the API server maintains.
+/// The annotation that marks a flow control object as maintained by the API server.
 pub(super) const AUTO_UPDATE: &str = "apf.kubernetes.io/autoupdate-spec";
 const RBAC: &str = "rbac.authorization.k8s.io";
 
@@ -28,7 +28,8 @@ pub struct Limit {
     pub id: &'static str,
     /// The kinds and fields that the check looks at.
     pub subjects: &'static str,
-    /// The code that acts on them, relative to kubernetes/kubernetes unless it is another project.
+    /// The path of the upstream code that acts on `subjects`. It is relative to kubernetes/kubernetes, unless the code
+    /// belongs to another project.
     pub upstream: &'static str,
     check: Check,
 }
@@ -58,7 +59,7 @@ const fn limit(id: &'static str, subjects: &'static str, upstream: &'static str,
     }
 }
 
-/// Every limit, in the order of reports.
+/// Every limit, in the order in which reports list them.
 #[doc(hidden)]
 pub static LIMITS: &[Limit] = &[
     limit(

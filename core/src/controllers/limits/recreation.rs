@@ -26,7 +26,7 @@ const API_SERVER_OBJECTS: &[[&str; 3]] = &[
 ];
 
 /// Whether the deleted object was a running Job whose CronJob has `concurrencyPolicy: Forbid`, so that its deletion
-/// lets the CronJob start another.
+/// lets the CronJob start another Job.
 pub(super) fn unblocks_schedule(cx: &mut ReconcileContext<'_>, object: &Object) -> bool {
     cx.is(object.kind, JOB)
         && live_controller(cx, object)

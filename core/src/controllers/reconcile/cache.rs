@@ -6,7 +6,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The information that is missing from a snapshot (a dump of a running cluster). Controllers skip any action that
-/// depends on it.
+/// depends on the missing information.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Gaps {
@@ -18,8 +18,8 @@ pub struct Gaps {
     pub missing_pods: Set<Name>,
     /// The kinds of which the snapshot is known to hold every object.
     pub listed: Set<KindId>,
-    /// For each pod template that has pods in the snapshot but no ready one, for a reason that is not simulated, one of
-    /// those pods. The key is the name of the pod's controller.
+    /// One sample pod for each stalled pod template. A template is stalled if it has pods in the snapshot and, for a
+    /// reason that is not simulated, none of them is ready. The key is the name of the pod's controller.
     #[doc(hidden)]
     pub stalled: Map<Name, Vec<Arc<Object>>>,
 }
@@ -34,8 +34,8 @@ pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,
     /// Keys by kind and namespace.
     pub(super) lists: Map<KindId, Map<Name, Vec<ObjectKey>>>,
-    /// For each task, the other objects that its reconciler maps to its key. Element 0 has the existing objects, and
-    /// element 1 the deleted ones.
+    /// For each task, the objects that the task's reconciler maps to the task's key, except the object that has that
+    /// key. Element 0 has the existing objects, and element 1 the deleted ones.
     pub(super) related: [Map<Task, Set<ObjectKey>>; 2],
 }
 

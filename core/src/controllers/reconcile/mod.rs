@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 /// The declaration of a level-triggered controller.
 #[derive(Debug)]
 pub(crate) struct Reconciler {
-    /// The name that selects it.
+    /// The name that selects the controller.
     pub(crate) name: &'static str,
     /// The actor that its requests are attributed to.
     pub(crate) actor: Actor,

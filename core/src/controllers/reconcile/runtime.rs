@@ -24,7 +24,7 @@ use serde_json::Value;
 pub(crate) struct Reconcilers {
     /// Each running reconciler, with the id that identifies it in actions and digests.
     running: Vec<(&'static Reconciler, Name)>,
-    /// What the snapshot lacks. `None` unless the world started from a snapshot.
+    /// What the snapshot lacks. `None` if the world did not start from a snapshot.
     pub(crate) gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects whose finalizers no operator will remove.
     abandoned: Set<Name>,
@@ -142,8 +142,8 @@ impl Reconcilers {
         tasks
     }
 
-    /// Replaces a cache entry and its place in [`Cache::related`]. With `notify`, also adds the tasks that it affects
-    /// to `dirty`.
+    /// Replaces a cache entry and its place in [`Cache::related`]. With `notify`, also adds the tasks that the object
+    /// affects to `dirty`.
     fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
         let to = usize::from(entry.deleted.is_some());
@@ -228,7 +228,7 @@ impl Reconcilers {
             let idle = plan.writes.is_empty() && plan.statuses.is_empty() && plan.discovery.is_none();
             self.requeue(task, if idle { plan.requeue } else { Some(arrives) });
         }
-        // Reuse the set only if it is small. That saves allocations, but clearing a set costs time proportional to its
+        // Reuse the set only if it is small. Reuse saves allocations, but clearing a set costs time proportional to its
         // peak size.
         if is_small {
             self.dirty = dirty;
@@ -246,7 +246,8 @@ impl Reconcilers {
         }
     }
 
-    /// Plans the sync of `key` by `controller`, if it is due. Also returns the last known state of the synced object.
+    /// Plans the sync of `key` by `controller`, if that sync is due. Also returns the last known state of the synced
+    /// object.
     pub(crate) fn take(
         &mut self,
         controller: &str,

@@ -17,7 +17,7 @@ use serde_json::Value;
 pub(crate) struct ReconcileContext<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) now: Time,
-    /// What the snapshot (a dump of a running cluster) lacks. `None` unless the world started from one.
+    /// What the snapshot (a dump of a running cluster) lacks. `None` if the world did not start from a snapshot.
     pub(crate) gaps: Option<&'a Gaps>,
     /// The UIDs of the objects whose finalizers no operator will remove.
     pub(crate) abandoned: &'a Set<Name>,
@@ -63,7 +63,7 @@ pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// The values at a dotted path, which passes through arrays.
+/// The values at a dotted path. Where the path reaches an array, it continues in each element.
 pub(crate) fn select<'v>(value: &'v Value, path: &str) -> Vec<&'v Value> {
     let mut found = alloc::vec![value];
     for key in path.split_terminator('.') {
@@ -133,7 +133,7 @@ impl<'a> ReconcileContext<'a> {
         self.key_named(kind, namespace, reference["name"].as_str()?)
     }
 
-    /// The key of `object` if it has this kind, or else the key of its controller if that has this kind.
+    /// The key of `object` if it has this kind, or else the key of its controller if the controller has this kind.
     pub(crate) fn self_or_controller(&self, object: &Object, kind: GroupKind) -> Option<ObjectKey> {
         if self.is(object.kind, kind) {
             return Some(object.key());
@@ -199,7 +199,7 @@ impl<'a> ReconcileContext<'a> {
         self.gone_since(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
     }
 
-    /// Whether the object comes from a snapshot, so that the real controllers have already synced it.
+    /// Whether the object comes from a snapshot, which means that the real controllers have already synced it.
     pub(crate) fn is_from_snapshot(&self, object: &Object) -> bool {
         self.gaps.is_some()
             && self
@@ -275,7 +275,7 @@ impl<'a> ReconcileContext<'a> {
     }
 
     /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
-    /// run, these are all pods in the key's namespace.
+    /// run, returns every pod in the key's namespace.
     pub(crate) fn pods_related_by(
         &self,
         reconciler: &str,
@@ -358,7 +358,7 @@ impl<'a> ReconcileContext<'a> {
 
 /// Methods that add to the plan.
 impl ReconcileContext<'_> {
-    /// If `time` is in the future, requeues the key for then and returns `None`, so that `?` ends the sync.
+    /// If `time` is in the future, requeues the key for that time and returns `None`, so that `?` ends the sync.
     pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {
         self.plan.requeue = Some(time).filter(|time| *time > self.now);
         self.plan.requeue.is_none().then_some(())

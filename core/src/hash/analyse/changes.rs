@@ -157,7 +157,8 @@ impl Pairing {
             Some(content)
         });
         pairing.pair_by(before, after, &|value| name_of(value).map(String::from));
-        // Pair the remaining elements by position if either has no name, so that they are reported as a change.
+        // Pair a remaining old element and a remaining new element by position if at least one of them has no name. The
+        // pair is then reported as one change, not as a removal and an addition.
         let mut next = 0;
         for (new, value) in after.iter().enumerate() {
             let unpaired = pairing.sources[new].is_none() && pairing.paired.get(next) == Some(&false);

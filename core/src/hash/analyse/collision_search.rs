@@ -22,9 +22,9 @@ const SLOTS: usize = 2 * FIRST_HALVES as usize;
 
 /// An incremental search for a template that has the same hash as another one in a given version.
 ///
-/// FNV is invertible, so the search meets in the middle. It stores the hash state after the dump's prefix and each
-/// first half of the annotation value. It then runs the hash backwards from the target, over the dump's suffix and
-/// each second half, until it reaches a stored state.
+/// FNV is invertible, so the search meets in the middle. It stores the hash state after the text that precedes the
+/// annotation value and each candidate for the value's first half. It then runs the hash backwards from the target,
+/// over the text that follows the value and each candidate for the second half, until it reaches a stored state.
 #[derive(Clone, Debug)]
 pub struct CollisionSearch {
     changed: Template,
@@ -65,7 +65,7 @@ pub struct Collision {
     pub value: String,
     /// The template with the annotation set.
     pub template: Template,
-    /// The hash of both templates without a `collisionCount`. They also collide for every count.
+    /// The hash of both templates without a `collisionCount`. Their hashes are also equal with any `collisionCount`.
     pub hash: PodTemplateHash,
 }
 

@@ -3,7 +3,7 @@ use crate::Map;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A field whose text differs between two [dumps](crate::hash).
+/// A field whose text differs between two *dumps*: the go-spew texts that are [hashed](crate::hash).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Difference {
     /// The JSON path of the field.

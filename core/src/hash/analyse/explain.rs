@@ -7,7 +7,8 @@ use crate::hash::{HashError, Template, Value};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// A [dump](crate::hash), annotated with the field that produced each byte range.
+/// A template's *dump* (the go-spew text that is [hashed](crate::hash)), annotated with the field that produced each
+/// byte range.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explained {
     /// The text that is hashed.
@@ -47,8 +48,8 @@ pub enum Origin {
     Zero,
 }
 
-/// Dumps a prepared template and records which field produces each byte range. `input` is the template that was
-/// passed to [`prepare`](crate::hash::prepare()).
+/// Prints a prepared template as go-spew does, and records which field produces each byte range. `input` is the
+/// template that was passed to [`prepare`](crate::hash::prepare()).
 ///
 /// # Errors
 /// Returns an error if `input` cannot be decoded, in which case preparing it fails too.

@@ -1,7 +1,7 @@
 //! Quantities as `apimachinery/pkg/api/resource` represents them (QT-1 … QT-11).
 //!
 //! The [text that is hashed](crate::hash) for a pod template includes each quantity's internal state, so the hash
-//! depends on its representation and its cached string.
+//! depends on the quantity's representation and cached string.
 
 mod amount;
 mod canonical;
@@ -13,7 +13,7 @@ use alloc::string::String;
 use amount::{Decimal, scale_int64};
 use core::cmp::Ordering;
 
-/// The minor version that changed the implementation of `Quantity`. The new one parses one more digit as an
+/// The minor version that changed the implementation of `Quantity`. The new implementation parses one more digit as an
 /// `int64Amount`, keeps the scale of an `inf.Dec`, always caches the string together with its format, and writes an
 /// exponent where no suffix fits.
 const NEW_IMPLEMENTATION_SINCE: u32 = 38;
@@ -59,7 +59,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// Returns upstream's name for the format, which appears in the dump.
+    /// Returns upstream's name for the format, which appears in the hashed text.
     pub fn name(self) -> &'static str {
         match self {
             Format::Unset => "",
@@ -204,6 +204,6 @@ pub(super) fn write_int(value: i64, write: &mut impl FnMut(&str)) {
         at -= 1;
         buffer[at] = b'-';
     }
-    // Digits and a sign are ASCII, so this never falls back.
+    // Digits and a sign are ASCII, so `from_utf8` never fails.
     write(core::str::from_utf8(&buffer[at..]).unwrap_or_default());
 }

@@ -61,7 +61,7 @@ pub enum Kind {
 /// One field of a struct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// The Go name, which the dump prints.
+    /// The Go name, which appears in the hashed text.
     pub go: &'static str,
     /// The JSON name. Empty for inlined and unexported fields.
     pub json: &'static str,

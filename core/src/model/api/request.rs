@@ -30,7 +30,7 @@ pub struct Target {
 pub enum Verb {
     /// GET of one object.
     Get,
-    /// GET of all objects of the kind in the namespace, or in all namespaces if it is empty.
+    /// GET of all objects of the kind in the target's namespace, or in all namespaces if the target has no namespace.
     List,
     /// POST. The `uid`, `resourceVersion` and timestamps in the body are ignored.
     Create(Box<Create>),
@@ -57,7 +57,7 @@ pub struct Create {
     /// The labels of `spec.template`, sorted like `metadata.labels`. A ReplicationController or Job that has no labels
     /// of its own gets these.
     pub template_labels: List<(Name, Name)>,
-    /// `metadata.generateName`: the prefix of the generated name, if the object has none.
+    /// `metadata.generateName`: the prefix of the generated name, used if the object has no name.
     pub generate_name: Name,
     /// `dryRun=All`.
     pub dry_run: bool,

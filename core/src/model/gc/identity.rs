@@ -31,7 +31,7 @@ impl Identity {
         }
     }
 
-    /// The owner's identity according to a reference in a dependent in `namespace`.
+    /// The owner's identity according to `reference`. `namespace` is the dependent's namespace.
     pub fn of_reference(reference: &OwnerReference, namespace: Name) -> Self {
         Identity {
             api_version: reference.api_version,

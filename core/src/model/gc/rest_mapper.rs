@@ -3,7 +3,7 @@ use crate::model::digest::Digester;
 use crate::object::{DiscoveryFailure, KindId, Kinds, Name};
 use alloc::sync::Arc;
 
-/// The controller manager's REST mapper: a snapshot of discovery from its last reset (GC-71).
+/// The controller manager's REST mapper: a snapshot of discovery, taken when the mapper was last reset (GC-71).
 ///
 /// It does not know kinds that were added since then, and still maps kinds that were removed.
 #[derive(Clone, Debug)]

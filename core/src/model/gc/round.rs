@@ -2,7 +2,7 @@
 /// (monitors; GC-71).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Round {
-    /// Discovery returned no resources, so the monitors are kept.
+    /// Discovery returned no resources, so the existing monitors are left unchanged.
     NothingFound,
     /// The resources are the same as in the last accepted round.
     Unchanged,

@@ -16,7 +16,7 @@ pub enum NodeChoice {
     Pod(PodId),
     /// The taint eviction controller processes this queued node (TE-2).
     EvictionNode(Name),
-    /// The taint eviction controller processes this pod, which was queued with this node (TE-3).
+    /// The taint eviction controller processes this pod, which was queued together with the name of this node (TE-3).
     EvictionPod(PodId, Name),
     /// The taint eviction controller deletes this pod, whose eviction has already started (TE-4).
     Deletion(PodId),
@@ -27,8 +27,8 @@ pub enum NodeChoice {
     /// The node lifecycle controller begins a *monitor pass*, which checks the health of all nodes. Any other action
     /// can run before the pass ends (ND-4).
     BeginPass,
-    /// A worker starts to check this node. It gets past the circuit breaker, which skips nodes while the Lease cache is
-    /// stale, so it finishes the check even if another worker then trips the breaker (ND-8).
+    /// A worker starts to check this node. The circuit breaker skips nodes while the Lease cache is stale. This worker
+    /// has already passed the breaker, so it finishes the check even if another worker then trips the breaker (ND-8).
     TakeUp(Name),
     /// The pass evaluates this node next (ND-1).
     Evaluate(Name),

@@ -19,8 +19,9 @@ pub struct NodesConfig {
     /// low limit keeps a UI responsive.
     pub most_at_once: u32,
     /// Whether the controllers are assumed to have been running before the objects were loaded. They then know the
-    /// existing nodes, their last heartbeats, their taints and how long pods have tolerated those. Otherwise they start
-    /// without state, as after [`Fault::RestartControllers`](crate::model::Fault::RestartControllers) (NT-10, TE-6).
+    /// existing nodes, their last heartbeats, their taints and how long pods have tolerated those taints. Otherwise
+    /// they start without state, as after [`Fault::RestartControllers`](crate::model::Fault::RestartControllers)
+    /// (NT-10, TE-6).
     pub found_running: bool,
     /// How often a kubelet renews its lease (KL-1).
     pub renew_interval: Duration,

@@ -12,7 +12,7 @@ pub enum NodeEffect {
         /// The number of those nodes that were skipped.
         skipped: u32,
     },
-    /// A node has sent no heartbeat for longer than its grace period (NL-12).
+    /// The time since a node's last heartbeat exceeds its grace period (NL-12).
     Silent {
         node: Name,
         /// When the last heartbeat was observed.
@@ -63,7 +63,7 @@ pub enum NodeEffect {
     },
     /// No zone has a ready node, so evictions stop and NoExecute taints are removed (ZN-8).
     MasterDisruptionEntered,
-    /// After no zone had a ready node, at least one has again, so evictions resume (ZN-9).
+    /// At least one zone has a ready node again, after a period in which no zone had one, so evictions resume (ZN-9).
     MasterDisruptionLeft,
     /// The controller set a node's Ready condition to `Unknown` (NL-14).
     ReadyWritten {
@@ -87,7 +87,8 @@ pub enum NodeEffect {
         /// The number of statuses posted.
         statuses: u32,
     },
-    /// The grace period of the pod `namespace/name` ended, but its node is down and cannot confirm the termination.
+    /// The grace period of the pod `namespace/name` ended, but its node is down, so the kubelet cannot confirm the
+    /// termination.
     KubeletSilent { node: Name, namespace: Name, name: Name },
     /// The upstream controller would panic here (ZN-17).
     WouldCrash { node: Name },

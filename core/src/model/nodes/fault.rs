@@ -27,7 +27,7 @@ pub enum NodeFault {
     Refuse(RefusedCalls),
 }
 
-/// Selects the requests that [`NodeFault::Refuse`] makes fail.
+/// Selects the requests that fail because of [`NodeFault::Refuse`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RefusedCalls {
     pub verb: RefusedVerb,

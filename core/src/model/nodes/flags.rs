@@ -24,14 +24,15 @@ pub struct NodeFlags {
 /// The behaviours of the node controllers that depend on the Kubernetes version or on feature gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeSwitches {
-    /// NoExecute taints follow the Ready condition after the health update, rather than before it (NT-4 to NT-6).
+    /// NoExecute taints are based on the Ready condition as it is after the node's health update, rather than as it was
+    /// before the update (NT-4 to NT-6).
     pub noexecute_by_current_condition: bool,
     /// The NodeControllerLeaseCircuitBreaker gate (rules CB-*): an expired Lease is read again from the API server
     /// before its node is marked `Unknown`.
     pub lease_circuit_breaker: bool,
     /// The loop that adds NoExecute taints retries a node without a Ready condition, rather than panicking (NT-8).
     pub missing_ready_retries: bool,
-    /// Taint eviction stops tracking a pod after deleting it (TE-4, TE-8).
+    /// The taint eviction controller stops tracking a pod after deleting it (TE-4, TE-8).
     pub eviction_forgets_done_work: bool,
     /// Cancelling an eviction also stops a timer that is due but has not started its deletion (TE-8).
     pub cancel_beats_fired_timer: bool,

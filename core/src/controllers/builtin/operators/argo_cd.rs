@@ -154,8 +154,7 @@ fn managed_objects<'a>(
     let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
     let is_unlisted = entries.is_empty();
 
-    // The `tracking-id` annotation includes the Application's namespace only if that differs from the namespace in
-    // which Argo CD runs.
+    // The `tracking-id` annotation includes the Application's namespace only if Argo CD runs in a different namespace.
     let (namespace, name) = (application.meta.namespace, application.meta.name);
     let qualified = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
     let is_outside_argo_namespace = fields["status"]["controllerNamespace"]
@@ -207,8 +206,8 @@ fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t s
     options.find_map(|option| option.trim().strip_prefix("Delete="))
 }
 
-/// Whether Argo CD honours `Delete=` in an Application's sync options, as it does from 3.4. `None` if its controller
-/// has no version label.
+/// Whether Argo CD honours `Delete=` in an Application's sync options, as it does from 3.4. `None` if Argo CD's
+/// application controller is not found or has no version label.
 fn has_application_options(cx: &ReconcileContext<'_>) -> Option<bool> {
     let workloads = cx
         .list_including_deleted(STATEFUL_SET, None)

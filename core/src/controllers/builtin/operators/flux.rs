@@ -26,7 +26,7 @@ pub(super) const READS: &[&str] = &[
     "status.inventory.entries.id",
 ];
 
-/// What Flux deletes when it finalizes `object`, or `None` if it leaves the managed resources in place.
+/// What Flux deletes when it finalizes `object`, or `None` if Flux leaves the managed resources in place.
 pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     if !cx.has_finalizer(object, "finalizers.fluxcd.io") {
         return None;
@@ -96,7 +96,7 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
         .objects
         .retain(|one| !cx.is(one.kind, CRD) || cx.label(one, "app.kubernetes.io/managed-by") == Some("Helm"));
     // When a dump is loaded, `managedFields` is reduced to the managers that own the resource policy annotation. If
-    // none of them can be Helm, the chart did not set it.
+    // none of them can be Helm, the chart did not set the annotation.
     inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |one| {
         let fields = cx.fields(one);
         let owners = items(&fields["metadata"]["managedFields"]);

@@ -2,7 +2,7 @@
 //! or Flux would delete. The *inventory* of an Application, Kustomization or HelmRelease is the set of resources that
 //! it manages.
 //!
-//! It runs only in the second stage of an analysis, after the built-in controllers have finished; see
+//! The stand-in runs only in the second stage of an analysis, after the built-in controllers have finished; see
 //! [`ImpactRun`](crate::analyse::ImpactRun).
 
 mod argo_cd;
@@ -90,7 +90,7 @@ impl Exemption {
         )
     }
 
-    /// Whether the object that is being finalized stays terminating.
+    /// Whether the exemption blocks the finalization, so that the Argo CD or Flux object stays terminating.
     pub fn blocks(self) -> bool {
         use Exemption::*;
         matches!(self, ApprovalRequired | ProjectMissing | ProjectInUse)
@@ -99,7 +99,7 @@ impl Exemption {
 
 /// What a GitOps tool deletes when it finalizes an object.
 pub(crate) struct Inventory<'a> {
-    /// The objects that it deletes, once no exemption [blocks](Exemption::blocks) it.
+    /// The objects that the tool deletes, once no exemption [blocks](Exemption::blocks) the finalization.
     pub(crate) objects: Vec<&'a Object>,
     pub(crate) policy: Policy,
     /// Whether some of the managed resources are in another cluster or missing from the snapshot.
@@ -191,7 +191,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     Some(())
 }
 
-/// What finalizing `object` deletes; `None` if it has no inventory or leaves it in place.
+/// What finalizing `object` deletes; `None` if `object` has no inventory or its inventory is left in place.
 pub(crate) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     argo_cd::inventory(cx, object).or_else(|| flux::inventory(cx, object))
 }
