@@ -36,7 +36,7 @@ fn describe(scenario: &Scenario, action: &Action) -> String {
 }
 
 #[test]
-fn scale_is_an_extended_action_until_it_is_bound() {
+fn scale_is_an_extended_action_that_bind_action_turns_into_a_basic_one() {
     let scenario = scenario("scale: { kind: ReplicaSet, namespace: shop, name: web, replicas: 7 }");
     let (names, action) = (&scenario.cluster.names, &scenario.actions[0].action);
     let (
@@ -63,7 +63,7 @@ fn scale_is_an_extended_action_until_it_is_bound() {
 
 /// A fault that loses one type of event is encoded as `Fault::LoseEvents` with a reserved `count`.
 #[test]
-fn selective_loss_keeps_its_reserved_count() {
+fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
     for (fault, expected, reserved, text) in [
         (
             "loseNextAdd",
@@ -89,7 +89,7 @@ fn selective_loss_keeps_its_reserved_count() {
 }
 
 #[test]
-fn reserved_count_in_a_scenario_is_not_decoded_as_a_selective_loss() {
+fn reserved_count_in_a_scenario_is_not_decoded_as_loss_of_one_event_type() {
     let scenario = scenario("fault: { loseEvents: { kind: Pod, count: 4294967294 } }");
     assert_eq!(
         scenario.actions[0].action.kind(&scenario.cluster.names),

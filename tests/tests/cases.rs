@@ -1,4 +1,4 @@
-//! Runs each `tests/cases/*.scenario.yaml`, and checks its own expectations and those in its `*.expect.json`.
+//! Runs each `tests/cases/*.scenario.yaml`, and checks the expectations in the scenario and in its `*.expect.json`.
 //!
 //! Fields of `*.expect.json`:
 //!
@@ -19,7 +19,7 @@
 //! - `zones`: the last evaluation of each zone (`state`, `qps`, `notReady`, `size`).
 //! - `passed`: states that a zone must have been in at some point, by zone.
 //! - `pods`: the final number of pods, by prefix of the node name.
-//! - `turns`: how often a node became Unknown, as `[minimum, maximum]`, by node.
+//! - `turns`: how many times a node's Ready condition became Unknown, as `[minimum, maximum]`, by node.
 
 use crate::support::data_path;
 use kubeloupe_core::object::{Facts, Name};
@@ -113,7 +113,7 @@ fn read(path: &Path) -> Result<Scenario, String> {
     read_scenario(source, &mut load, Limits::default()).map_err(|error| error.to_string())
 }
 
-/// `check_timing` is false for random schedules, under which times and Events differ.
+/// Compares `result` with `expected`. `check_timing` is false for random schedules, which change times and Events.
 fn compare(
     scenario: &Scenario,
     result: &ScenarioResult,

@@ -119,7 +119,8 @@ fn diff_reports_each_difference() {
     assert_eq!(json["differences"][1]["type"], "flag");
     assert_eq!(json["differences"][3]["owner"], "r");
     let reversed = diff(&graph(&other), &real);
-    // In this direction, the absent edge may be the one that upstream misdirected to the missing owner.
+    // With the two graphs swapped, the absent edge is not a difference, because it may be the one that upstream
+    // misdirected to the missing owner.
     assert_eq!((reversed.differences.len(), reversed.edges_put_right), (3, 1));
 }
 

@@ -1,4 +1,4 @@
-//! Reading dumps of real clusters and manifests as users write them.
+//! Reading dumps of real clusters, and reading hand-written manifests.
 
 use crate::support::{data_path, read_data};
 use kubeloupe_core::apiserver::Cluster;
@@ -148,7 +148,8 @@ fn real_dumps_have_the_expected_object_counts() {
             .iter()
             .filter(|note| !matches!(note, Note::KindAssumed(_)))
             .count();
-        // The stuck cluster has one note, from its unavailable APIService or the namespace that reports it.
+        // Each dump of the stuck cluster has one note about the unavailable APIService. The note comes from the
+        // APIService itself, or from the namespace that reports the failure.
         let expected = usize::from(name.contains("stuck-cluster"));
         assert_eq!(other_notes, expected, "{name}: {:?}", loaded.dump.notes);
     }
@@ -519,7 +520,7 @@ fn every_case_is_readable() {
 }
 
 #[test]
-fn newest_timestamp_becomes_time_zero() {
+fn newest_timestamp_becomes_the_start_of_virtual_time() {
     let text = r#"{"kind":"List","items":[
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","namespace":"n","creationTimestamp":"2024-05-01T10:00:00Z",
             "deletionTimestamp":"2024-05-01T10:01:00Z","deletionGracePeriodSeconds":30}},

@@ -106,7 +106,7 @@ fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
     apply(&mut world, &Action::Advance);
     let id = informer(&world, Watcher::GarbageCollector);
     assert_eq!(deliver(&mut world, id.watcher).0, "Modified a");
-    // The second change of `a` has already left the queue, so the event after it is dropped.
+    // The second change of `a` has already left the queue, so `Drop` discards the next event, the deletion of `b`.
     let lost = apply(&mut world, &Action::Drop(id));
     assert!(
         matches!(&lost[..], [Effect::Dropped { object, .. }] if world.cluster().names.text(object.meta.name) == "b")
@@ -116,7 +116,7 @@ fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
 }
 
 #[test]
-fn stores_run_ahead_of_the_handlers_since_1_35() {
+fn stores_receive_a_whole_batch_before_its_handlers_run_since_1_35() {
     let stores = |kubernetes| -> Vec<usize> {
         let deliveries = run(kubernetes, Watcher::Workloads);
         for (event, store, cached) in &deliveries {

@@ -4,7 +4,7 @@
 //! Fields of a case:
 //!
 //! - `inputs`: each has a `name`, and `text`, `file` or `tar`. `as` lists transformations of the bytes, in order.
-//!   `found` marks a file that was found in a folder.
+//!   `found` marks a file that was found in a folder instead of being named by the user.
 //! - `objects`: all objects, in order.
 //! - `owners`: by object, the objects that its owner references resolve to by uid, or `-` for none.
 //! - `uids`, `versions`: uid and resourceVersion, by object.
@@ -560,7 +560,8 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
             by_element.lines().count() > plain.lines().count(),
             "skipped elements are reported"
         );
-        // An anchor in the middle still resolves at the end, and items may be indented, as yq prints them.
+        // An alias in the last item can refer to an anchor in an earlier item. Items may also be indented, as yq prints
+        // them.
         let (last, middle) = (text.rfind("\n  kind: ").unwrap(), text.len() / 4 * 3);
         let middle = middle + text[middle..].find("\n  kind: ").unwrap();
         let (head, body, tail) = (&text[..middle], &text[middle..last], &text[last..]);

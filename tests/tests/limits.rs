@@ -1,4 +1,5 @@
-//! Each limit accepts an input of exactly its value and rejects a larger one. `cargo xtask limits` tests the defaults.
+//! An input whose size equals a limit is accepted, and a larger one is rejected. `cargo xtask limits` tests the default
+//! limits.
 
 use crate::support::gzip;
 use kubeloupe_formats::dump::{Options, read_dump};
@@ -20,7 +21,7 @@ fn every_limit_holds_at_its_boundary() {
             let value = size - 1;
             let error = read(value).expect_err(&format!("{limit:?}"));
             assert!(error.to_string().contains(&value.to_string()), "{error}");
-            // `maxSteps` is reported as a number that is out of range.
+            // Too large a `maxSteps` is reported as a number out of range, not as `Problem::Limit`.
             if limit != Limit::Steps {
                 assert_eq!(error.problem, Problem::Limit { limit, value });
             }
@@ -29,7 +30,7 @@ fn every_limit_holds_at_its_boundary() {
 }
 
 #[test]
-fn requests_beyond_the_recorded_limit_are_counted_in_a_note() {
+fn requests_beyond_the_limit_on_recorded_entries_are_counted_in_a_note() {
     let text =
         json!({"kubeloupe": "v1", "objects": [object("Pod", json!({}))], "actions": [delete(), delete()]});
     let scenario = read_scenario(
@@ -84,7 +85,7 @@ impl Input {
     }
 }
 
-/// Inputs, with their size as `limit` counts it.
+/// Returns the test inputs for `limit`, each with its size in the unit of that limit.
 fn inputs(limit: Limit) -> Vec<(u64, Input)> {
     let metadata = |fields: Value| dump(object("Pod", json!({ "metadata": fields })));
     let conditions = |list: Value| dump(object("Namespace", json!({"status": {"conditions": list}})));

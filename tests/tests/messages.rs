@@ -30,7 +30,7 @@ fn api_error_messages_match_recordings() {
                 continue;
             };
             let recorded = &request["status"];
-            // Skip responses with another reason or other causes. They differ because recorded uids and
+            // Skip responses whose reason or causes do not match the recording. They differ because recorded uids and
             // resourceVersions are placeholders, which are not resolved here.
             let same_field = |key: &str| comparable(&status[key]) == comparable(&recorded[key]);
             let Some(recorded) = recorded["message"]

@@ -1,5 +1,5 @@
-//! Namespace termination: recordings of 1.37 and older versions, behavior that they do not cover, and a real cluster
-//! with stuck namespaces.
+//! Namespace termination: recordings of 1.37 and older versions, behavior that the recordings do not cover, and a real
+//! cluster with stuck namespaces.
 
 use crate::support::data_path;
 use kubeloupe_core::apiserver::{Reason, Verb};
@@ -174,7 +174,8 @@ impl Harness {
     }
 }
 
-/// Discovery returns no resources, so the controller only makes calls about the namespace itself.
+/// A configuration in which discovery returns no resources, so the controller only makes calls about the namespace
+/// itself.
 fn empty_discovery() -> Config {
     Config {
         namespace_resources: Some(Vec::new()),

@@ -14,7 +14,7 @@ use std::fmt::Write as _;
 
 const OUTCOMES: &str = include_str!("../dumps/shop-cluster/outcomes.json");
 
-/// How many deletions are recorded, without the run in which nothing is deleted.
+/// How many deletions are recorded, not counting the run in which nothing is deleted.
 const DELETIONS: usize = 31;
 
 /// Fates by object, in the recording's notation: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
@@ -278,16 +278,16 @@ fn check_partial_dump(file: &str) {
 }
 
 #[test]
-fn dump_of_common_kinds_differs_only_with_stated_assumptions() {
+fn forecast_from_common_kinds_matches_the_recording_unless_it_states_an_assumption() {
     check_partial_dump("apps.json");
 }
 
 #[test]
-fn yaml_dump_differs_only_with_stated_assumptions() {
+fn forecast_from_a_yaml_dump_matches_the_recording_unless_it_states_an_assumption() {
     check_partial_dump("all-cm-secret.yaml");
 }
 
 #[test]
-fn dump_of_one_namespace_differs_only_with_stated_assumptions() {
+fn forecast_from_one_namespace_matches_the_recording_unless_it_states_an_assumption() {
     check_partial_dump("shop.yaml");
 }

@@ -34,7 +34,7 @@ fn folder() -> PathBuf {
 fn every_switch_that_affects_outcomes_has_a_passing_case() {
     let mut failures = Vec::new();
     for &switch in Switch::ALL {
-        // Nodes and workloads have their own recordings and tests by version.
+        // Nodes and workloads need no case here, because their own recordings and tests cover the versions.
         let elsewhere = matches!(switch.part(), Part::Nodes | Part::TaintEviction | Part::Workloads);
         let needs_case = switch.priority() == Priority::Outcome && switch.is_simulated() && !elsewhere;
         let scenario = folder().join(format!("{}.scenario.yaml", switch.name()));

@@ -120,7 +120,7 @@ impl DumpHandle {
         }
     }
 
-    /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
+    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         if let Stage::Reading(reader) = &mut self.stage {
             reader.supply(chunk);
@@ -147,8 +147,8 @@ impl DumpHandle {
         let forecaster = self.ready()?;
         let lang = Lang::of_tag(language);
         let mut notes = self.question.version.ineffective_settings();
-        // Omit the note for each resource that the user may not list, because `Provenance::describe` lists them all
-        // in one sentence.
+        // Omit the note for each resource that the user is forbidden to list, because `Provenance::describe` lists them
+        // all in one sentence.
         let forbidden = self
             .provenance
             .access

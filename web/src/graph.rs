@@ -122,7 +122,7 @@ impl GraphHandle {
         self.reader.awaited_source()
     }
 
-    /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
+    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }

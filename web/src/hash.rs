@@ -49,7 +49,7 @@ impl TemplatesHandle {
         self.reader.awaited_source()
     }
 
-    /// Supplies the next chunk of the input that `wanted` returned. An empty chunk ends it.
+    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }
@@ -185,7 +185,7 @@ fn provenance(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
     provenance
 }
 
-/// A template that collides with another one.
+/// The result of a collision search: a template with the same hash as the given template.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct CollisionAnswer {

@@ -25,7 +25,7 @@ pub struct LiveRequest {
     /// The Accept header.
     #[wasm_bindgen(readonly)]
     pub accept: String,
-    /// How long to wait before sending it, in milliseconds.
+    /// How long to wait before sending the request, in milliseconds.
     #[wasm_bindgen(readonly)]
     pub delay: u32,
 }

@@ -3,7 +3,7 @@ use std::panic::set_hook;
 use wasm_bindgen::throw_val;
 
 /// Installs a hook that throws each panic as a JavaScript error. Without it, the module traps with only the message
-/// "unreachable". The instance must not be used afterwards, because no destructors have run.
+/// "unreachable". After a panic, the WebAssembly instance must not be used, because no destructors have run.
 pub(crate) fn install_hook() {
     set_hook(Box::new(|panic| throw_val(internal_error(&panic.to_string()))));
 }

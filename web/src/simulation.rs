@@ -20,8 +20,8 @@ use std::sync::Arc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// An interactive simulation. Its history is linear: a different action at an earlier step discards the later steps.
-/// Use `fork` to keep them.
+/// An interactive simulation. Its history is linear: going back to an earlier step and applying a different action
+/// discards the later steps. Use `fork` to keep them.
 #[wasm_bindgen]
 #[derive(Clone, Debug)]
 pub struct SimulationHandle {
@@ -212,7 +212,8 @@ impl SimulationHandle {
     }
 }
 
-/// The same results as JSON, for Rust callers. Exporting these would link a second serializer for every view.
+/// Methods for Rust callers that return JSON instead of JavaScript values. Exporting them to JavaScript would link a
+/// second serializer for every view.
 impl SimulationHandle {
     /// The actions that are possible now.
     pub fn enabled(&self) -> String {

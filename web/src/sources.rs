@@ -44,7 +44,8 @@ impl Sources {
         });
     }
 
-    /// Adds an input whose bytes a handle requests through `wanted`. `size` is 0 if it is unknown.
+    /// Adds an input whose bytes are supplied later, in chunks, when a handle's `wanted` method asks for them. `size`
+    /// is 0 if it is unknown.
     #[wasm_bindgen(js_name = addStreamed)]
     pub fn add_streamed(&mut self, name: String, size: f64, found: bool) {
         self.files.push(File {
@@ -55,7 +56,7 @@ impl Sources {
         });
     }
 
-    /// Records a file in a folder that was skipped. `why` is `name`, `link`, `special` or `unreadable`. Any other
+    /// Records that a file found in a folder was skipped. `why` is `name`, `link`, `special` or `unreadable`. Any other
     /// value counts as `name`.
     #[wasm_bindgen(js_name = passOver)]
     pub fn pass_over(&mut self, name: String, why: &str) {

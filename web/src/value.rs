@@ -19,7 +19,8 @@ pub(crate) fn to_json(value: &impl Serialize) -> String {
 
 /// Converts a report to a JavaScript object, and adds the fields of its [`Provenance`].
 ///
-/// The input can contain integers above 2^53, which serde-wasm-bindgen rejects. Such a report is parsed from `json`.
+/// The input can contain integers above 2^53, which serde-wasm-bindgen rejects. For a report that contains one, this
+/// parses the text that `json` returns instead.
 pub(crate) fn report_to_js(
     report: &impl Serialize,
     provenance: &Provenance,

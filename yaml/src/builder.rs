@@ -276,7 +276,7 @@ impl Builder {
         Ok(())
     }
 
-    /// Whether one of the keys from `first` on may override another.
+    /// Whether any key in `self.keys[first..]` may override another key in that range.
     fn may_override(&self, first: usize) -> bool {
         let keys = &self.keys[first..];
         let name = |key: &Key| &self.out[key.name..key.end];
@@ -326,7 +326,8 @@ fn write_fault(out: &mut Vec<u8>, (line, column): Position, fault: Fault<'_>) {
     write(out, Event::Fault { line, column, fault });
 }
 
-/// Copies events without their positions, up to a fault at the rejected node. Also returns whether that node exists.
+/// Copies the events without their positions, and ends the copy with a fault at the rejected node. Also returns whether
+/// that node exists.
 fn locate(positioned: &[u8], rejected: RejectedNode) -> (Vec<u8>, bool) {
     let mut out = Vec::new();
     let mut events = Events::new(positioned);

@@ -17,7 +17,7 @@ pub enum Event<'a> {
     Text(&'a str),
     /// An unquoted `.inf`, `-.inf` or `.nan`. JSON cannot represent it, and it is not accepted as a string.
     Unquoted(&'a str),
-    /// The source text of the number that follows, which is also accepted where a string is required.
+    /// The source text of the number in the next event. A consumer that requires a string may use this text instead.
     Spelled(&'a str),
     /// The start of a list. Its elements follow, then [`Event::Close`].
     List,

@@ -1,7 +1,8 @@
 //! Converts a YAML document to a byte stream of events, and reads that stream.
 //!
 //! The YAML parser is large, and JSON input does not need it. With bytes as the interface, the parser can be a separate
-//! WebAssembly module that loads on demand. Native builds use the same bytes, so both behave alike.
+//! WebAssembly module that loads on demand. Native builds use the same byte stream, so they behave like WebAssembly
+//! builds.
 //!
 //! Documents are read as kubectl reads them: scalars follow YAML 1.1, keys become strings, and the last of several
 //! equal keys wins. Aliases and merge keys are expanded within the given [`Bounds`].

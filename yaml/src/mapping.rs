@@ -96,7 +96,7 @@ fn entries_of<'b>(events: &mut Events<'b>) -> Option<Vec<Entry<'b>>> {
     }
 }
 
-/// Reads one node and returns its bytes. The inner `None` is the end of the enclosing collection.
+/// Reads one node and returns its bytes. Returns `Some(None)` at the end of the enclosing collection.
 fn node<'b>(events: &mut Events<'b>) -> Option<Option<&'b [u8]>> {
     let start = events.rest();
     let mut depth = 0_u32;

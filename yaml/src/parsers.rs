@@ -1,7 +1,8 @@
 //! Runs the two parsers.
 //!
 //! granit-parser implements YAML 1.2, the format of scenario files. kubectl uses a port of libyaml, which also accepts
-//! some text that YAML 1.2 forbids, such as `[cat, -]`. libyaml is therefore tried after a syntax error.
+//! some text that YAML 1.2 forbids, such as `[cat, -]`. libyaml is therefore tried if granit-parser reports a syntax
+//! error.
 
 use crate::builder::{Builder, Cause, Invalid, Position};
 use crate::event::Fault;

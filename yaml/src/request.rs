@@ -4,8 +4,8 @@ pub struct Request {
     pub bounds: Bounds,
     /// A node to locate for an error message.
     ///
-    /// Events carry no positions, because those depend on anchors, aliases and merge keys and are needed only for
-    /// errors. Instead, the document is parsed again with this field set, and the events end with a
+    /// Events carry no positions, because positions depend on anchors, aliases and merge keys and are needed only for
+    /// errors. To get a position, the document is parsed again with this field set, and the events end with a
     /// [`crate::Event::Fault`] that has the node's position.
     pub refusal: Option<RejectedNode>,
 }

@@ -54,8 +54,8 @@ impl<'t> Scalar<'t> {
         }
     }
 
-    /// Whether this number is also accepted where a string is required. Scenario files of format v1 may rely on it,
-    /// because YAML 1.2 reads spellings such as `0_10` as strings.
+    /// Whether this number is also accepted where a string is required. Scenario files of format v1 may use such a
+    /// number as a string, because YAML 1.2 reads spellings such as `0_10` as strings.
     pub(crate) fn is_also_text(self) -> bool {
         let digits = self.text.trim_start_matches(['+', '-']).as_bytes();
         self.tag.is_none() && matches!(digits, [b'0', b'x' | b'o' | b'b', b'_', ..] | [b'0', b'_', ..])
@@ -104,7 +104,7 @@ fn resolve_plain(text: &str) -> Event<'_> {
 }
 
 fn number(text: &str) -> Option<Event<'_>> {
-    // JSON cannot represent these.
+    // JSON cannot represent NaN or infinity.
     match text {
         ".nan" | ".NaN" | ".NAN" => return Some(Event::Unquoted(".nan")),
         ".inf" | ".Inf" | ".INF" | "+.inf" | "+.Inf" | "+.INF" => return Some(Event::Unquoted(".inf")),

@@ -120,7 +120,7 @@ fn a_rejected_node_is_located() {
         (2, true, 1, 4, Fault::Number),
         (5, false, 3, 5, Fault::Syntax("")),
         (8, true, 3, 12, Fault::Word),
-        // An alias is located where it is used.
+        // A node that comes from an alias has the position of the alias, not of the anchor.
         (9, false, 4, 5, Fault::Syntax("")),
         (14, true, 5, 14, Fault::Number),
         (16, true, 5, 25, Fault::Number),

@@ -13,7 +13,8 @@ use serde_json::{Value, json};
 
 /// How long the recorder waited for another write before it ended a step.
 const QUIET_PERIOD: Duration = Duration::from_millis(1200);
-/// How many random orders are tried after the serial one. Some recordings match only if two workers interleave.
+/// How many random action orders are tried if [`Order::Serial`] does not match. Some recordings match only if two
+/// workers interleave.
 const MAX_RANDOM_ORDERS: u64 = 400;
 const MAX_STEPS: u32 = 100_000;
 /// The namespaces that exist at the start of every recording.
@@ -293,8 +294,8 @@ fn sorted(mut objects: Vec<Value>) -> Value {
 /// Finds the recording's placeholder (such as `u1`) for the UID of the object that `request` creates. The request is at
 /// index `number` in the first of `steps`.
 ///
-/// Responses are not recorded, so this searches the remaining objects, then the writes to the object, then the owner
-/// references to it.
+/// Responses are not recorded, so this searches the objects that exist after the step, then the writes to the object,
+/// then the owner references to it.
 fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<String> {
     let metadata = &request["body"]["metadata"];
     let (name, namespace) = (&metadata["name"], &metadata["namespace"]);

@@ -1,4 +1,5 @@
-//! Handles the API server's only nondeterministic order: that of a namespace's finalizers after it is deleted.
+//! Handles the order of a deleted namespace's finalizers, which is the only order that the real API server leaves to
+//! chance.
 
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::{List, Name, Object};
@@ -36,7 +37,8 @@ pub fn apply_recorded_finalizer_order(
     }
 }
 
-/// Returns a copy of `object` with the recorded finalizer order, or `None` unless the finalizers differ only in order.
+/// Returns a copy of `object` with its finalizers in the order recorded in `metadata`. Returns `None` if they are
+/// already in that order, or if `metadata` lists different finalizers.
 fn reordered(cluster: &Cluster, metadata: &Value, object: &Object) -> Option<Arc<Object>> {
     let recorded = metadata["finalizers"].as_array()?.iter();
     let recorded: Vec<Name> = recorded

@@ -99,7 +99,7 @@ impl Replay {
     }
 
     /// Reorders items that became due at the same instant to match the recording, because their order is undefined.
-    /// Fails if the queue differs in any other way.
+    /// Fails if the queue differs from the recording in any other way.
     fn apply_recorded_tie_order(&mut self, len_before: usize, out: &Value) -> Result<(), String> {
         let Some(ties) = out["ties"].as_array() else {
             return Ok(());

@@ -17,7 +17,7 @@
 //! | `observe` | Enqueues the event `{"add": …}` without processing it. |
 //! | `run` | Processes the first item of a queue to completion. |
 //! | `take` | Takes the first item of a queue, and stops before the first API call. |
-//! | `call` | Makes the next call of the worker `of` a queue, `times` times. `answer` injects an error response. |
+//! | `call` | Makes the next `times` calls of the worker for the queue `of`. `answer` injects an error response. |
 //! | `finish` | Makes the worker's remaining calls. |
 //! | `request` | Sends a client request; see [`requests`](super::requests). |
 //! | `deliver`, `drop` | Delivers or drops the next watch event of a kind. |

@@ -5,7 +5,7 @@
 //! | `discovery` | Sets the discovery response: `lists`, and an `error` that is a string or `{"failed": [groups]}`. |
 //! | `unmapped` | Sets the resources that the REST mapper does not know. |
 //! | `unsyncable` | Sets the resources whose monitors do not sync. |
-//! | `monitors` | Syncs a separate set of monitors to these resources. Assert it with `monitorsByHand`. |
+//! | `monitors` | Syncs a separate set of monitors to the listed resources. `monitorsByHand` asserts that set. |
 //! | `run` | Runs for a duration. |
 //! | `assert` | Checks the state. |
 

@@ -119,7 +119,8 @@ impl ObjectTable {
         }
     }
 
-    /// Like [`Self::format_identity`] for a stored object, whose short name may use any API version of its kind.
+    /// Like [`Self::format_identity`], but for a stored object. A short name defined with any API version of the
+    /// object's kind matches.
     pub(super) fn format_object(&self, cluster: &Cluster, object: &Object) -> String {
         let kind = cluster.kinds.get(object.kind);
         for version in &kind.versions {

@@ -36,7 +36,7 @@ fn a_finished_pod_holds_a_claim_and_data_loss_follows_the_reclaim_policy() {
 }
 
 #[test]
-fn data_loss_that_follows_two_fixes_is_reported_for_each() {
+fn data_loss_that_needs_both_of_two_fixes_is_reported_for_each_fix() {
     let owner = object(
         "example.com/v1 Database a/db",
         [deleted(600, &["example.com/a", "example.com/b"])],
@@ -74,7 +74,7 @@ fn restoring_argo_cd_deletes_what_the_application_manages() {
 }
 
 #[test]
-fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
+fn advice_has_no_mutating_command_for_a_bound_volume_and_names_the_finalizer_of_a_released_one() {
     let finalizer = "external-provisioner.volume.kubernetes.io/finalizer";
     let [claim, mut volume] = storage("c", "Delete", json!({}));
     merge_fields(
@@ -96,7 +96,7 @@ fn a_bound_volume_gets_no_command_and_a_released_one_names_its_driver() {
 }
 
 #[test]
-fn webhook_is_fixed_before_the_finalizer_is_removed() {
+fn advice_fixes_the_webhook_before_removing_the_finalizer() {
     let report = input("76-dead-webhook-holds-the-namespace.yaml");
     assert_eq!(
         (ids(&report), outcomes(&report)),
@@ -246,7 +246,7 @@ fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
 }
 
 #[test]
-fn a_job_that_cannot_retry_an_index_is_deleted_to_free_its_namespace() {
+fn advice_is_to_delete_a_job_that_blocks_its_namespace_because_it_cannot_retry_an_index() {
     for age in [60, 600] {
         let spec = json!({"backoffLimitPerIndex": 1, "completions": 1, "template": {"spec": {}}});
         let job = object("batch/v1 Job a/render", [json!({"spec": spec})]);

@@ -52,7 +52,7 @@ fn overwritten_uids_give_one_note_and_no_finding() {
 }
 
 #[test]
-fn an_owner_whose_kind_may_be_served_cannot_be_verified() {
+fn a_missing_owner_cannot_be_verified_if_the_dump_does_not_show_whether_its_kind_is_served() {
     for name in [
         "../../forecasts/80-kind-not-dumped-is-called-not-served.yaml",
         "owner-kind-not-dumped.json",

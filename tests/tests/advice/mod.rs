@@ -95,7 +95,7 @@ fn running(node: &str, claim: &str) -> Value {
     json!({"spec": {"nodeName": node, "volumes": [volume]}, "status": {"phase": "Running"}})
 }
 
-/// A PersistentVolumeClaim in namespace `a` with the extra fields `claim`, and its PersistentVolume of the same name
+/// A PersistentVolumeClaim in namespace `a` with the extra fields in `claim`, and its PersistentVolume of the same name
 /// with the reclaim policy `policy`.
 fn storage(name: &str, policy: &str, claim: Value) -> [Value; 2] {
     let bound =

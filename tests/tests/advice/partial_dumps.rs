@@ -7,7 +7,8 @@ fn diagnose_at_unknown_time(object: &Value) -> FullReport {
     diagnose_dump(&load(object.to_string().as_bytes()), None)
 }
 
-/// A terminating pod whose 30-second grace period ended this many seconds ago. If negative, it has not ended yet.
+/// A terminating pod whose 30-second grace period ended `seconds_since_end` seconds ago. A negative value means that
+/// the grace period has not ended yet.
 fn terminating_pod(seconds_since_end: i64) -> Value {
     object(
         "v1 Pod a/p",
@@ -37,7 +38,7 @@ fn deleting_a_claim_is_data_loss_even_while_a_pod_may_hold_it() {
 }
 
 #[test]
-fn a_claim_that_will_be_collected_has_a_warning() {
+fn a_claim_that_will_be_garbage_collected_has_a_warning() {
     let missing = owned_by(&object("v1 Pod a/gone", []));
     let report = diagnose(
         storage("c", "Delete", missing)
@@ -52,7 +53,7 @@ fn a_claim_that_will_be_collected_has_a_warning() {
 }
 
 #[test]
-fn a_mounted_claim_that_was_not_dumped_is_at_risk_with_its_namespace() {
+fn a_mounted_claim_that_was_not_dumped_is_at_risk_when_its_namespace_is_deleted() {
     let report = diagnose([
         object("v1 Namespace a", [deleted(700, &[])]),
         terminating_pod(600),
@@ -88,7 +89,7 @@ fn a_stale_lease_alone_leads_to_no_forced_deletion_during_the_grace_period() {
 }
 
 #[test]
-fn an_old_job_finalizer_is_stuck_and_an_openshift_project_gets_no_command() {
+fn a_pod_long_held_by_the_job_finalizer_is_stuck_and_an_openshift_project_gets_no_mutating_command() {
     let pod = object(
         "v1 Pod a/p",
         [

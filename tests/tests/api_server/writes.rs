@@ -58,8 +58,8 @@ fn strategic_merge_matches_owner_references_by_uid() {
             json!([["1", false], "2", ["3", false]]),
         ),
         (json!([entry("1")]), json!([["1", true], "2", ["3", false]])),
-        // The entries that the patch lists take the patch's order, and one that it both deletes and lists is added
-        // again. An entry that the patch omits stays before the entries that followed it.
+        // Entries listed in the patch take the patch's order. If the patch both deletes and lists an entry, the entry
+        // is added again. An entry missing from the patch stays before the entries that followed it in `live`.
         (
             json!([with("3", true), with("1", true)]),
             json!(["2", ["3", true], ["1", true]]),
@@ -197,7 +197,7 @@ fn generated_name_is_retried_on_collision_since_1_31() {
         }
         server.send(&request)
     }
-    /// Inserts an object without advancing the server's resourceVersion, from which the next name is generated.
+    /// Inserts an object without advancing the server's resourceVersion, because the next generated name depends on it.
     fn occupy(server: &mut Server, name: &str) {
         let key = server.key("ConfigMap", "a", name);
         let meta = ObjectMeta {

@@ -1,5 +1,5 @@
-//! What Argo CD, Flux and Helm delete. The expected values follow the upstream functions that
-//! `core/src/controllers/builtin/operators` names.
+//! What Argo CD, Flux and Helm delete. The expected values follow the upstream functions cited in
+//! `core/src/controllers/builtin/operators`.
 
 use super::*;
 use kubeloupe_formats::text::Lang;
@@ -105,7 +105,7 @@ fn delete_option_of_an_application_needs_argo_cd_3_4() {
 }
 
 #[test]
-fn application_set_policy_keeps_its_applications() {
+fn application_set_with_the_create_update_policy_orphans_its_applications() {
     let dump = gitops_dump("appset-create-update", &[]);
     let result = forecast(&dump, "applicationset/all");
     assert_eq!(
@@ -151,7 +151,7 @@ fn application_waits_for_approval_or_for_its_project() {
 }
 
 #[test]
-fn approval_counts_only_if_the_application_is_already_terminating() {
+fn deletion_approval_counts_only_if_the_application_is_already_terminating() {
     let approval = "uid: app\n  annotations: {argocd.argoproj.io/deletion-approved: '2026-01-01T00:05:00Z'}";
     let earlier = gitops_dump("argo-delete-confirm", &[("uid: app", approval)]);
     assert_eq!(
@@ -248,7 +248,7 @@ fn flux_does_not_prune_without_its_service_account() {
 }
 
 #[test]
-fn object_that_keeps_an_owner_is_not_called_orphaned() {
+fn object_with_a_remaining_owner_is_not_reported_as_orphaned() {
     let owner = |name: &str| json!({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name});
     let objects = [
         ("a", vec![]),

@@ -1,4 +1,4 @@
-//! The version that the pod template hashes of a dump indicate.
+//! Inferring the Kubernetes version from the pod template hashes in a dump.
 
 use super::*;
 use kubeloupe_formats::dump::DumpReader;
@@ -27,7 +27,7 @@ fn infer(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
 }
 
 #[test]
-fn dump_without_nodes_is_forecast_in_the_version_of_its_hashes() {
+fn forecast_for_a_dump_without_nodes_uses_the_version_inferred_from_its_hashes() {
     let (version, dump) = infer(&read_data(CASE));
     assert_eq!(version, Some((31, "pod-template-hash")));
     let forecast = forecast(&dump, "ns/ci");

@@ -27,7 +27,7 @@ fn deleting_a_pod_is_not_a_disruption() {
 }
 
 #[test]
-fn exit_codes_match_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
+fn on_exit_codes_rule_matches_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
     for (codes, replaced) in [
         ("In, values: [137]", true),
         ("In, values: [1]", false),
@@ -51,7 +51,7 @@ fn exit_codes_match_a_deleted_pod_but_not_the_pod_of_a_deleted_node() {
 }
 
 #[test]
-fn fail_job_overrides_the_backoff_limit() {
+fn fail_job_action_overrides_the_backoff_limit() {
     for (action, replaced) in [("action: FailJob", false), ("action: Count", true)] {
         let dump = case_with(
             FAILURE_POLICY_CASE,
@@ -188,8 +188,9 @@ fn too_many_failed_indexes_fail_the_job() {
     );
 }
 
-/// Recorded on Kubernetes 1.34.3. The Job controller keeps its finalizer on the pods until it has replaced them, which
-/// is impossible in a terminating namespace. The namespace controller waits for the pods before it deletes the Job.
+/// Recorded on Kubernetes 1.34.3. The Job controller keeps its finalizer on the pods until it has replaced them, but it
+/// cannot create pods in a terminating namespace. The namespace controller waits for the pods before it deletes the
+/// Job.
 #[test]
 fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
     let retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");
@@ -214,7 +215,7 @@ fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
 }
 
 #[test]
-fn a_job_fails_and_expires_in_a_namespace_that_other_pods_block() {
+fn a_job_fails_and_is_deleted_by_its_ttl_while_another_pod_blocks_the_namespace_deletion() {
     let held = "\nitems:\n- { apiVersion: v1, kind: Pod, metadata: { name: held, namespace: shop, uid: held, finalizers: [example.com/hold] } }\n";
     assert_eq!(
         fates(&case_with(TTL_CASE, &[("\nitems:\n", held)]), "namespace/shop"),

@@ -1,5 +1,5 @@
-//! A limit is a Kubernetes feature that is not simulated, such as a ResourceQuota. A forecast reports one if, and only
-//! if, it affects the deletion.
+//! A limit is a Kubernetes feature that is not simulated, such as a ResourceQuota. A forecast reports a limit if, and
+//! only if, that feature affects the deletion.
 
 use super::*;
 use kubeloupe_core::Set;

@@ -99,7 +99,7 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
 }
 
 #[test]
-fn helm_policy_does_not_protect_against_the_deletion_of_the_namespace() {
+fn helm_keep_policy_does_not_protect_against_the_deletion_of_the_namespace() {
     let manifest = file("100-helm-keeps-the-claim.manifest.yaml")
         + "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: docs}}";
     let report = forecast_from_file(&case("100-helm-keeps-the-claim"), &manifest, "docs", true)

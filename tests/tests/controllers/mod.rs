@@ -53,8 +53,8 @@ fn case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
     read(yaml.as_bytes())
 }
 
-/// What a background deletion of `targets` does to each object (its fate), as sorted lines such as `deleted web`. A
-/// created object has its kind instead of its name.
+/// What a background deletion of `targets` does to each object (its fate), as sorted lines such as `deleted web`. The
+/// line for a created object shows its kind instead of its name.
 fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
     let forecast = forecast(dump, targets);
     let describe = |object: &Value| {

@@ -20,7 +20,8 @@ fn in_1_37_and_1_38<T>(body: &str, read: impl Fn(ScenarioResult) -> T) -> [T; 2]
 
 const WORKLOAD: &str = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: a}]}}";
 
-/// The verbs of the requests for pods that a Parallel StatefulSet with two replicas makes, given its only pod.
+/// Returns the verbs of the StatefulSet controller's pod requests, in 1.37 and in 1.38. The StatefulSet is Parallel and
+/// wants two replicas, and its only existing pod is named `pod`.
 fn stateful_set_calls(pod: &str) -> [Vec<&'static str>; 2] {
     let body = format!(
         "controllers: [statefulset]
@@ -38,7 +39,7 @@ objects:
 }
 
 #[test]
-fn scenario_without_a_version_stays_at_1_37() {
+fn scenario_without_a_version_defaults_to_1_37() {
     assert_eq!(run("kubeloupe: v1").kubernetes, "1.37");
 }
 

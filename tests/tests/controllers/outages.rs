@@ -1,4 +1,5 @@
-//! New pods that do not run, and what stops working. The numbered cases were recorded on Kubernetes 1.34.3.
+//! Forecasts of replacement pods that do not run, and of the outages that a deletion causes. The numbered cases were
+//! recorded on Kubernetes 1.34.3.
 
 use super::*;
 use kubeloupe_formats::text::Lang;
@@ -295,7 +296,7 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
 }
 
 #[test]
-fn environment_values_are_not_kept() {
+fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
     let image = "        - image: example/api:1\n";
     let env = "          env: [{name: A, value: hunter2}, {name: B, valueFrom: {secretKeyRef: {name: keys, key: b}}}]\n";
     let dump = case_with(REFERENCED, &[(image, &format!("{image}{env}"))]);
@@ -381,7 +382,7 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
 }
 
 #[test]
-fn a_config_map_is_missing_only_if_the_dump_lists_them_all() {
+fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
     let load = |kept: &dyn Fn(&str) -> bool| {
         edited_full_cluster(|object| object["kind"] != "ConfigMap" || kept(text(&object["metadata"]["name"])))
     };

@@ -14,7 +14,7 @@ fn metadata_only(object: &mut Value) -> bool {
 }
 
 #[test]
-fn controllers_do_not_act_on_a_missing_kind() {
+fn controllers_do_not_react_when_a_whole_kind_is_missing_from_the_dump() {
     for kind in [
         "Pod",
         "ReplicaSet",
@@ -38,7 +38,7 @@ fn controllers_do_not_act_on_a_missing_kind() {
 }
 
 #[test]
-fn a_claim_is_not_freed_when_its_users_are_unknown() {
+fn a_claim_is_not_freed_when_the_pods_that_use_it_are_unknown() {
     let without_pods = edited_full_cluster(|object| object["kind"] != "Pod");
     let without_these_pods = edited_full_cluster(|object| {
         object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-")
@@ -55,7 +55,7 @@ fn a_claim_is_not_freed_when_its_users_are_unknown() {
 }
 
 #[test]
-fn an_incomplete_workload_creates_no_pods() {
+fn a_partially_dumped_workload_creates_no_pods() {
     let pod = "web-67cd7f8d8f-cs8ll";
     for dump in [
         edited_full_cluster(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
@@ -188,7 +188,7 @@ status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}"
 }
 
 #[test]
-fn a_crd_without_dumped_instances_is_reported() {
+fn deleting_a_crd_without_dumped_instances_adds_an_assumption() {
     let forecast = forecast(
         &edited_full_cluster(|object| object["kind"] != "Backup"),
         "crd/backups.ops.example.com",

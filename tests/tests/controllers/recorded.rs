@@ -90,7 +90,7 @@ fn controllers_write_nothing_to_a_healthy_dump() {
 }
 
 #[test]
-fn a_replica_set_is_created_again_with_its_name() {
+fn a_deleted_replica_set_is_created_again_with_the_same_name() {
     let forecast = forecast_with(
         &edited_full_cluster(|_| true),
         "rs/store/web-67cd7f8d8f",

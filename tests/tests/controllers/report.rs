@@ -60,7 +60,7 @@ fn target_of_key(dump: &Forecaster, key: &ObjectKey) -> String {
 }
 
 #[test]
-fn a_refused_deletion_counts_no_other_objects() {
+fn a_refused_deletion_reports_zero_deleted_objects() {
     let dump = case("107-refused-deletion-counts-other-objects");
     let text = analyse_deletion(&dump, "ns/default", &[Cascade::Background]).table(Lang::En);
     assert!(

@@ -36,7 +36,7 @@ fn list(items: impl Iterator<Item = Value>) -> Vec<u8> {
     json!({ "kind": "List", "items": items }).to_string().into_bytes()
 }
 
-/// An owner that waits in the foreground for dependents that never finish terminating.
+/// An owner whose foreground deletion waits for dependents that never finish terminating.
 fn waiting_owner(dependents: usize) -> Forecaster {
     let root = terminating(object("ConfigMap", "shop", "root"), &["foregroundDeletion"]);
     let secrets = (0..dependents).map(|index| {

@@ -139,7 +139,7 @@ fn pods_are_adopted_and_released() {
 }
 
 #[test]
-fn a_dump_in_a_scenario_gives_the_recorded_outcome_in_any_order() {
+fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
     for (snapshot, schedule, seed) in [
         (false, Schedule::Fair, 1),
         (true, Schedule::Fair, 1),
@@ -167,7 +167,7 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_in_any_order() {
 }
 
 #[test]
-fn pods_start_once_what_they_refer_to_is_created_again() {
+fn pods_start_once_their_deleted_service_account_or_config_map_is_created_again() {
     for (kind, name) in [("ServiceAccount", "api"), ("ConfigMap", "settings")] {
         let object =
             json!({ "apiVersion": "v1", "kind": kind, "metadata": { "name": name, "namespace": "shop" } });

@@ -27,7 +27,7 @@ fn an_attachment_stays_while_its_pod_runs() {
 }
 
 #[test]
-fn a_deleted_attachment_is_created_again_with_its_name() {
+fn a_deleted_attachment_is_created_again_with_the_same_name() {
     let forecast = forecast(&case(ATTACHED), &format!("volumeattachment/{ATTACHMENT}"));
     for fate in ["deleted", "created"] {
         assert_eq!(

@@ -21,7 +21,8 @@ const NOT_DIAGNOSED: &str = "not diagnosed";
 /// the correct findings, and the test checks that the diagnosis still differs from them.
 const KNOWN_FAILURE: &str = "known failure: ";
 
-/// Cases that describe a deletion which no scenario performs: file, target and minor version.
+/// Deletions to simulate for cases that have no scenario for them: the dump, the object to delete and the minor
+/// version.
 const DELETIONS: [(&str, &str, u32); 3] = [
     ("23-namespace-with-one-finalizer.yaml", "namespace/ns1", 37),
     (

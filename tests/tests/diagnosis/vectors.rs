@@ -417,7 +417,7 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
     assert!(diagnosed.check_fixes() > 0);
 }
 
-/// Of two nodes, one last renewed its Lease a minute ago.
+/// There are two nodes. One of them has a stale Lease, last renewed a minute ago.
 #[test]
 fn pod_on_node_with_stale_lease_is_stuck() {
     let mut list: serde_json::Value = serde_json::from_slice(&dump(

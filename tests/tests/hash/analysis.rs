@@ -43,7 +43,7 @@ fn explanation_maps_the_hash_input_to_fields() {
     assert!(text.contains("s:(string)1Gi"), "{text}");
     assert_eq!(origin("metadata.labels[app]"), (Origin::Given, "app:web"));
 
-    // Parts are nested and do not overlap. Only brackets, spaces and names separate them.
+    // Any two parts are either nested or disjoint. Only brackets, spaces and names separate them.
     let mut open: Vec<usize> = Vec::new();
     let mut last_end = 0;
     for part in &explained.parts {
@@ -75,7 +75,7 @@ fn comparisons_name_the_fields_that_differ() {
     );
     assert_eq!(compare(&explained(&old, 37), &explained(&old, 37)), []);
 
-    // Between versions: 1.36 and 1.37 differ in one field of every pod.
+    // Between 1.36 and 1.37, the hash input of every template differs in one field.
     let differences = compare(&explained(&old, 36), &explained(&old, 37));
     let fields: Vec<(&str, bool)> = differences
         .iter()

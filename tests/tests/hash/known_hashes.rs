@@ -159,7 +159,7 @@ fn fields_of_disabled_gates_are_dropped() {
     assert_eq!(checked, 413);
 }
 
-/// A template with only this field set, to a value of the right type.
+/// Returns a template in which only `field` is set. Its value has the type that the field requires.
 fn with_field(field: &str) -> Value {
     let mut template = json!({ "metadata": {}, "spec": {} });
     let mut at = &mut template;

@@ -30,7 +30,7 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
     assert!(source == render(&tables), "run `cargo xtask schema`");
 }
 
-/// The name of a type in the tables, which distinguishes core/v1 from meta/v1.
+/// Returns the name that the tables use for a type. Unlike the printed name, it distinguishes core/v1 from meta/v1.
 fn name_of(ty: &Type) -> String {
     let rest = |prefix: &str| ty.printed.strip_prefix(prefix).unwrap_or(ty.printed).to_owned();
     match (ty.package, ty.kind) {

@@ -88,7 +88,7 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
 fn pods_stay_pending_until_a_tainted_node_recovers() {
     let text = REPLICA_SET_SCENARIO
         .replace("until: 8m", "- {at: 31s, fault: {nodeOutage: {node: n2}}}\n- {at: 2m, delete: {kind: Pod, namespace: shop, name: NAME, gracePeriodSeconds: 0}}\n- {at: 4m, fault: {nodeRecovers: {node: n2}}}\nuntil: 6m");
-    // The API server generates pod names, so a first run finds the name.
+    // The API server generates pod names, so run the scenario once to learn the name of the pod to delete.
     let scenario = read(&text.replace("NAME", "none"));
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
     while run.world().now() < Time::START + kubeloupe_core::object::Duration::from_secs(60) {
@@ -151,7 +151,7 @@ objects:
 }
 
 #[test]
-fn completed_eviction_can_be_repeated_since_1_33() {
+fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
     // TE-4, TE-8: the pod is terminating on its dead node when the node gets a second taint.
     let calls = |version: &str| {
         let text = scenario(
@@ -213,7 +213,7 @@ fn evicted(result: &ScenarioResult) -> Vec<&str> {
 }
 
 #[test]
-fn numeric_toleration_operators_need_their_gate() {
+fn numeric_toleration_operators_need_their_feature_gate() {
     // TE-10: pod name, operator, value, and whether that tolerates a taint with the value 900.
     let tolerations = [
         ("gt-800", "Gt", "800", true),
@@ -416,7 +416,7 @@ objects:
         };
         assert_eq!(events_of(&at_once), expected, "{head}");
         assert_eq!(evicted(&at_once), if evicts { &["p"][..] } else { &[] }, "{head}");
-        // A millisecond earlier or later there is no race.
+        // If the taint is removed a millisecond earlier or later, there is no race with the timer.
         let before = run(head, "69999ms");
         assert_eq!(
             (events_of(&before), evicted(&before)),

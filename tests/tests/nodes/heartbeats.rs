@@ -5,7 +5,7 @@ use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
 #[test]
-fn lease_renewals_alone_keep_a_node_ready_but_status_updates_do_not() {
+fn lease_renewals_alone_keep_a_node_ready_but_status_updates_alone_do_not() {
     // Vector V14: status updates stop, and Lease renewals continue.
     let text = scenario(
         &format!("{CONTROLLERS}\nactions: [{{at: 10s, fault: {{statusStops: {{node: a}}}}}}]\nuntil: 20m"),
@@ -69,7 +69,7 @@ fn report_intervals(head: &str) -> Vec<(f64, f64)> {
 }
 
 #[test]
-fn kubelet_offsets_one_report_after_a_status_change_since_1_34() {
+fn kubelet_jitters_only_the_first_report_interval_after_a_status_change_since_1_34() {
     // KL-3: the nodes were Unknown, so their first report after the outage changes their status.
     for head in ["kubernetes: \"1.33\"", "switches: {kubelet_status_offset: false}"] {
         let report_intervals = report_intervals(head);
@@ -99,7 +99,7 @@ fn kubelet_offsets_one_report_after_a_status_change_since_1_34() {
 }
 
 #[test]
-fn offset_report_can_exceed_a_tight_grace_period() {
+fn jittered_report_interval_can_exceed_a_tight_grace_period() {
     // KL-3: only status updates arrive, five minutes apart, and the grace period is ten seconds longer than that.
     let unknown_nodes = |head: &str| {
         let nodes = ["a", "b", "c", "e", "f", "g"];

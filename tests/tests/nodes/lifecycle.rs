@@ -8,7 +8,7 @@ use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 
 #[test]
-fn clock_set_back_marks_a_node_unknown_at_most_once() {
+fn node_whose_clock_is_set_back_is_marked_unknown_at_most_once() {
     let set_back = |version: &str| {
         let head = format!("kubernetes: \"{version}\"\n{CONTROLLERS}");
         let fault = "{at: 100s, fault: {clockBack: {node: a, by: 10m}}}";
@@ -22,8 +22,9 @@ fn clock_set_back_marks_a_node_unknown_at_most_once() {
     let ready = change_times(&result, "a", "ready", "True");
     assert_eq!((unknown.len(), ready.len()), (1, 1), "{:?}", changes(&result));
     assert!((140.0..156.0).contains(&unknown[0]), "{unknown:?}");
-    // The kubelet posts its status when it sees Unknown. That drops the old Lease from the health entry (NL-10), and
-    // the next pass accepts the Lease with the earlier time (NL-11a), long before the clock has caught up.
+    // The kubelet posts its status when it sees that its node is Unknown. That update drops the old Lease from the
+    // health entry (NL-10), and the next pass accepts the new Lease despite its earlier `renewTime` (NL-11a), long
+    // before the node's clock has caught up.
     assert!(ready[0] - unknown[0] <= 10.1, "{ready:?}");
     assert!(result.nodes.iter().all(|change| change.node == "a"));
     // CB-7: since 1.37 the node is never marked Unknown, because the live Lease differs from that in the health entry.
@@ -89,7 +90,8 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
 
 #[test]
 fn failure_detection_delay_depends_on_the_version() {
-    // The grace period is 40 s up to 1.31. Up to 1.33, the NoExecute taint follows Unknown one pass later.
+    // The grace period is 40 s up to 1.31. Up to 1.33, a node gets the NoExecute taint one pass after it becomes
+    // Unknown.
     let times = |version: &str| {
         let text = scenario(
             &format!(
@@ -115,7 +117,7 @@ fn failure_detection_delay_depends_on_the_version() {
     for same_pass in [after_34, after_37] {
         assert!(same_pass < 0.3, "{same_pass}");
     }
-    // Turning off a version switch restores the timing of the versions before that change.
+    // Turning off a version switch restores the timing of the versions that predate the switch.
     let with = |switches: &str| {
         let text = scenario(
             &format!(

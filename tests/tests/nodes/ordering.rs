@@ -1,6 +1,6 @@
-//! Nondeterminism in the node controllers. For each of its sources (ND-1 to ND-8), `World::enabled` offers two orders
-//! of steps with different results. A test's name starts with the id of its rule in `docs/rules`. A variable named
-//! `fair` follows the default order, [`Schedule::Fair`].
+//! Nondeterminism in the node controllers. For each source of nondeterminism (ND-1 to ND-8), `World::enabled` offers
+//! two orders of steps with different results. A test's name starts with the id of its rule in `docs/rules`. A variable
+//! named `fair` follows the default order, [`Schedule::Fair`].
 //!
 //! A pass is one check of all nodes. The taint loop runs every 100 ms, and takes a token from a zone's rate limiter
 //! for each node that it taints.
@@ -281,7 +281,7 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
     assert_eq!((fair.tainted("a"), fair.tainted("c")), (false, true));
     driver.choose(NodeChoice::Zone(driver.zone("z")));
     assert_eq!((driver.tainted("a"), driver.tainted("c")), (false, false));
-    // The remainder of the iteration processes the other zone, and no zone twice.
+    // The rest of this iteration of the taint loop processes the other zone. It does not process zone `z` again.
     let enabled = driver.0.enabled();
     assert!(!enabled.contains(&Action::Nodes(NodeAction::One(NodeChoice::Zone(
         driver.zone("z")
@@ -291,8 +291,9 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
 }
 
 #[test]
-fn nd_3_zone_without_counted_nodes_is_removed_or_kept() {
-    // ZN-12, ZN-13: the only node of zone `y` has the exclude-disruption label, so it is not counted.
+fn nd_3_zone_order_decides_whether_a_zone_with_only_excluded_nodes_is_removed() {
+    // ZN-12, ZN-13: the only node of zone `y` has the exclude-disruption label, so it does not count towards the zone's
+    // state.
     let excluded = "a y node.kubernetes.io/exclude-disruption";
     let mut driver = cluster(&[excluded, "b z"]);
     driver.run_until(|driver, next| *next == PASS && driver.0.now() > seconds(1));
@@ -354,7 +355,8 @@ fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
         let mut driver = cluster(&["a y", "b y", &format!("{last} z")]);
         driver.fail_nodes(&["a", "b"]);
         driver.run_until_time(Time(6_500_000_000));
-        // The last node must have renewed its Lease once by now. That depends on its name, so several are tried.
+        // The node `last` must have renewed its Lease once by now. The time of a node's renewal depends on its name, so
+        // the test tries several names.
         driver.fail_nodes(&[last]);
         driver.run_until_pass(|driver| driver.lifecycle().is_in_master_disruption());
         (driver.tainted("a") && !driver.tainted("b")).then_some(driver)
@@ -459,7 +461,7 @@ fn nd_6_lease_renewals_can_be_observed_a_pass_later() {
 
 #[test]
 fn nd_6_one_of_two_renewals_may_be_seen_a_pass_earlier() {
-    // Since 1.35 a batch enters the store at once. Earlier versions add one event at a time.
+    // Use a version before 1.35, whose informers add one event at a time to the store instead of a whole batch.
     let (mut driver, [first, second]) = cluster_with_simultaneous_renewals("kubernetes: \"1.30\"");
     driver.choose(NodeChoice::Beat(driver.name(&first)));
     driver.apply_enabled(Action::Nodes(NodeAction::Heartbeats));

@@ -51,7 +51,7 @@ fn has_race_note(result: &ScenarioResult) -> bool {
 }
 
 #[test]
-fn taint_during_pass_taints_one_node_before_partial_disruption() {
+fn taint_during_pass_setting_lets_one_node_be_tainted_before_partial_disruption() {
     let result = run(&outage(THREE_OF_FOUR_FAIL, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
     assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
@@ -59,7 +59,7 @@ fn taint_during_pass_taints_one_node_before_partial_disruption() {
 }
 
 #[test]
-fn taint_during_pass_taints_one_node_of_each_zone_in_a_total_outage() {
+fn taint_during_pass_setting_lets_one_node_per_zone_be_tainted_in_a_total_outage() {
     let result = run(&outage(ALL_ZONES_FAIL, ON));
     assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
 }
@@ -79,7 +79,7 @@ fn unset_taint_during_pass_runs_like_false_and_reports_the_race() {
 }
 
 #[test]
-fn nothing_changes_where_the_race_cannot_occur() {
+fn taint_during_pass_setting_has_no_effect_where_the_race_cannot_occur() {
     // Before 1.34, a node is queued one pass after it becomes Unknown.
     for (actions, version) in [(TWO_OF_FOUR_FAIL, "1.34"), (THREE_OF_FOUR_FAIL, "1.33")] {
         let [default, on] = ["", ON].map(|setting| run(&outage(actions, setting).replace("1.34", version)));
@@ -89,7 +89,7 @@ fn nothing_changes_where_the_race_cannot_occur() {
 }
 
 #[test]
-fn random_schedule_takes_both_orders() {
+fn random_schedule_can_produce_either_outcome_of_the_race() {
     let evicted = |text: &str, schedule, seed| {
         let options = RunOptions {
             schedule,

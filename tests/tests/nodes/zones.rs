@@ -4,7 +4,7 @@ use super::{CONTROLLERS, change_times, run, scenario};
 
 #[test]
 fn each_zone_has_its_own_eviction_rate() {
-    // RQ-8: two nodes of one zone go down and one of another, all at once.
+    // RQ-8: two nodes in zone `a` and one node in zone `b` go down at the same time.
     let outages =
         ["a1", "a2", "b1"].map(|node| format!("- {{at: 30s, fault: {{nodeOutage: {{node: {node}}}}}}}\n"));
     let text = scenario(
@@ -52,8 +52,8 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
         .filter(|zone| zone.zone == "::a" && zone.state != Some("Initial"))
         .map(|zone| (zone.at.as_str(), zone.state, zone.qps))
         .collect();
-    // One monitor pass marks three of four nodes Unknown, which stops evictions. The next marks the fourth, which
-    // restores the full rate with an empty token bucket.
+    // One monitor pass marks three of four nodes Unknown, which stops evictions. The next pass marks the fourth node,
+    // so the zone is in FullDisruption. That restores the normal eviction rate, starting with an empty token bucket.
     assert_eq!(
         zones[..3],
         [
@@ -62,7 +62,7 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
             ("80.016s", Some("FullDisruption"), 0.1),
         ]
     );
-    // The zone keeps a state throughout its recovery.
+    // The zone's state is never unset, even while the zone recovers.
     assert!(zones.iter().all(|(_, state, _)| state.is_some()), "{zones:?}");
     assert_eq!(zones.last().map(|zone| zone.1), Some(Some("Normal")));
     let tainted: Vec<(&str, &str)> = result

@@ -56,8 +56,8 @@ impl InvariantChecker {
 
 /// Checks a call of the garbage collector against the state before the action.
 ///
-/// An attempt is all the calls that a worker makes for one queue item. Its earlier writes do not matter here, because
-/// the DELETE is its last call.
+/// An attempt is all the calls that a worker makes for one queue item. The attempt's earlier writes do not matter here,
+/// because the DELETE is the attempt's last call.
 fn check_call(before: &World, action: &Action, call: &Call) -> Result<(), String> {
     if !call.response.is_success() {
         return Ok(());

@@ -109,8 +109,8 @@ fn or_fail<T>(result: Result<T, String>) -> Result<T, TestCaseError> {
 proptest! {
     #![proptest_config(config())]
 
-    /// The graph stays consistent, no object is deleted whose owner exists and is not in foreground deletion (GC-40),
-    /// and no owner loses its `foregroundDeletion` finalizer too early.
+    /// The graph stays consistent, the garbage collector deletes no object while it has an owner that exists and is not
+    /// in foreground deletion (GC-40), and no owner loses its `foregroundDeletion` finalizer too early.
     #[test]
     fn invariants_hold_and_the_world_settles(spec in world_spec(), planned in action_specs()) {
         let mut checker = InvariantChecker::default();
@@ -172,7 +172,7 @@ proptest! {
         let upstream = read(DotForm::Upstream)?;
         let differences = dot::diff(&upstream, &simulated);
         prop_assert!(differences.is_empty(), "{}", differences.text(Lang::En));
-        // A changed graph is detected.
+        // `diff` detects a change to the graph.
         let mut other = simulated.clone();
         let vertex = other.vertices.values_mut().next();
         if let Some(vertex) = vertex {
@@ -275,7 +275,7 @@ proptest! {
     /// After any order of steps, enabled actions are accepted. Once the faults end, every node becomes Ready and
     /// loses its NoExecute taints.
     #[test]
-    fn nodes_recover_from_any_order(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..250) {
+    fn nodes_recover_after_any_schedule(spec in node_cluster_spec(), faults in fault_specs(), steps in 0_usize..250) {
         let mut checker = InvariantChecker::default();
         let (mut world, _) = or_fail(run_with_faults(&spec, &faults, steps, &mut checker))?;
         for action in world.enabled() {

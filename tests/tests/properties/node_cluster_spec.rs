@@ -136,7 +136,7 @@ impl NodeClusterSpec {
         config.nodes.lifecycle = true;
         config.nodes.taint_eviction = true;
         config.nodes.heartbeats = true;
-        // Short, so that a fault has consequences within a few hundred steps.
+        // Use a short grace period, so that a fault has consequences within a few hundred steps.
         config.nodes.flags.monitor_grace_period = Duration::from_secs(12);
         let mut world = World::new(config, cluster, self.seed);
         world.assume_namespaces();

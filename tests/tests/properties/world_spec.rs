@@ -144,7 +144,7 @@ impl WorldSpec {
         let names = Arc::make_mut(&mut cluster.names);
         let mut finalizers = finalizers(names, spec.finalizers);
         if spec.is_deleting && finalizers.is_empty() {
-            // A terminating object without a finalizer could not be stored.
+            // Add a finalizer, because the API server would already have removed a terminating object that has none.
             finalizers.push(names.intern(FINALIZERS[2]));
         }
         let id = cluster

@@ -302,7 +302,7 @@ finalizers: {fourth: {after: 1s}}
 }
 
 #[test]
-fn repeated_json_lists_are_merged_and_the_last_value_wins() {
+fn repeated_json_key_concatenates_lists_and_otherwise_keeps_the_last_value() {
     let actions = r#""actions": [{"fault": {"restartControllers": null}}]"#;
     assert_eq!(
         read(&format!(r#"{{"kubeloupe": "v1", {actions}, {actions}}}"#))

@@ -78,7 +78,7 @@ expect:
 }
 
 #[test]
-fn only_declared_finalizers_are_removed() {
+fn only_finalizers_declared_in_the_scenario_are_removed() {
     let text = r#"{"kubeloupe": "v1", "finalizers": {"example.com/x": {"after": "2s"}},
         "objects": [{"apiVersion": "v1", "kind": "ConfigMap",
             "metadata": {"name": "a", "namespace": "s", "finalizers": ["example.com/x"]}},

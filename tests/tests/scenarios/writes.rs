@@ -148,7 +148,7 @@ impl Case {
         }
     }
 
-    /// The actions that lose the field without a report.
+    /// The actions that ignore the field without an error or a note.
     fn silent_losses(&self) -> Vec<String> {
         let writes = [
             ("create", None),
@@ -224,7 +224,7 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
 }
 
 #[test]
-fn declared_fields_are_applied_or_reported() {
+fn fields_declared_by_controllers_are_applied_or_reported_as_ignored() {
     let mut fields: Vec<_> = fields_read()
         .map(|(kind, path)| {
             (
@@ -288,7 +288,7 @@ const TYPED_FIELDS: &[(&str, &str, &str, &str)] = &[
 ];
 
 #[test]
-fn typed_fields_are_applied_or_reported() {
+fn typed_fields_are_applied_or_reported_as_ignored() {
     let mut failures = Vec::new();
     for &(group, kinds, path, values) in TYPED_FIELDS {
         let keys: Vec<_> = path.split('.').collect();
@@ -389,7 +389,7 @@ actions:
 }
 
 #[test]
-fn deleting_an_unavailable_api_service_lets_a_namespace_finish() {
+fn deleting_an_unavailable_api_service_lets_a_namespace_finish_terminating() {
     for settings in ["", "controllers: ['*']", "controllers: ['*']\nsnapshot: true"] {
         for (api, fate) in [
             ("v1beta1.metrics.k8s.io", "deleted"),

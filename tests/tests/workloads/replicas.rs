@@ -78,7 +78,7 @@ fn expired_expectations_double_the_pods_until_the_informer_catches_up() {
 }
 
 #[test]
-fn newer_controller_detects_its_stale_cache() {
+fn controller_of_a_newer_version_detects_its_stale_cache() {
     let (result, peak) = run_and_count(&case("45-expectations-expire-while-informer-lags.b"), traced());
     assert!(result.quiescent);
     assert_eq!((peak, pods(&result)), (3, 3));
@@ -132,8 +132,8 @@ fn slow_start_stops_after_seven_calls_at_a_quota() {
     assert!(result.events.iter().any(|event| event.reason == "FailedCreate"));
 }
 
-/// Pod events lag, so the ReplicaSet's status write triggers another sync before its pods are observed. Only
-/// expectations keep that sync from creating them again.
+/// Pod events lag, so the ReplicaSet's status write triggers another sync before its pods are observed. Only the
+/// controller's expectations keep that sync from creating the pods again.
 fn scenario_with_lagging_pod_events(fault: &str) -> Scenario {
     read(&format!(
         r#"
@@ -403,7 +403,8 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 0)];
     assert_eq!(sets, named(&expected));
     assert!(calls(&result, "deployment", "create", "replicaset").any(|(_, code)| code == 409));
-    // The name of the new ReplicaSet is taken by one with another owner, which the controller does not modify.
+    // The name of the new ReplicaSet is taken by a ReplicaSet with another owner. The controller does not modify that
+    // ReplicaSet.
     let (count, sets, _) = run_deployment_case("52-template-hash-collision.b");
     assert_eq!(count, Some(1));
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 1)];
@@ -411,7 +412,7 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
 }
 
 #[test]
-fn case_58_a_label_of_another_version_starts_no_rollout() {
+fn case_58_a_hash_label_from_another_kubernetes_version_starts_no_rollout() {
     let (count, sets, result) = run_deployment_case("58-controller-upgrade-changes-hash-function.a");
     assert_eq!(count, None);
     let expected = [("demo-olda1".to_owned(), 2), ("demo2-olda1".to_owned(), 2)];

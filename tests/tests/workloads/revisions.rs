@@ -246,7 +246,7 @@ fn matching_orphan_revision_is_adopted() {
 
 /// HS-15, HS-22: after a name collision, the StatefulSet controller tries the next name at once. The DaemonSet
 /// controller increments `collisionCount`, fails the sync, and tries the next name in a later sync. A sync that reads a
-/// stale `collisionCount` from the informer detects this and does not increment the count again.
+/// stale `collisionCount` from the informer detects that the value is stale, and does not increment the count again.
 #[test]
 fn name_collision_increments_the_collision_count() {
     for kind in ["StatefulSet", "DaemonSet"] {

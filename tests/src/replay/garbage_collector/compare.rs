@@ -71,7 +71,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Reorders the queue to match the recording, and fails if it differs in any other way. Dependents that are
+    /// Reorders the queue to match the recording, and fails if they differ in more than order. Dependents that are
     /// enqueued together come from a Go map, so their order is arbitrary.
     fn apply_recorded_queue_order(
         &mut self,

@@ -14,7 +14,7 @@ pub fn replay_equality(recording: &Value) -> Result<usize, String> {
         let prepare =
             |template| prepare(template, form, RECORDED_MINOR).map_err(|error| format!("{error:?}"));
         let (mut a, mut b) = (prepare(&a)?, prepare(&b)?);
-        // Only these recordings were made on a machine with `/etc/localtime` set to UTC (SP-12).
+        // Unlike the other hash recordings, these were made on a machine with `/etc/localtime` set to UTC (SP-12).
         (a.zone, b.zone) = (Zone::LocaltimeUtc, Zone::LocaltimeUtc);
         let recorded = &recording[field];
         let text = |name: &str| recorded[name].as_str().unwrap_or_default().to_owned();

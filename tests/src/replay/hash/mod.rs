@@ -24,7 +24,7 @@ pub use value::{template_of, value_of};
 use super::{check_eq, minor_of};
 use serde_json::Value;
 
-/// The version of the recordings that do not name theirs.
+/// The Kubernetes minor version to use for a recording that does not specify one.
 const RECORDED_MINOR: u32 = 37;
 
 fn as_i32(value: &Value) -> Option<i32> {

@@ -79,7 +79,7 @@ pub fn replay_collision(recording: &Value) -> Result<usize, String> {
 
 fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, String> {
     let steps = recording["steps"].as_array().ok_or("no steps")?;
-    // An object that exists in one step still exists in the next.
+    // The ReplicaSets that occupy a name. They accumulate from one step to the next.
     let mut occupied: Vec<(String, ExistingReplicaSet)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
         let before = as_i32(&step["collisionCountBefore"]);

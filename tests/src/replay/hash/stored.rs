@@ -8,7 +8,8 @@ use serde_json::Value;
 use std::io;
 use std::path::{Path, PathBuf};
 
-/// Checks that a stored template encodes back to itself, except for fields that only older versions have.
+/// Checks that decoding and re-encoding a stored template leaves it unchanged, except for fields that only older
+/// versions have.
 pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let recorded = &recording["storedTemplate"];
     let template = template_of(recorded).map_err(|error| format!("{error:?}"))?;

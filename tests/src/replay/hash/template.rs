@@ -4,8 +4,8 @@ use super::{as_i32, check_eq, minor_of, template_of, value_of};
 use kubeloupe_core::hash::{Form, HashError, Prepared, form_of, prepare};
 use serde_json::Value;
 
-/// Compares a template's stored form, hashed text (the *dump*) and hashes. Returns the number of comparisons, or the
-/// first difference.
+/// Compares a template's stored form, the go-spew output that is hashed, and the hashes. Returns the number of
+/// comparisons, or the first difference.
 pub fn replay_template(recording: &Value) -> Result<usize, String> {
     let minor = minor_of(recording)?;
     let mut compared = 0;

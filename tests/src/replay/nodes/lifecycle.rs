@@ -43,7 +43,8 @@ pub(super) struct Config {
     node_order: String,
     /// How far the clock advances after a pass evaluates one node.
     time_per_node: Duration,
-    /// Taint ticks that interrupt a pass: the index of the pass, and of the node after which the tick runs.
+    /// Taint ticks that interrupt a pass, each as the index of the pass and the index of the node that the tick
+    /// follows.
     ticks_in_pass: Vec<(usize, usize)>,
     /// Whether the recording includes the controller's node health map.
     pub(super) health_recorded: bool,
@@ -350,7 +351,7 @@ impl Replay<'_> {
     }
 
     /// Compares a run that began at `start` with the next recorded run. If `recorded` is false, the recording omits
-    /// this run, so it is only checked to have had no visible effect.
+    /// this run, and the only check is that the run had no visible effect.
     fn compare_run(&mut self, mut run: Value, start: Time, recorded: bool) -> Result<(), String> {
         if self.expect_steps_only {
             return Ok(());

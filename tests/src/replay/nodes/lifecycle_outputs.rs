@@ -33,7 +33,7 @@ pub(super) struct Expected {
 }
 
 impl Expected {
-    /// Remembers the stored nodes after an input step, so that its changes are not attributed to the next run.
+    /// Remembers the stored nodes after an input step, so that the step's changes are not attributed to the next run.
     pub(super) fn inputs_changed(&mut self, model: &ModelCluster) {
         self.nodes = stored_nodes(model);
     }

@@ -36,7 +36,7 @@ pub(super) struct Caches {
     pub(super) last_sync_reads_empty: bool,
     /// Injected failures of the node lister: the node name and the remaining count.
     pub(super) node_reads: Vec<(Name, u64)>,
-    /// Injected failures of the pod lister, in the same form.
+    /// Injected failures of the pod lister: the node name and the remaining count.
     pub(super) pod_lists: Vec<(Name, u64)>,
 }
 

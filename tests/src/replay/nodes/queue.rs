@@ -28,7 +28,7 @@ pub fn replay_node_queue(recording: &Value) -> Result<usize, String> {
     let mut replay = Replay {
         names: Names::default(),
         queue: RateLimitedQueue::new(limiter),
-        // The clock of this one recording starts at one millisecond instead of zero.
+        // In the recording `queue/v30`, the clock starts at one millisecond instead of zero.
         now: Time(if recording["id"] == "queue/v30" {
             1_000_000
         } else {

@@ -79,7 +79,8 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         replay.model.now = replay.model.now.max(at);
         for (number, input) in group.iter().enumerate() {
             if number + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
-                // Process the earlier inputs first: here the last one reached the caches after the pod was processed.
+                // In this recording, the last input reached the caches only after the controller had processed the pod,
+                // so process the earlier inputs first.
                 replay.settle()?;
             }
             replay
@@ -380,7 +381,7 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Updates an object in a field that the controller does not read.
+    /// Updates an object by changing a field that the controller does not read.
     fn touch(&mut self, key: kubeloupe_core::object::ObjectKey) {
         let now = self.model.now;
         self.model

@@ -195,7 +195,7 @@ impl Simulation {
         Ok(out["calls"].as_array().map_or(0, Vec::len))
     }
 
-    /// Sets the status of ReplicaSets, in place of the ReplicaSet controller and the kubelets.
+    /// Sets the status of ReplicaSets directly, because no ReplicaSet controller or kubelet runs in these recordings.
     fn set_status(&mut self, set: &Value) -> Result<(), String> {
         for (name, status) in set.as_object().into_iter().flatten() {
             let name = self.codec.intern(name);

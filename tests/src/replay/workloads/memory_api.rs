@@ -1,5 +1,5 @@
-//! A reimplementation of the in-memory API that the syncs were recorded against. It is much simpler than a real API
-//! server, so the simulated one cannot replace it.
+//! A reimplementation of the in-memory API that the syncs were recorded against. That API is much simpler than a real
+//! API server, so the simulated `ApiServer` would not reproduce its responses.
 
 use super::codec::Codec;
 use super::faults::{Fault, fault_error};

@@ -74,7 +74,7 @@ fn read(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc<Obje
     Ok(pods)
 }
 
-/// Sets a pod's times from the recorded ages in nanoseconds, because its own timestamps have only whole seconds.
+/// Sets a pod's times from the recorded ages in nanoseconds, because the recorded timestamps have only whole seconds.
 fn set_exact_ages(codec: &mut Codec, pod: &mut Object, ages: &Value) {
     let time = |field: &str| ages[field].as_i64().map(|age| Time(-age));
     pod.meta.creation_timestamp = time("createdNs");
