@@ -26,7 +26,7 @@ const CATEGORY_ALL: &str = "po,rc,svc,ds,deploy,rs,sts,hpa,cj,jobs";
 pub struct Selection<'a> {
     /// Objects as [`Forecaster::object`] accepts them. With a selector: kinds, such as `deploy,svc` or `all`.
     pub targets: &'a [String],
-    /// The namespace of targets that name none. By default all namespaces are searched.
+    /// The namespace for targets that do not specify one. By default all namespaces are searched.
     pub namespace: Option<&'a str>,
     /// A label selector, such as `app=web,tier in (a,b)`.
     pub selector: Option<&'a str>,

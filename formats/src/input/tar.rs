@@ -227,7 +227,7 @@ mod tests {
         assert_eq!(
             records(b"27 path=namespaces/a/b.yaml\n12 size=123\n"),
             (Some("namespaces/a/b.yaml".to_owned()), None),
-            "a length that is wrong ends them"
+            "parsing stops after a record with the wrong length"
         );
         assert_eq!(
             records(b"28 path=namespaces/a/b.yaml\n12 size=123\n"),

@@ -8,7 +8,7 @@ use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
 
-/// The size in bytes from which a list is parsed one item at a time. Shorter documents are parsed whole.
+/// A list of at least this many bytes is parsed one item at a time. Shorter documents are parsed whole.
 const SPLIT_FROM: usize = 64 << 10;
 
 /// The top-level keys that show where one object ends and the next begins.
