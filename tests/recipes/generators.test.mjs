@@ -1,6 +1,6 @@
 // Builds each recipe in web/npm/examples with its real generator, and reads the site in Chromium.
 import assert from "node:assert/strict";
-import { appendFile, cp, readFile, symlink, writeFile } from "node:fs/promises";
+import { appendFile, cp, readFile, realpath, symlink, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { serveSite } from "../../web/npm/test/helpers/site.mjs";
@@ -35,6 +35,8 @@ const GENERATORS = {
     address: "deletion/",
     // A site below a base path covers the root too, and saves a build.
     bases: ["/team/handbook/"],
+    // Astro treats a component's path as relative to the site, unless both are below the same top-level folder.
+    parent: dirname(await realpath(TOOLS)),
     routesInBrowser: false,
     darkSwitch: ["header starlight-theme-select select"],
   },
@@ -68,8 +70,8 @@ const GENERATORS = {
 
 /** Follows docs/recipes.md. The article gets a built-in figure and one of owner.yaml, changed by `edit`. */
 async function createSite(t, name, edit) {
-  const { article, assets, markup = String } = GENERATORS[name];
-  const site = await install(t);
+  const { article, assets, markup = String, parent } = GENERATORS[name];
+  const site = await install(t, { parent });
   await cp(inCheckout(`web/npm/examples/${name}`), site, {
     recursive: true,
     filter: (path) => !path.endsWith("node_modules"),

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { openPlayer, serveArticle, step, visit } from "./helpers/figure.mjs";
-import { inCheckout, install, kubeloupe, run, setting, temporaryFolder } from "./helpers/project.mjs";
+import { inCheckout, install, kubeloupe, run, temporaryFolder } from "./helpers/project.mjs";
 
 /** An environment whose PATH has only what npm needs. */
 async function withoutRust(t) {
@@ -39,16 +39,17 @@ async function checkInstallation(t, project) {
 }
 
 test("tarball: installs without Rust, and the CLI and the element work", async (t) => {
-  await checkInstallation(t, await install(t, setting("TARBALL_PATH"), await withoutRust(t)));
+  await checkInstallation(t, await install(t, { env: await withoutRust(t) }));
 });
 
 test("git: builds the same files as the tarball has, and the CLI and the element work", async (t) => {
-  const project = await install(t, await repository(t));
+  const project = await install(t, { spec: await repository(t) });
   const files = async (folder) => (await readdir(join(folder, "node_modules/kubeloupe"), { recursive: true })).sort();
   assert.deepEqual(await files(project), await files(await install(t)));
   await checkInstallation(t, project);
 });
 
 test("git: reports that Rust is missing", async (t) => {
-  await assert.rejects(install(t, await repository(t), await withoutRust(t)), /needs Rust.*rustup.*tarball/s);
+  const options = { spec: await repository(t), env: await withoutRust(t) };
+  await assert.rejects(install(t, options), /needs Rust.*rustup.*tarball/s);
 });

@@ -1,4 +1,4 @@
-// Projects outside the checkout, with the package installed as a user would install it.
+// Temporary projects, with the package installed as a user would install it.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -23,15 +23,15 @@ export function run(cwd, [program, ...args], env = {}) {
 }
 
 /** An empty folder that is removed when the test ends. */
-export async function temporaryFolder(t) {
-  const folder = await mkdtemp(join(tmpdir(), "kubeloupe-recipe-"));
+export async function temporaryFolder(t, parent = tmpdir()) {
+  const folder = await mkdtemp(join(parent, "kubeloupe-recipe-"));
   t.after(() => rm(folder, { recursive: true, maxRetries: 3 }));
   return folder;
 }
 
 /** Installs `spec` into a new project, which is alone in its parent folder. Returns the project's path. */
-export async function install(t, spec = setting("TARBALL_PATH"), env = {}) {
-  const project = join(await temporaryFolder(t), "project");
+export async function install(t, { spec = setting("TARBALL_PATH"), env = {}, parent } = {}) {
+  const project = join(await temporaryFolder(t, parent), "project");
   await mkdir(project);
   await writeFile(join(project, "package.json"), '{ "private": true }');
   await run(project, ["npm", "install", "--no-audit", "--no-fund", "--prefer-offline", spec], env);
