@@ -21,7 +21,7 @@ import {
   sourceShown,
 } from "./helpers/shell.mjs";
 
-const browser = await startBrowser(after);
+const browser = await startBrowser(after, { outOfBounds: true });
 const CONTEXT = { reducedMotion: "reduce", serviceWorkers: "block", locale: "en-GB" };
 const YAML = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a, namespace: b, uid: u }\n";
 const dump = readFileSync(new URL("../dumps/shop-cluster/everything.json", import.meta.url));

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, chromium::Chromium, dist, modules::Profile, npm, process, workspace::Workspace};
+use crate::{Outcome, chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
 /// Sections in `tests/bench`, which measure the npm package and comparable libraries.
 const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
@@ -64,7 +64,7 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     if names.contains(&TAB) {
         dist::app_and_tarball(workspace)?;
         npm::install(&workspace.browser_tests())?;
-        Chromium::find_or_install()?;
+        chromium::find_or_install()?;
         in_node(workspace, Some(workspace.npm_package().join("dist")), &[TAB])?;
     }
     Ok(())
@@ -100,6 +100,6 @@ fn in_browser(workspace: &Workspace, section: &str) -> Outcome {
     process::run(
         Command::new(npm::node()?)
             .arg(workspace.path(&format!("tests/bench/{section}.mjs")))
-            .env("KUBELOUPE_CHROMIUM", Chromium::find_or_install()?.browser),
+            .env("KUBELOUPE_CHROMIUM", chromium::find_or_install()?),
     )
 }

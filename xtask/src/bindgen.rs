@@ -24,32 +24,10 @@ impl Bindgen {
     /// several times faster than the CLI.
     pub(crate) fn find_or_build(workspace: &Workspace) -> Outcome<Self> {
         let version = workspace.locked_version("wasm-bindgen")?;
-        if let Some(path) = tools::find(workspace, "wasm-bindgen", &version) {
-            return Ok(Self::Installed(path));
+        match tools::find(workspace, "wasm-bindgen", &version) {
+            Some(path) => Ok(Self::Installed(path)),
+            None => build(workspace).map(Self::Built),
         }
-        let program = workspace
-            .target()
-            .join(format!("tool/bindgen{}", std::env::consts::EXE_SUFFIX));
-        if !program.is_file() {
-            status(
-                "Compiling",
-                &format!("wasm-bindgen {version} (about half a minute, once)"),
-            );
-        }
-        let args = [
-            "build",
-            "--quiet",
-            "--package",
-            "xtask",
-            "--bin",
-            "bindgen",
-            "--features",
-            "bindgen",
-            "--profile",
-            "tool",
-        ];
-        process::run_quietly(&mut process::cargo(workspace, &args))?;
-        Ok(Self::Built(program))
     }
 
     /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after
@@ -78,4 +56,19 @@ impl Bindgen {
         };
         process::run(&mut command)
     }
+}
+
+/// Builds this package's `bindgen` binary, and returns its path.
+fn build(workspace: &Workspace) -> Outcome<PathBuf> {
+    let program = workspace
+        .target()
+        .join(format!("debug/bindgen{}", std::env::consts::EXE_SUFFIX));
+    if !program.is_file() {
+        status("Compiling", "wasm-bindgen (about half a minute, once)");
+    }
+    let mut build = process::cargo(workspace, &["build", "--quiet", "--profile", "test"]);
+    // Selecting the app builds nothing more. It enables the app's features of common dependencies, so they are reused.
+    build.args(["--package", "xtask", "--package", "kubeloupe-www"]);
+    process::run_quietly(build.args(["--bin", "bindgen", "--features", "xtask/bindgen"]))?;
+    Ok(program)
 }

@@ -1,14 +1,10 @@
-use std::{env, path::PathBuf};
+//! Finds the system's Chromium or Chrome.
 
-use crate::{Outcome, apt, files, tools, workspace::Workspace};
+use std::{env, fs, path::PathBuf, process::Command};
 
-/// The system's Chromium and its matching chromedriver.
-pub(crate) struct Chromium {
-    pub(crate) browser: PathBuf,
-    pub(crate) driver: PathBuf,
-}
+use crate::{Outcome, apt, files, process, tools, workspace::Workspace};
 
-/// Where to look for the browser: program names on the PATH, and absolute paths on macOS.
+/// Names on the PATH, and locations on macOS.
 const BROWSERS: [&str; 6] = [
     "chromium",
     "chromium-browser",
@@ -18,6 +14,9 @@ const BROWSERS: [&str; 6] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];
 
+/// Debian's package and program name for Chromium without its windows and toolbars.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 const MISSING: &str = "the browser tests need Chromium or Chrome, and the chromedriver of the same version.
 Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
   Debian  sudo apt-get install chromium chromium-driver
@@ -26,39 +25,77 @@ Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
   Alpine  sudo apk add chromium chromium-chromedriver
   macOS   brew install --cask google-chrome chromedriver";
 
-impl Chromium {
-    /// Finds both, or installs them if apt-get can run without a password.
-    pub(crate) fn find_or_install() -> Outcome<Self> {
-        if let Some(found) = Self::find()? {
-            return Ok(found);
-        }
+/// Finds the browser, or installs it if apt-get can run without a password.
+pub(crate) fn find_or_install() -> Outcome<PathBuf> {
+    if let Ok(name) = env::var("KUBELOUPE_CHROMIUM") {
+        return tools::on_path(&name).ok_or_else(|| {
+            format!(
+                "KUBELOUPE_CHROMIUM is `{name}`, which was not found; set it to an absolute path or unset it"
+            )
+        });
+    }
+    let find = || BROWSERS.into_iter().find_map(tools::on_path);
+    if find().is_none() {
         apt::install(&["chromium", "chromium-driver"], MISSING)?;
-        Self::find()?.ok_or_else(|| MISSING.to_owned())
     }
+    find().ok_or_else(|| MISSING.to_owned())
+}
 
-    fn find() -> Outcome<Option<Self>> {
-        let locate = |variable: &str, candidates: &[&str]| match env::var(variable) {
-            Ok(name) => tools::on_path(&name).map(Some).ok_or_else(|| {
-                format!("{variable} is `{name}`, which was not found; set it to an absolute path or unset it")
-            }),
-            Err(_) => Ok(candidates.iter().copied().find_map(tools::on_path)),
-        };
-        let found = locate("KUBELOUPE_CHROMIUM", &BROWSERS)?.zip(locate("CHROMEDRIVER", &["chromedriver"])?);
-        Ok(found.map(|(browser, driver)| Self { browser, driver }))
+/// Like [`find_or_install`], but prefers the headless shell, which opens a page in less than half the CPU time.
+pub(crate) fn fastest(workspace: &Workspace) -> Outcome<PathBuf> {
+    let browser = find_or_install()?;
+    if env::var_os("KUBELOUPE_CHROMIUM").is_some() {
+        return Ok(browser);
     }
+    // The shell is optional, so try to install it only once.
+    let attempted = workspace.tools().join(format!("{HEADLESS_SHELL}.attempted"));
+    if tools::on_path(HEADLESS_SHELL).is_none() && !attempted.exists() {
+        if install_headless_shell().is_err() {
+            process::status(
+                "Note",
+                &format!("the tests run faster with {HEADLESS_SHELL} on the PATH"),
+            );
+        }
+        fs::create_dir_all(workspace.tools())
+            .and_then(|()| fs::write(&attempted, ""))
+            .map_err(|error| format!("cannot write {}: {error}", attempted.display()))?;
+    }
+    Ok(tools::on_path(HEADLESS_SHELL).unwrap_or(browser))
+}
 
-    /// Writes a copy of `webdriver.json` that selects this browser, and returns its path. For root, the copy also
-    /// passes `--no-sandbox`, because Chromium refuses to start its sandbox as root.
-    pub(crate) fn webdriver_config(&self, workspace: &Workspace) -> Outcome<PathBuf> {
-        let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
-        let options = format!(
-            r#""binary": {:?}, "args": [{sandbox}"#,
-            self.browser.to_string_lossy()
-        );
-        let text = String::from_utf8_lossy(&files::read(&workspace.path("webdriver.json"))?)
-            .replace(r#""args": ["#, &options);
-        let copy = workspace.target().join("webdriver.json");
-        files::write(&copy, text.as_bytes())?;
-        Ok(copy)
+/// Installs the version that matches Debian's installed Chromium. Any other version would replace that browser.
+fn install_headless_shell() -> Outcome {
+    let version =
+        process::read(Command::new("dpkg-query").args(["--show", "--showformat=${Version}", "chromium"]))?;
+    apt::install(
+        &[&format!("{HEADLESS_SHELL}={version}")],
+        "apt-get is unavailable",
+    )
+}
+
+/// Finds chromedriver, or installs it if apt-get can run without a password.
+pub(crate) fn find_or_install_driver() -> Outcome<PathBuf> {
+    if let Ok(name) = env::var("CHROMEDRIVER") {
+        return tools::on_path(&name).ok_or_else(|| {
+            format!("CHROMEDRIVER is `{name}`, which was not found; set it to an absolute path or unset it")
+        });
     }
+    if tools::on_path("chromedriver").is_none() {
+        apt::install(&["chromium-driver"], MISSING)?;
+    }
+    tools::on_path("chromedriver").ok_or_else(|| MISSING.to_owned())
+}
+
+/// The path of a copy of `webdriver.json` that selects the browser. Chromium refuses to start its sandbox as root.
+pub(crate) fn webdriver_config(workspace: &Workspace) -> Outcome<PathBuf> {
+    let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
+    let options = format!(
+        r#""binary": {:?}, "args": [{sandbox}"#,
+        find_or_install()?.to_string_lossy()
+    );
+    let text = String::from_utf8_lossy(&files::read(&workspace.path("webdriver.json"))?)
+        .replace(r#""args": ["#, &options);
+    let copy = workspace.target().join("webdriver.json");
+    files::write(&copy, text.as_bytes())?;
+    Ok(copy)
 }

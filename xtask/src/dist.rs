@@ -78,11 +78,17 @@ pub(crate) fn package(workspace: &Workspace, profile: Profile) -> Outcome<PathBu
     status(
         "Bundling",
         match profile {
-            Profile::Quick => "web/npm/dist, unoptimised; `cargo xtask package` builds it for use",
+            Profile::Quick | Profile::Watch => {
+                "web/npm/dist, unoptimised; `cargo xtask package` builds it for use"
+            }
             Profile::Optimised => "web/npm/dist",
         },
     );
-    process::run(Command::new(npm::node()?).arg("build.mjs").current_dir(&package))?;
+    let mut bundle = Command::new(npm::node()?);
+    if profile == Profile::Quick {
+        npm::tune_for_quick_build(workspace, &mut bundle);
+    }
+    process::run(bundle.arg("build.mjs").current_dir(&package))?;
     Ok(bindings)
 }
 

@@ -1,7 +1,7 @@
 //! Compiles the WebAssembly modules and generates their JavaScript bindings.
 
 use std::{
-    fs,
+    env, fs,
     path::{Path, PathBuf},
     process::Command,
     thread,
@@ -51,6 +51,8 @@ const WASM_FEATURES: [&str; 8] = [
 pub(crate) enum Profile {
     /// Compiles quickly. `serve` and `test` share this build.
     Quick,
+    /// Like `Quick`, with incremental compilation for repeated builds.
+    Watch,
     /// The build that is shipped.
     Optimised,
 }
@@ -58,7 +60,7 @@ pub(crate) enum Profile {
 impl Profile {
     fn cargo_name(self) -> &'static str {
         match self {
-            Self::Quick => "serve",
+            Self::Quick | Self::Watch => "test",
             Self::Optimised => "wasm",
         }
     }
@@ -70,6 +72,15 @@ impl Profile {
             workspace,
             &[subcommand, "--target", WASM, "--profile", self.cargo_name()],
         );
+        if self == Self::Quick {
+            command.arg(process::NOT_INCREMENTAL);
+        }
+        if self != Self::Optimised {
+            command.args([
+                "--config",
+                &format!("target.{WASM}.rustflags={:?}", quick_flags()),
+            ]);
+        }
         for package in ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"] {
             command.args(["--package", package]);
         }
@@ -77,29 +88,49 @@ impl Profile {
     }
 
     fn compiled_module(self, workspace: &Workspace, name: &str) -> PathBuf {
+        let folder = match self {
+            Self::Quick | Self::Watch => "debug",
+            Self::Optimised => "wasm",
+        };
         workspace
             .target()
             .join(WASM)
-            .join(self.cargo_name())
+            .join(folder)
             .join(format!("{name}.wasm"))
     }
 
     fn bindings_folder(self, workspace: &Workspace) -> PathBuf {
-        workspace.target().join("site").join(self.cargo_name())
+        workspace.target().join(match self {
+            Self::Quick | Self::Watch => "site/serve",
+            Self::Optimised => "site/wasm",
+        })
     }
+}
+
+/// The compiler flags of the quick build. A profile of its own would compile all macros and build scripts again.
+fn quick_flags() -> Vec<&'static str> {
+    let mut flags = vec!["-Cdebug-assertions=off", "-Coverflow-checks=off"];
+    // Function names are 40% of the module.
+    if env::var_os("KUBELOUPE_WASM_NAMES").is_none() {
+        flags.push("-Cstrip=symbols");
+    }
+    flags
 }
 
 /// Builds all modules, and returns the folder with `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each.
 pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
     match profile {
-        Profile::Quick => compile(workspace, profile, &[APP, YAML, ENGINE]),
+        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML, ENGINE]),
         Profile::Optimised => build_optimised(workspace),
     }
 }
 
-/// Like [`build_all`] with [`Profile::Quick`], for only the modules that the app loads.
-pub(crate) fn build_app(workspace: &Workspace) -> Outcome<PathBuf> {
-    compile(workspace, Profile::Quick, &[APP, YAML])
+/// Builds only the modules that the app loads, unless they are optimised.
+pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
+    match profile {
+        Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML]),
+        Profile::Optimised => build_optimised(workspace),
+    }
 }
 
 fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<PathBuf> {
@@ -109,22 +140,19 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<P
     if names.contains(&ENGINE) {
         build.arg("--lib");
     }
-    if profile == Profile::Quick {
+    if profile != Profile::Optimised {
         // These packages have no examples. The flag makes cargo resolve features as it does for `cargo test`, so that
         // the tests in WebAssembly reuse this build.
         build.arg("--examples");
     }
-    // Build wasm-bindgen and the modules in parallel, because both builds end with a long single-threaded phase.
-    let bindgen = thread::scope(|scope| {
-        let bindgen = scope.spawn(|| Bindgen::find_or_build(workspace));
-        process::run(&mut build)?;
-        bindgen.join().map_err(|_| "the build of wasm-bindgen panicked")?
-    })?;
+    process::run(&mut build)?;
+    let bindgen = Bindgen::find_or_build(workspace)?;
     let folder = profile.bindings_folder(workspace);
     for &name in names {
         let module = profile.compiled_module(workspace, name);
         // wasm-opt rewrites the optimised output, so only the quick output can be reused.
-        if profile == Profile::Quick && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module) {
+        if profile != Profile::Optimised && files::is_newer(&folder.join(format!("{name}_bg.wasm")), &module)
+        {
             continue;
         }
         // All custom elements on a page share the app's module, so it must be able to restart after a panic.

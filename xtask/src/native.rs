@@ -4,9 +4,23 @@ use std::process::Command;
 
 use crate::{Outcome, context::Context, process, tally::Tally, workspace::Workspace};
 
+const ALL_BUT_CORE: &[&str] = &["--workspace", "--exclude=kubeloupe-core", "--tests"];
+
+/// Cargo compiles the core a second time for its unit tests, which are too short to need optimisation. The app has no
+/// library, so selecting it only enables its features of common dependencies, which are then reused.
+const CORE_UNIT_TESTS: &[&str] = &[
+    "--package=kubeloupe-core",
+    "--package=kubeloupe-www",
+    "--lib",
+    "--config=profile.test.package.kubeloupe-core.opt-level=0",
+];
+
+const DOC_TESTS: &[&str] = &["--workspace", "--doc"];
+
 /// A cargo command that compiles the workspace's own crates with Clippy, so that linting and testing share one build.
 fn cargo_with_clippy(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = process::cargo(workspace, args);
+    command.arg(process::NOT_INCREMENTAL);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     command
 }
@@ -17,12 +31,18 @@ pub(crate) fn lint(context: &Context) -> Outcome {
         let args = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
         return process::run(&mut process::cargo(workspace, &args));
     }
-    let args = ["build", "--workspace", "--all-targets", "--profile", "test"];
-    process::run(&mut cargo_with_clippy(workspace, &args))?;
-    // `cargo build` has no option that denies warnings, so run it again and look for the warnings that cargo repeats.
-    let messages = process::read(cargo_with_clippy(workspace, &args).args(["--message-format", "json"]))?;
-    if messages.lines().any(is_diagnostic) {
-        return Err("there are warnings; `cargo xtask test clippy` lists them".into());
+    let build_all = ["build", "--profile=test", "--lib", "--bins", "--examples"];
+    for (args, selection) in [
+        (&build_all[..], ALL_BUT_CORE),
+        (&["test", "--no-run"], CORE_UNIT_TESTS),
+    ] {
+        let mut build = cargo_with_clippy(workspace, args);
+        process::run(build.args(selection))?;
+        // Cargo has no option that denies warnings, so run it again and look for the warnings that it repeats.
+        let messages = process::read(build.args(["--message-format", "json"]))?;
+        if messages.lines().any(is_diagnostic) {
+            return Err("there are warnings; `cargo xtask test clippy` lists them".into());
+        }
     }
     Ok(())
 }
@@ -42,11 +62,13 @@ pub(crate) fn lint_bindgen(workspace: &Workspace) -> Outcome {
 }
 
 pub(crate) fn test(context: &Context, tally: &mut Tally) -> Outcome {
-    let mut tests = cargo_with_clippy(
-        context.workspace,
-        &["test", "--workspace", "--no-fail-fast", "--"],
-    );
-    process::run_observed(tests.args(&context.test_names), |line| tally.observe(line))
+    // Run every selection, even if one fails.
+    let outcomes = [CORE_UNIT_TESTS, ALL_BUT_CORE, DOC_TESTS].map(|selection| {
+        let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
+        tests.args(selection).arg("--").args(&context.test_names);
+        process::run_observed(&mut tests, |line| tally.observe(line))
+    });
+    outcomes.into_iter().collect()
 }
 
 fn is_diagnostic(message: &str) -> bool {

@@ -1,16 +1,13 @@
 //! Runs the test suites that use Node's test runner.
 
 use std::{
-    env,
     path::{Path, PathBuf},
     process::Command,
     thread,
 };
 
 use crate::{
-    Outcome, api,
-    chromium::Chromium,
-    conformance,
+    Outcome, api, chromium, conformance,
     context::Context,
     dist, files, lessons, limits,
     modules::{self, Profile},
@@ -22,7 +19,6 @@ use crate::{
 };
 
 const PACKAGE_COMPAT: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
-const QUICK_WASM_FLAGS: &str = "tests/e2e/helpers/quick-wasm.cjs";
 const APP_COMPAT: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
@@ -52,10 +48,7 @@ pub(crate) fn package(context: &Context, tally: &mut Tally) -> Outcome {
 /// Builds and tests the app.
 pub(crate) fn app(context: &Context, tally: &mut Tally) -> Outcome {
     let workspace = context.workspace;
-    let bindings = match context.profile {
-        Profile::Quick => modules::build_app(workspace)?,
-        Profile::Optimised => modules::build_all(workspace, Profile::Optimised)?,
-    };
+    let bindings = modules::build_app(workspace, context.profile)?;
     let site = workspace.target().join("site/tested");
     // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
@@ -90,14 +83,12 @@ fn run(
     let concurrency = thread::available_parallelism().map_or(1, usize::from);
     let mut runner = command(folder, tests, &context.test_names, concurrency)?;
     if context.profile == Profile::Quick {
-        let options = env::var("NODE_OPTIONS").unwrap_or_default();
-        let preload = context.workspace.path(QUICK_WASM_FLAGS);
-        runner.env(
-            "NODE_OPTIONS",
-            format!("{options} --require {:?}", preload.to_string_lossy()),
-        );
+        npm::tune_for_quick_build(context.workspace, &mut runner);
         runner.env("KUBELOUPE_QUICK_BUILD", "1");
+        runner.env("KUBELOUPE_CHROMIUM", chromium::fastest(context.workspace)?);
     }
+    // These tests contact only their own servers, and parsing the certificates can triple the time Node takes to start.
+    runner.env_remove("NODE_EXTRA_CA_CERTS");
     if let Some(site) = site {
         runner.env("KUBELOUPE_URL", Server::spawn(site)?);
     }
@@ -130,7 +121,7 @@ pub(crate) fn command(
                 .map(|pattern| format!("--test-name-pattern={pattern}")),
         )
         .args(tests)
-        .env("KUBELOUPE_CHROMIUM", Chromium::find_or_install()?.browser)
+        .env("KUBELOUPE_CHROMIUM", chromium::find_or_install()?)
         .current_dir(folder);
     Ok(command)
 }

@@ -1,5 +1,5 @@
 use std::{
-    fs,
+    env, fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -31,6 +31,16 @@ pub(crate) fn node() -> Outcome<PathBuf> {
     Ok(node)
 }
 
+/// Sets the V8 flags that suit the quick WebAssembly build, for a Node process and its children.
+pub(crate) fn tune_for_quick_build(workspace: &Workspace, node: &mut Command) {
+    let options = env::var("NODE_OPTIONS").unwrap_or_default();
+    let preload = workspace.path("tests/e2e/helpers/quick-wasm.cjs");
+    node.env(
+        "NODE_OPTIONS",
+        format!("{options} --require {:?}", preload.to_string_lossy()),
+    );
+}
+
 /// Installs the dependencies of the npm package and of the browser tests.
 pub(crate) fn install_packages(workspace: &Workspace) -> Outcome {
     node()?;
@@ -48,7 +58,7 @@ pub(crate) fn install(package: &Path) -> Outcome {
     }
     node()?;
     let name = package
-        .strip_prefix(std::env::current_dir().unwrap_or_default())
+        .strip_prefix(env::current_dir().unwrap_or_default())
         .unwrap_or(package);
     status(
         "Installing",

@@ -27,6 +27,9 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
+/// Incremental state adds an eighth to a first build. `CARGO_INCREMENTAL=1` overrides this cargo option.
+pub(crate) const NOT_INCREMENTAL: &str = "--config=profile.test.incremental=false";
+
 /// Runs a command with inherited output.
 pub(crate) fn run(command: &mut Command) -> Outcome {
     let status = command

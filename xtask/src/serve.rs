@@ -9,7 +9,8 @@ use std::{
 };
 
 use crate::{
-    Outcome, files, modules,
+    Outcome, files,
+    modules::{self, Profile},
     process::{self, status},
     server::Server,
     site::{self, FileNames},
@@ -46,7 +47,12 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     // Bind first, so that a port conflict is reported before the build.
     let server = Server::bind(options.port, &folder)?;
     let url = server.url()?;
-    build(workspace, &folder)?;
+    let profile = if options.watch {
+        Profile::Watch
+    } else {
+        Profile::Quick
+    };
+    build(workspace, &folder, profile)?;
     status(
         "Serving",
         &format!(
@@ -66,10 +72,10 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     }
 }
 
-fn build(workspace: &Workspace, folder: &Path) -> Outcome {
+fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> Outcome {
     site::assemble(
         workspace,
-        &modules::build_app(workspace)?,
+        &modules::build_app(workspace, profile)?,
         None,
         folder,
         FileNames::Plain,
@@ -87,7 +93,7 @@ fn watch(workspace: &Workspace, folder: &Path) -> Outcome {
             .max();
         if newest.is_some_and(|newest| newest > built) {
             built = SystemTime::now();
-            match build(workspace, folder) {
+            match build(workspace, folder, Profile::Watch) {
                 Ok(()) => status("Rebuilt", "reload the page to see it"),
                 Err(message) => status("Failed", &message),
             }

@@ -3,8 +3,7 @@
 use std::process::Command;
 
 use crate::{
-    Outcome, api,
-    chromium::Chromium,
+    Outcome, api, chromium,
     context::Context,
     dist, native, node_tests, npm,
     process::{self, cargo},
@@ -133,12 +132,13 @@ impl Stage {
             Self::Trunk => tools::rust_targets(&[WASM]),
             Self::Wasm => {
                 tools::rust_targets(&[WASM])?;
-                Chromium::find_or_install().map(drop)
+                chromium::find_or_install()?;
+                chromium::find_or_install_driver().map(drop)
             }
             Self::Node | Self::Browser | Self::Smoke | Self::Recipes => {
                 tools::rust_targets(&[WASM])?;
                 npm::install_packages(workspace)?;
-                Chromium::find_or_install().map(drop)
+                chromium::find_or_install().map(drop)
             }
         }
     }

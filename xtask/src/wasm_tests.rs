@@ -1,6 +1,6 @@
 //! Runs the `wasm-bindgen-test` tests in Chromium.
 
-use crate::{Outcome, chromium::Chromium, context::Context, modules::Profile, process, tally::Tally, tools};
+use crate::{Outcome, chromium, context::Context, modules::Profile, process, tally::Tally, tools};
 
 pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
     if context.test_names.is_empty() {
@@ -15,7 +15,6 @@ pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
 
 fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> Outcome {
     let workspace = context.workspace;
-    let chromium = Chromium::find_or_install()?;
     let mut tests = Profile::Quick.cargo(workspace, "test");
     tests
         .args(["--test", "*", "--no-fail-fast", "--"])
@@ -24,10 +23,10 @@ fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> O
             "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
             tools::test_runner(workspace)?,
         )
-        .env("CHROMEDRIVER", &chromium.driver)
+        .env("CHROMEDRIVER", chromium::find_or_install_driver()?)
         .env(
             "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
-            chromium.webdriver_config(workspace)?,
+            chromium::webdriver_config(workspace)?,
         )
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         // The default of 20 seconds leaves little margin for unoptimised code on a busy machine.

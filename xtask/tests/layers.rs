@@ -19,11 +19,11 @@ type ItemPath = Vec<String>;
 type Edges = BTreeMap<(String, String), BTreeMap<PathBuf, BTreeSet<String>>>;
 
 /// A use of the path `target` in `module`.
-#[derive(Clone)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Reference {
-    file: PathBuf,
-    module: ItemPath,
     target: ItemPath,
+    module: ItemPath,
+    file: PathBuf,
 }
 
 struct Scanner<'a> {
@@ -217,7 +217,8 @@ fn cyclic_imports(read: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
     };
     scanner.scan_file(["lib.rs".into(), "main.rs".into()], &[]);
     let mut edges = Edges::new();
-    for reference in &scanner.references {
+    // Most paths occur many times in a file.
+    for reference in BTreeSet::from_iter(&scanner.references) {
         scanner.follow(reference, &[], &mut BTreeSet::new(), &mut edges);
     }
     let mut lines = Vec::new();

@@ -30,7 +30,6 @@ const DISABLED_FEATURES = [
 ];
 
 const ARGS = [
-  `--disable-features=${DISABLED_FEATURES.join(",")}`,
   "--disable-gpu",
   "--disable-dev-shm-usage",
   "--disable-background-networking",
@@ -42,13 +41,21 @@ const ARGS = [
   ...(process.env.KUBELOUPE_QUICK_BUILD ? ["--js-flags=--wasm-lazy-validation --wasm-tiering-budget=50000000"] : []),
 ];
 
-/** Starts a browser. The caller closes it. */
-export const launch = () =>
-  chromium.launch({ executablePath: executable(), args: ARGS, chromiumSandbox: SANDBOX });
+/**
+ * Starts a browser. The caller closes it. Set `outOfBounds` if WebAssembly will access memory out of bounds: the
+ * headless shell's tab crashes on that, unless it uses the slower explicit checks.
+ */
+export function launch({ outOfBounds = false } = {}) {
+  const executablePath = executable();
+  const explicitChecks = outOfBounds && executablePath.includes("headless-shell");
+  const disabled = [...DISABLED_FEATURES, ...(explicitChecks ? ["WebAssemblyTrapHandler"] : [])];
+  const args = [`--disable-features=${disabled.join(",")}`, ...ARGS];
+  return chromium.launch({ executablePath, args, chromiumSandbox: SANDBOX });
+}
 
 /** Starts a browser that is closed when the test file ends: `const browser = await startBrowser(after)`. */
-export async function startBrowser(after) {
-  const browser = await launch();
+export async function startBrowser(after, options) {
+  const browser = await launch(options);
   after(() => browser.close());
   return browser;
 }

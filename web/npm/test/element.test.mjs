@@ -8,7 +8,7 @@ import { startBrowser } from "../../../tests/e2e/helpers/browser.mjs";
 import { chooseMore, sourceShown } from "../../../tests/e2e/helpers/shell.mjs";
 import { serveSite } from "./helpers/site.mjs";
 
-const browser = await startBrowser(after);
+const browser = await startBrowser(after, { outOfBounds: true });
 
 const PAIR = `
     apiVersion: v1
