@@ -27,7 +27,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
-/// Incremental state adds an eighth to a first build. `CARGO_INCREMENTAL=1` overrides this cargo option.
+/// Incremental state adds about a tenth to a first build. `CARGO_INCREMENTAL=1` overrides this cargo option.
 pub(crate) const NOT_INCREMENTAL: &str = "--config=profile.test.incremental=false";
 
 /// Runs a command with inherited output.
