@@ -135,7 +135,7 @@ var site_theme_dark = (lang, variables) => lang.startsWith("zh") ? "深色" : "D
 var site_home_title = (lang, variables) => lang.startsWith("zh") ? "一步一步，看懂 Kubernetes 控制器的工作过程。" : "See what Kubernetes controllers do, one step at a time.";
 var site_home_again = (lang, variables) => lang.startsWith("zh") ? "重新开始" : "Start over";
 var site_home_ways = (lang, variables) => lang.startsWith("zh") ? "开始使用" : "Get started";
-var site_home_learn_about = (lang, variables) => lang.startsWith("zh") ? "简短的课程，每节都有一个挑战" : "Short lessons, each with a challenge";
+var site_home_learn_about = (lang, variables) => lang.startsWith("zh") ? "简短的课程，以及关于控制器的谜题" : "Short lessons, and puzzles about controllers";
 var site_home_open = (lang, variables) => lang.startsWith("zh") ? "打开你的集群" : "Open your cluster";
 var site_home_open_about = (lang, variables) => lang.startsWith("zh") ? "预览删除的结果，不上传任何数据" : "Preview a deletion. Nothing is uploaded.";
 var site_home_draw = (lang, variables) => lang.startsWith("zh") ? "绘制" : "Draw";
