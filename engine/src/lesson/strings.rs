@@ -5,12 +5,12 @@ use super::{LessonError, Text};
 
 /// The valid keys, each followed by its placeholders as `key:first:second`. A test compares these keys with those of
 /// the lesson player.
-const KEYS: &str = "back next play pause try return returnLesson workbench restart step:step:steps picture variants \
-    clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
+const KEYS: &str = "back next play pause try return returnLesson workbench restart step:step:steps picture \
+    variants clock seconds:seconds minutes:minutes hours:hours choose tried chooseAgain predict selectOne \
     selectAll check reveal rightAnswer wrongAnswer correct incorrect explanation goalMet goalUnmet \
-    goalFailed challenge selectObject wait:time undo reset hint solution hideSolution solved loading \
-    retry prompt promptAbout:namespace output completions run lesson:number nextLesson completed \
-    progress:done:total export import imported:count:total importInvalid:name delete \
+    goalFailed challenge selectObject wait:time undo reset hint solution hideSolution solved loading retry \
+    prompt promptAbout:namespace output completions run lesson:number nextLesson puzzle:number nextPuzzle \
+    completed progress:done:total export import imported:count:total importInvalid:name delete \
     deleteForeground deleteOrphan deleteForce removeFinalizer removeOwner addOwner never allGoalsMet \
     goalLost goalsMetForNow unchanged";
 
