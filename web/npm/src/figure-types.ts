@@ -11,7 +11,7 @@ export interface Beat {
   readonly groups: ReadonlyArray<number>,
   /** The real time that the transition takes. */
   readonly millis: number,
-  /** Whether virtual time elapses. Motion is then linear, numbers in text count, and other changes come at the end. */
+  /** Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last. */
   readonly elapses: boolean,
   /** The position on the timeline. */
   readonly position: number,
@@ -74,9 +74,9 @@ export interface FrameFile {
   readonly source: ScenarioFile,
   /** The frames, in order. */
   readonly frames: ReadonlyArray<Frame>,
-  /** The drawings at 288 px. */
+  /** The drawings at a width of 288 px. */
   readonly narrow: Sheet,
-  /** The drawings at 640 px. */
+  /** The drawings at a width of 640 px. */
   readonly wide: Sheet,
 }
 

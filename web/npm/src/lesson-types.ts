@@ -5,7 +5,7 @@ import type { Beat, Clip, Frame, Group, ScenarioFile } from "./figure-types.js";
 export interface Answer {
   readonly label: RichText,
   readonly correct: boolean,
-  /** The subject that selects this answer in the picture. */
+  /** The object in the picture, such as `Pod shop/web-1`, that the reader can click to select this answer. */
   readonly on?: string,
   /** Shown if the answer is selected but wrong, or correct but not selected. */
   readonly why?: RichText,
@@ -21,7 +21,7 @@ export interface ChallengeIntro {
   readonly kubectl: boolean,
   /** The namespace of commands without `-n`. */
   readonly namespace: string,
-  /** The seconds that Wait takes. Absent if the cluster runs until nothing changes after each move. */
+  /** The virtual seconds that the Wait button skips. Absent if each move runs the cluster until it is idle. */
   readonly wait?: number,
 }
 
@@ -29,20 +29,20 @@ export interface ChallengeIntro {
 export interface GoalState {
   readonly text: RichText,
   readonly met: boolean,
-  /** Whether it can no longer be met. */
+  /** Whether the goal can no longer be met. */
   readonly failed?: boolean,
-  /** If it has just changed, it does so at the first beat that reaches this position. */
+  /** If the state changes during the animation, the simulation step at which it does. */
   readonly position?: number,
 }
 
-/** The size of the stage in CSS pixels. */
+/** The size of the area for a lesson's picture, in CSS pixels. */
 export interface Layout {
   readonly width: number,
   /** The picture grows to this height, and exceeds it only if its content needs more. */
   readonly height?: number,
 }
 
-/** The stages to draw a lesson for. */
+/** The sizes at which to draw a lesson. */
 export interface Layouts {
   readonly narrow?: Layout,
   readonly wide?: Layout,
@@ -56,7 +56,7 @@ export interface LessonFile {
   readonly lang: "en" | "zh-Hans",
   readonly lens: "deletion" | "nodes" | "expectations" | "hash",
   readonly source: ScenarioFile,
-  /** The main line with plain captions, for viewers that do not know scenes. */
+  /** The top-level steps with plain captions, for viewers that do not support scenes. */
   readonly frames: ReadonlyArray<Frame>,
   readonly narrow?: SceneSheet,
   readonly wide?: SceneSheet,
@@ -71,13 +71,13 @@ export interface Message {
 
 
 export interface Move {
-  /** The input that makes this move. */
+  /** The input that performs this move. */
   readonly id: string,
   readonly label: RichText,
-  /** The subject that it belongs to. */
+  /** What the reader clicks in the picture to see this move, such as `Pod shop/web-1`. */
   readonly on?: string,
   readonly command?: string,
-  /** The heading of similar moves. */
+  /** The heading under which this move is listed, together with similar moves. */
   readonly group?: RichText,
   /** For an option of a setting, whether it is the current one. */
   readonly selected?: boolean,
@@ -106,11 +106,11 @@ export interface RichText {
   readonly spans: ReadonlyArray<Span>,
 }
 
-/** One page. Links are indexes of scenes. */
+/** One page of a lesson. `next` and `back` are indexes into the lesson's `scenes`. */
 export interface Scene {
   /** The caption, the question or the challenge's task. */
   readonly text: RichText,
-  /** The index in the main line. Absent in a side branch. */
+  /** The index among the top-level steps. Absent in a side branch. */
   readonly step?: number,
   /** The virtual time. */
   readonly seconds: number,
@@ -123,19 +123,19 @@ export interface Scene {
   /** A scene with options has no `next`. */
   readonly options?: ReadonlyArray<SceneOption>,
   readonly next?: number,
-  /** The choice to which the last scene of a side branch returns. */
+  /** In the last scene of a side branch, the scene whose option led to that branch. */
   readonly back?: number,
 }
 
 
 export interface SceneOption {
   readonly label: RichText,
-  /** The subject that it belongs to, which may not be drawn. */
+  /** What the reader clicks in the picture to see this option, such as `Pod shop/web-1`. It might not be drawn. */
   readonly on?: string,
-  /** The commands that it stands for, one on each line. */
+  /** The commands that the option stands for, one on each line. */
   readonly command?: string,
   readonly scene: number,
-  /** Whether it continues the line of its choice, instead of returning to it. */
+  /** Whether the option continues with the next step, instead of starting a side branch. */
   readonly main?: boolean,
 }
 
@@ -150,7 +150,7 @@ export interface SceneSheet {
   readonly frames: ReadonlyArray<ReadonlyArray<number>>,
   /** The number of variants that fit side by side, 16 px apart: all of them, or 1. */
   readonly columns: number,
-  /** For each scene and variant, the motion from the previous scene. The last beat is the picture. */
+  /** For each scene and variant, the animation from the previous scene. Its last beat is the scene's picture. */
   readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Beat>>>,
 }
 
@@ -166,7 +166,10 @@ export interface Script {
   readonly variants?: ReadonlyArray<RichText>,
   /** The glossary entries that the text mentions. */
   readonly terms?: ReadonlyArray<Term>,
-  /** The lesson starts with the first. A side branch follows its choice. */
+  /**
+   * The lesson starts with the first scene. The scenes of an option's own steps (a side branch) follow the scene
+   * that offers the option.
+   */
   readonly scenes: ReadonlyArray<Scene>,
   readonly challenge?: ChallengeIntro,
 }
@@ -179,7 +182,7 @@ export interface Span {
   readonly strong?: boolean,
   /** An index into the lesson's `terms`. */
   readonly term?: number,
-  /** The key of the player's string that replaces this generated text. */
+  /** The key under which the lesson's `strings` can replace this generated text. */
   readonly key?: string,
   /** The time that this generated text states. */
   readonly seconds?: number,
@@ -199,7 +202,7 @@ export interface Turn {
   readonly goals: ReadonlyArray<GoalState>,
   readonly solved: boolean,
   readonly canUndo: boolean,
-  /** The moves on offer, other than Wait. */
+  /** The moves that the reader can make, other than Wait. */
   readonly moves: ReadonlyArray<Move>,
   readonly message?: Message,
   readonly output?: Output,

@@ -9,7 +9,7 @@ export interface Access {
   readonly skipped: ReadonlyArray<string>,
   /** Resources that were read only in `namespace`. */
   readonly namespaceOnly: ReadonlyArray<string>,
-  /** The namespace that is read where listing all namespaces is forbidden. */
+  /** The namespace in which a resource is listed instead if listing it in all namespaces is forbidden. */
   readonly namespace: string | null,
 }
 
@@ -17,11 +17,14 @@ export interface Access {
 export interface AdviceEffects {
   /** The stuck objects that this step alone removes. */
   readonly frees: ReadonlyArray<string>,
-  /** The other objects that it deletes. */
+  /** The other objects that this step deletes. */
   readonly deletes: ReadonlyArray<string>,
   /** The objects that are deleted once the related causes are fixed too and operators have finished. */
   readonly deletesLater: ReadonlyArray<string>,
-  /** The volumes whose data is destroyed in either case, and the deleted claims whose volumes are not in the input. */
+  /**
+   * The volumes whose data is destroyed, whether by this step alone or later, and the deleted claims whose volumes
+   * are not in the input.
+   */
   readonly dataLoss: ReadonlyArray<string>,
 }
 
@@ -43,11 +46,11 @@ export interface AdviceStep {
   readonly notes: ReadonlyArray<string>,
 }
 
-/** A fix with what to check before running it. */
+/** A fix, together with the checks to make before running it. */
 export interface AdvisedFix {
   /** Read-only commands to run first. */
   readonly confirm: ReadonlyArray<string>,
-  /** The risks of the edits, and the data that their steps destroy. */
+  /** The risks of the edits, and the data loss warnings of the steps that the edits come from. */
   readonly risks: ReadonlyArray<string>,
   /** Indexes into `causes`, whose steps list what else is deleted. */
   readonly causes: ReadonlyArray<number>,
@@ -61,9 +64,9 @@ export interface AdvisedFix {
 export interface CacheMetrics {
   /** The number of cached owners. */
   readonly entries: number,
-  /** Look-ups that found the owner. */
+  /** Look-ups that found the owner in the cache, and so showed it to be absent from the cluster. */
   readonly hits: number,
-  /** Look-ups that did not find the owner. */
+  /** Look-ups that did not find the owner in the cache. */
   readonly misses: number,
 }
 
@@ -75,7 +78,7 @@ export interface CallResult {
   readonly by: Actor,
   /** The API verb. */
   readonly verb: string,
-  /** The object, or the resource and its namespace. */
+  /** The object. If the request names no object, the resource and the namespace instead. */
   readonly ref: string,
   /** Propagation policy of a deletion. */
   readonly policy?: string,
@@ -283,7 +286,7 @@ export interface ForecastOutage {
   readonly ref: string,
   /** What fails. */
   readonly reason: "no-ready-pod" | "job-fails" | "pods-refused" | "pods-unschedulable" | "pods-cannot-start" | "image-pull" | "no-provisioning" | "no-dns",
-  /** The object that it still refers to. */
+  /** The missing object that the workload or claim still refers to. */
   readonly missing?: string,
 }
 
@@ -293,11 +296,11 @@ export interface ForecastReport extends Provenance {
   readonly kubeloupe: string,
   /** Minor version whose behaviour is simulated, such as `1.37`. */
   readonly kubernetes: string,
-  /** The switches that differ from that version's defaults. */
+  /** The switches that differ from the simulated version's defaults. */
   readonly switches?: Readonly<Record<string, boolean>>,
   /** The targets, in order of deletion. */
   readonly delete: ReadonlyArray<string>,
-  /** One for each policy. */
+  /** One forecast for each cascading policy. */
   readonly forecasts: ReadonlyArray<ImpactForecast>,
   /** Assumptions and warnings about the input. */
   readonly notes?: ReadonlyArray<string>,
@@ -361,13 +364,13 @@ export interface HashLabel {
   readonly triedCounts: number,
   readonly madeBy: ReadonlyArray<HashMaker>,
   /**
-   * The cluster's version, if no version reproduces the label and the cluster is newer than all of them. The label
-   * then cannot be checked.
+   * The cluster's version, if the label was not reproduced and the cluster is newer than every supported version.
+   * The label then cannot be checked.
    */
   readonly newerCluster?: string,
 }
 
-/** A version and a collisionCount. */
+/** A Kubernetes version and a collisionCount that reproduce a ReplicaSet's label. */
 export interface HashMaker {
   readonly kubernetes: string,
   readonly collisionCount: number | null,
@@ -415,7 +418,7 @@ export interface ImpactForecast {
   readonly objects: ReadonlyArray<ObjectForecast>,
 }
 
-/** A Kubernetes version that was inferred from objects, which may be older than their control plane. */
+/** A Kubernetes version that was inferred from a cluster's objects. The control plane may run a newer version. */
 export interface InferredVersion {
   /** The version that the objects indicate, such as `1.31`. The nearest supported version is simulated. */
   readonly kubernetes: string,
@@ -462,7 +465,7 @@ export interface LeftOut {
 
 /** Controller metrics (GC-61). Keys in snake_case are the names of the real metrics. */
 export interface Metrics {
-  /** How often discovery returned no resources or monitors failed to sync. */
+  /** The number of times that discovery returned no resources or monitors failed to sync. */
   readonly garbagecollector_controller_resources_sync_error_total: number,
   /** The queues. */
   readonly workqueue: ReadonlyArray<QueueMetrics>,
@@ -482,7 +485,7 @@ export interface Metrics {
 
 /** The progress of a namespace deletion (NS-11 to NS-15). */
 export interface NamespaceResult {
-  /** `Namespace name`. */
+  /** A reference to the namespace, such as `Namespace shop`. */
   readonly ref: string,
   /** The final phase. Absent if the namespace was removed. */
   readonly phase?: null | "Active" | "Terminating",
@@ -510,7 +513,7 @@ export interface NodeResult {
 
 /** The outcome for one object, with its causes. */
 export interface ObjectForecast {
-  /** `Kind namespace/name`, with `#uid` where that is ambiguous. */
+  /** `Kind namespace/name`, followed by `#uid` if several objects have that kind, namespace and name. */
   readonly ref: string,
   /** The object's UID. */
   readonly uid: string,
@@ -524,13 +527,13 @@ export interface ObjectForecast {
   readonly waitsFor: ReadonlyArray<string>,
   /** The assumptions behind the outcome. */
   readonly assumes: ReadonlyArray<string>,
-  /** Whether the same happens without the deletion. */
+  /** Whether the object has the same outcome even if the requested deletion is not made. */
   readonly anyway: boolean,
 }
 
 /** The outcome for one object, with its causes. */
 export interface ObjectResult {
-  /** `Kind namespace/name`, with `#uid` where that is ambiguous. */
+  /** `Kind namespace/name`, followed by `#uid` if several objects have that kind, namespace and name. */
   readonly ref: string,
   /** The object's UID. */
   readonly uid: string,
@@ -560,7 +563,7 @@ export interface PassResult {
   readonly at: string,
   /** `podsFirst`, `contentRemains`, `contentFails`, `discoveryIncomplete` or `finalize`. */
   readonly outcome: "podsFirst" | "contentRemains" | "contentFails" | "discoveryIncomplete" | "finalize",
-  /** The number of Pods, objects or resources that remain or failed. */
+  /** Depending on `outcome`, the number of remaining Pods, of remaining objects, or of resources that failed. */
   readonly count?: number,
   /** The estimated time until the contents are deleted (NS-13). */
   readonly estimateSeconds?: number,
@@ -622,11 +625,11 @@ export interface RefusalResult {
   readonly at: string,
   /** The API verb. */
   readonly verb: string,
-  /** The object, or the resource and its namespace. */
+  /** The object. If the request names no object, the resource and the namespace instead. */
   readonly ref: string,
   /** HTTP status code. */
   readonly code: number,
-  /** The status reason. Absent if the path does not exist. */
+  /** The status reason. Absent if the API server does not serve the request's URL path. */
   readonly reason?: Reason,
   /** The API server's message. */
   readonly message: string,
@@ -674,7 +677,7 @@ export interface ScenarioResult {
   readonly kubeloupe: string,
   /** Minor version whose behaviour was simulated, such as `1.37`. */
   readonly kubernetes: string,
-  /** The switches that differ from that version's defaults. */
+  /** The switches that differ from the simulated version's defaults. */
   readonly switches?: Readonly<Record<string, boolean>>,
   /** The scenario's title. */
   readonly title: string,
@@ -872,9 +875,9 @@ export interface ZoneResult {
   readonly state: ZoneState | null,
   /** The new eviction rate, in nodes per second. */
   readonly qps: number,
-  /** The number of nodes that are not ready, if the state was computed. */
+  /** The number of nodes that are not ready. Absent when the controller starts or stops tracking the zone. */
   readonly notReady?: number,
-  /** The number of nodes, if the state was computed. */
+  /** The number of nodes. Absent when the controller starts or stops tracking the zone. */
   readonly size?: number,
 }
 

@@ -38,7 +38,7 @@ export type Actor = "client" | "garbagecollector" | "namespace" | "kubelet" | "f
 /**
  * A timer-driven actor.
  * - `kubelet`: The kubelet removes a Pod whose grace period has ended.
- * - `finalizer`: The controller that owns `finalizer` or, if `controller` is set, that built-in controller syncs the object.
+ * - `finalizer`: A controller syncs the object: the built-in `controller` if set, or else the one that handles `finalizer`.
  * - `cleanup`: The API server deletes the custom resources of a CRD.
  * - `start`: The scheduler and kubelet start a Pod.
  */
@@ -118,7 +118,7 @@ export type Effect = EffectData & { readonly text: string };
  * - `nodeAdded`: The graph builder added a node for an observed object.
  * - `virtualAdded`: The graph builder added a virtual node for an owner that it has not observed.
  * - `nodeObserved`: A virtual node's object was observed. `was` is the previous identity, if it differs.
- * - `nodeReidentified`: A virtual node took its identity from another dependent's reference (GC-25).
+ * - `nodeReidentified`: A virtual node's identity was replaced with the identity in another dependent's owner reference (GC-25).
  * - `nodeUpdated`: A graph node's owners or flags changed.
  * - `nodeRemoved`: A node was removed from the graph.
  * - `cacheAdded`: An owner was added to the absent-owner cache.
@@ -134,7 +134,7 @@ export type Effect = EffectData & { readonly text: string };
  * - `mapperReset`: The REST mapper's cache was reset.
  * - `monitorsStarted`: The garbage collector started its initial monitors.
  * - `monitorStarted`: The garbage collector started watching a resource.
- * - `monitorStopped`: The garbage collector stopped watching a resource. Its nodes stay in the graph.
+ * - `monitorStopped`: The garbage collector stopped watching a resource. The graph keeps the nodes for that resource's objects.
  * - `monitorBroke`: A monitor started failing, or recovered.
  * - `workersStarted`: The garbage collector's workers started after waiting for its monitors.
  * - `throttled`: Client-side rate limiting delayed a request.
@@ -318,12 +318,12 @@ export interface NextDue {
  * - `passed`: A health check of all nodes finished (NL-4).
  * - `silent`: A node sent no heartbeat within the grace period (NL-12).
  * - `skipped`: The health check skipped a node (NL-7).
- * - `leaseRecorded`: The Lease cache is stale, so health checks pause until it reaches this resourceVersion (CB-6).
+ * - `leaseRecorded`: The Lease cache is stale, so health checks pause until it catches up to resourceVersion `version` (CB-6).
  * - `queued`: A node was added to its zone's taint queue (NT-7).
  * - `unqueued`: A node left the queue without being tainted (NT-9).
  * - `token`: A queued node used a token of the rate limiter (RQ-4).
  * - `zoneAdded`: The controller started tracking a zone, with an empty queue and a full token bucket (ZN-11).
- * - `zoneForgotten`: The health check counted no nodes in a zone, so its state was dropped (ZN-6).
+ * - `zoneForgotten`: The health check counted no nodes in a zone, so the zone's state was dropped (ZN-6).
  * - `zoneChanged`: A zone's state changed (ZN-6). `swapped` is true if its rate limiter was replaced (RQ-6).
  * - `masterDisruptionEntered`: No zone has a ready node, so evictions stop and NoExecute taints are removed (ZN-8).
  * - `masterDisruptionLeft`: A zone has a ready node again (ZN-9).
@@ -381,7 +381,7 @@ export interface NodeHealth {
   readonly ready: ConditionStatus | null,
 }
 
-/** A step of the node controllers or kubelets. The values from `beat` on process a single item. */
+/** A step of the node controllers or kubelets. `beat` and the values after it each process a single item. */
 export type NodeStep = "deliver" | "heartbeats" | "nodeWork" | "podWork" | "evictionWork" | "evictionTimers" | "taintTick" | "pass" | "beat" | "node" | "pod" | "evictionNode" | "evictionPod" | "deletion" | "timer" | "zone" | "beginPass" | "takeUp" | "evaluate" | "evaluateBriefly" | "endPass";
 
 /** A Node with the state of its kubelet and its health record. */
@@ -539,7 +539,7 @@ export interface ZoneLimiter {
 export interface ZoneMetrics {
   /** The number of nodes that count towards zone health. */
   readonly size: number,
-  /** The number of those that are not ready. */
+  /** The number of counted nodes that are not ready. */
   readonly unhealthy: number,
   /** The percentage of healthy nodes. */
   readonly health: number,
@@ -555,7 +555,7 @@ export interface ZoneQueueEntry {
   readonly processAt: string,
 }
 
-/** The health of a zone (ZN-3). The controller can also leave an empty string (ZN-12). */
+/** The health of a zone (ZN-3). It can be an empty string if the controller counted no node in the zone (ZN-12). */
 export type ZoneState = "Initial" | "Normal" | "PartialDisruption" | "FullDisruption" | "";
 
 /** The node lifecycle controller's state for one zone. */
