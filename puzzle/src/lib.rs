@@ -17,11 +17,13 @@ mod cluster;
 mod failure;
 mod format;
 mod go;
+mod judge;
 mod level;
 mod moves;
 mod operator;
 mod picture;
 mod program;
+mod report;
 mod review;
 mod search;
 mod state;
@@ -39,6 +41,7 @@ mod messages {
 
 pub use level::is_puzzle;
 pub use moves::Move;
+pub use picture::Stage;
 pub use review::review;
 pub use search::Search;
-pub use view::{Puzzle, Stage};
+pub use view::Puzzle;

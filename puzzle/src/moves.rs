@@ -2,10 +2,11 @@
 
 use crate::format::{Action, Fault};
 use crate::level::Level;
-use crate::operator::{self, LineResult};
-use crate::program::{Exit, Program};
-use crate::state::{Resource, State, is_watched, sort};
-use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Response, Verb};
+use crate::operator;
+use crate::program::Program;
+use crate::report::{Call, Event, Report};
+use crate::state::{State, is_watched, sort};
+use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Verb};
 use kubeloupe_core::object::List;
 use kubeloupe_core::sim::{Actor, Change};
 use serde::{Deserialize, Serialize};
@@ -39,31 +40,6 @@ pub enum Move {
 pub(crate) struct Game<'a> {
     pub level: &'a Level,
     pub program: &'a Program,
-}
-
-/// What a move did.
-pub(crate) struct Report {
-    pub event: Event,
-    pub call: Option<Call>,
-}
-
-pub(crate) enum Event {
-    /// `exit` is set if the line ended the reconcile.
-    Ran {
-        line: usize,
-        result: LineResult,
-        exit: Option<Exit>,
-    },
-    Delivered(Change, Resource),
-    Collected,
-    Acted(Action),
-    Crashed,
-}
-
-/// A request to the API server, with its response.
-pub(crate) struct Call {
-    pub request: Request,
-    pub response: Response,
 }
 
 impl Game<'_> {
@@ -128,7 +104,14 @@ impl Game<'_> {
         let cluster = &self.level.cluster;
         state.fault_used |= matches!(one, Move::Crash | Move::Fail);
         let (event, request) = match one {
-            Move::Run | Move::Fail => return Some(operator::run_line(self, state, one == Move::Fail)),
+            Move::Run | Move::Fail => {
+                return Some(operator::run_line(
+                    cluster,
+                    self.program,
+                    state,
+                    one == Move::Fail,
+                ));
+            }
             Move::Deliver => (self.deliver(state, 0)?, None),
             Move::Overtake => (self.deliver(state, state.overtaking_event()?)?, None),
             Move::Collect => (
@@ -207,15 +190,5 @@ impl Game<'_> {
             }
         };
         cluster.request(cluster.object, verb)
-    }
-}
-
-impl Report {
-    /// The index of the line that the move ran.
-    pub(crate) fn line(&self) -> Option<usize> {
-        match self.event {
-            Event::Ran { line, .. } => Some(line),
-            _ => None,
-        }
     }
 }

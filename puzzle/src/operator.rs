@@ -2,33 +2,21 @@
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
-use crate::moves::{Call, Event, Game, Report};
-use crate::program::{Condition, Exit, Reader, Statement, Write};
+use crate::program::{Condition, Exit, Program, Reader, Statement, Write};
+use crate::report::{Call, Event, LineResult, Report};
 use crate::state::{Bucket, Reconcile, Resource, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
-/// What a line did.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LineResult {
-    Done,
-    /// A read found nothing, a condition was false, or there was nothing to change.
-    Nothing,
-    /// The call returned an error, so the reconcile is requeued.
-    Error,
-    /// The line uses the object, but the variable is empty.
-    NoObject,
-}
-
 /// Runs the next line. With `cloud_fails`, it must be a call to the cloud.
-pub(crate) fn run_line(game: Game<'_>, state: &mut State, cloud_fails: bool) -> Report {
+pub(crate) fn run_line(cluster: &Cluster, program: &Program, state: &mut State, cloud_fails: bool) -> Report {
     let variables = state.reconcile.take().unwrap_or_else(|| {
         state.queued = false;
         Reconcile::default()
     });
-    let (line, cluster) = (variables.line, &game.level.cluster);
-    let statement = game.program.0[line].statement;
+    let line = variables.line;
+    let statement = program.0[line].statement;
     let mut operator = Operator {
         cluster,
         state,
@@ -43,13 +31,13 @@ pub(crate) fn run_line(game: Game<'_>, state: &mut State, cloud_fails: bool) -> 
         mut variables, call, ..
     } = operator;
     variables.line = match (statement, result) {
-        (Statement::If(_), LineResult::Nothing) => game.program.after_block(line),
+        (Statement::If(_), LineResult::Nothing) => program.after_block(line),
         _ => line + 1,
     };
     let exit = match (statement, result) {
         (_, LineResult::Error) => Some(Exit::Requeue),
         (Statement::Exit(exit) | Statement::ExitIf(_, exit), LineResult::Done) => Some(exit),
-        _ => (variables.line == game.program.0.len()).then_some(Exit::Return),
+        _ => (variables.line == program.0.len()).then_some(Exit::Return),
     };
     if result == LineResult::NoObject {
         state.failure = Some(Failure::MissingObject);

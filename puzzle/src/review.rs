@@ -3,8 +3,9 @@
 use crate::captions;
 use crate::failure::Failure;
 use crate::level::Level;
-use crate::moves::{Event, Game, Move};
+use crate::moves::{Game, Move};
 use crate::program::{Program, Statement};
+use crate::report::Event;
 use crate::search::{Search, SearchResult, Verdict};
 use crate::syntax::is_same_form;
 use crate::trace::trace;

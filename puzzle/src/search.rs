@@ -1,7 +1,8 @@
 //! A breadth-first search over all orders of moves.
 
 use crate::captions;
-use crate::failure::{Failure, Judge};
+use crate::failure::Failure;
+use crate::judge::Judge;
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::Program;

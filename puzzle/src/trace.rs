@@ -2,7 +2,8 @@
 
 use crate::cluster::Cluster;
 use crate::go;
-use crate::moves::{Call, Event, Game, Move};
+use crate::moves::{Game, Move};
+use crate::report::{Call, Event};
 use crate::state::{Resource, State};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Body, Verb};

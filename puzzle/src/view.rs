@@ -1,10 +1,12 @@
 //! What the player receives. `web/npm/src/puzzle-types.ts` is generated from these types.
 
-use crate::failure::{Failure, Judge, unfinished_work};
+use crate::failure::Failure;
+use crate::judge::{Judge, unfinished_work};
 use crate::level::Level;
-use crate::moves::{Game, MAX_LAG, Move, Report};
-use crate::picture::Painter;
+use crate::moves::{Game, MAX_LAG, Move};
+use crate::picture::{Painter, Stage};
 use crate::program::{self, MAX_LINES, Program, Statement};
+use crate::report::Report;
 use crate::search::Search;
 use crate::state::State;
 use crate::{captions, go};
@@ -12,7 +14,7 @@ use kubeloupe_engine::lesson::{Language, LessonError, RichText, Text};
 use kubeloupe_engine::picture::Clip;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::text::Lang;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use std::rc::Rc;
 
 const MAX_MOVES: usize = 200;
@@ -21,13 +23,6 @@ const MAX_MOVES: usize = 200;
 pub struct Puzzle {
     level: Rc<Level>,
     language: Language,
-}
-
-/// The space for the picture, in CSS pixels.
-#[derive(Clone, Copy, Deserialize)]
-pub struct Stage {
-    pub(crate) width: f64,
-    pub(crate) height: Option<f64>,
 }
 
 /// What a puzzle shows before the first move.

@@ -1,10 +1,17 @@
 //! Where the parts of the picture are. Nothing here depends on the state, so the parts stay in place during a run.
 
-use crate::view::Stage;
 use kubeloupe_engine::picture::{Point, Rect};
+use serde::Deserialize;
 
 /// Below this width, the cloud and the watch go below the two other places.
 const NARROW: f64 = 600.0;
+
+/// The space for the picture, in CSS pixels.
+#[derive(Clone, Copy, Deserialize)]
+pub struct Stage {
+    pub(crate) width: f64,
+    pub(crate) height: Option<f64>,
+}
 
 pub(super) struct Layout {
     pub width: f64,

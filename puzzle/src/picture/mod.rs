@@ -7,11 +7,10 @@ mod layout;
 
 use crate::captions;
 use crate::format::Action;
-use crate::moves::{Event, Game, Report};
-use crate::operator::LineResult;
+use crate::moves::Game;
 use crate::program::Statement;
+use crate::report::{Event, LineResult, Report};
 use crate::state::{Resource, State};
-use crate::view::Stage;
 use boxes::{Card, Note};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Object, Time};
@@ -19,6 +18,7 @@ use kubeloupe_engine::picture::{
     Clip, Drawing, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, Tone, Transition, fit, text_width,
 };
 use kubeloupe_formats::text::Lang;
+pub use layout::Stage;
 use layout::{Content, Layout};
 
 /// The key of the group from which the operator's requests start.

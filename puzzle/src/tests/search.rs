@@ -1,7 +1,8 @@
 //! The search's verdicts, and its state key.
 
 use super::{built_in, file, level, lines};
-use crate::failure::{Failure, Judge, unfinished_work};
+use crate::failure::Failure;
+use crate::judge::{Judge, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Line, Program, Statement};

@@ -1,0 +1,114 @@
+//! Decides whether a state has failed.
+//!
+//! Some failures happen in one move, and `operator` records them. The others are unfinished work, which is normal for a
+//! while. It is a failure only if the operator never finishes it.
+
+use crate::failure::Failure;
+use crate::moves::Game;
+use crate::state::State;
+use kubeloupe_core::Map;
+use kubeloupe_core::object::Name;
+
+/// Finds failures. It caches where each state ends up if only [`Game::fair_move`] is played.
+#[derive(Default)]
+pub(crate) struct Judge {
+    endings: Map<Vec<u8>, Ending>,
+}
+
+/// The cycle of states that fair moves reach from a state. If no move is left, the cycle is that last state.
+#[derive(Clone, Copy)]
+struct Ending {
+    /// The work that is unfinished in that cycle.
+    unfinished: Option<Failure>,
+    /// Whether the starting state is part of the cycle.
+    is_in_cycle: bool,
+}
+
+impl Judge {
+    pub(crate) fn failure(&mut self, game: Game<'_>, state: &State) -> Option<Failure> {
+        if state.failure.is_some() {
+            return state.failure;
+        }
+        let unfinished = unfinished_work(game, state)?;
+        let ending = self.ending(game, state);
+        // A leak is reported as soon as it is certain. Other work is reported once the operator has given up or repeats
+        // itself, so that a replay shows why.
+        let is_certain_leak = unfinished.is_leak() && ending.unfinished == Some(unfinished);
+        ending
+            .unfinished
+            .filter(|_| ending.is_in_cycle || is_certain_leak)
+    }
+
+    fn ending(&mut self, game: Game<'_>, start: &State) -> Ending {
+        let mut state = start.clone();
+        let mut path: Vec<(Vec<u8>, Option<Failure>)> = Vec::new();
+        // The length of the path at the last state that had a watch event in transit.
+        let mut last_write = None;
+        let (unfinished, cycle_start) = loop {
+            let key = state.key(&game.level.cluster);
+            match self.endings.get(&key) {
+                Some(&known) if path.is_empty() => return known,
+                Some(known) => break (known.unfinished, path.len()),
+                // The search reports this failure when it reaches the state.
+                None if state.failure.is_some() => break (None, path.len()),
+                None => {}
+            }
+            if let Some(index) = path.iter().position(|(earlier, _)| *earlier == key) {
+                let unfinished = path[index].1;
+                let repeats_work =
+                    last_write > Some(index) || path[index..].iter().any(|step| step.1 != unfinished);
+                break (
+                    if repeats_work {
+                        Some(Failure::NeverSettles)
+                    } else {
+                        unfinished
+                    },
+                    index,
+                );
+            }
+            path.push((key, unfinished_work(game, &state)));
+            if !state.events.is_empty() {
+                last_write = Some(path.len());
+            }
+            if let Some(next) = game.fair_move(&state) {
+                game.apply(&mut state, next);
+            }
+        };
+        for (index, (key, _)) in path.into_iter().enumerate() {
+            self.endings.insert(
+                key,
+                Ending {
+                    unfinished,
+                    is_in_cycle: index >= cycle_start,
+                },
+            );
+        }
+        Ending {
+            unfinished,
+            is_in_cycle: cycle_start == 0,
+        }
+    }
+}
+
+/// The failure that this state would be if it lasted or recurred forever.
+pub(crate) fn unfinished_work(game: Game<'_>, state: &State) -> Option<Failure> {
+    let (cluster, spec) = (&game.level.cluster, &game.level.spec);
+    let has_child = state.api.objects().any(|object| cluster.is_child(object));
+    let has_bucket = !state.buckets.is_empty();
+    let object = state.api.get(&cluster.object);
+    let is_busy = !state.events.is_empty() || object.is_none() && game.next_line(state).is_some();
+    let unfinished = match object.map(|object| &object.meta) {
+        None if has_bucket => Some(Failure::LeakedBucket),
+        None => has_child.then_some(Failure::LeakedChild),
+        Some(meta) if meta.is_deleting() => {
+            let finalizers = [cluster.finalizer, Name::FOREGROUND_DELETION];
+            finalizers
+                .iter()
+                .any(|&name| meta.has_finalizer(name))
+                .then_some(Failure::Stuck)
+        }
+        Some(_) => (spec.bucket.is_some() && !has_bucket || spec.child.is_some() && !has_child)
+            .then_some(Failure::Incomplete),
+    };
+    unfinished.or(is_busy.then_some(Failure::NeverSettles))
+}

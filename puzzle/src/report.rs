@@ -1,0 +1,53 @@
+//! What a move did, for its caption, its motion and its trace.
+
+use crate::format::Action;
+use crate::program::Exit;
+use crate::state::Resource;
+use kubeloupe_core::apiserver::{Request, Response};
+use kubeloupe_core::sim::Change;
+
+pub(crate) struct Report {
+    pub event: Event,
+    pub call: Option<Call>,
+}
+
+pub(crate) enum Event {
+    /// `exit` is set if the line ended the reconcile.
+    Ran {
+        line: usize,
+        result: LineResult,
+        exit: Option<Exit>,
+    },
+    Delivered(Change, Resource),
+    Collected,
+    Acted(Action),
+    Crashed,
+}
+
+/// A request to the API server, with its response.
+pub(crate) struct Call {
+    pub request: Request,
+    pub response: Response,
+}
+
+/// What a line did.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LineResult {
+    Done,
+    /// A read found nothing, a condition was false, or there was nothing to change.
+    Nothing,
+    /// The call returned an error, so the reconcile is requeued.
+    Error,
+    /// The line uses the object, but the variable is empty.
+    NoObject,
+}
+
+impl Report {
+    /// The index of the line that the move ran.
+    pub(crate) fn line(&self) -> Option<usize> {
+        match self.event {
+            Event::Ran { line, .. } => Some(line),
+            _ => None,
+        }
+    }
+}
