@@ -32,6 +32,8 @@ export interface Scenario {
   readonly expect?: Expect | undefined;
   /** Captions, predictions and a challenge, as `kubeloupe/lesson.schema.json` defines them. */
   readonly lesson?: object | undefined;
+  /** A reconciler to break and fix, as `kubeloupe/puzzle.schema.json` defines it. */
+  readonly puzzle?: object | undefined;
 }
 
 /** Generates zones of identical nodes with Pods. */
