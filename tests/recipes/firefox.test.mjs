@@ -48,7 +48,7 @@ test("firefox: the app plays its demo, opens a lesson and steps a simulation", a
   assert.notEqual(await text(page, ".home-demo >>> .caption"), question);
 
   await page.locator('.home-ways a[href="#/learn"]').click();
-  await page.locator('a[href^="#/learn/"]').click();
+  await page.locator(".lesson-list .lessons a").click();
   await page.waitForSelector('.lesson-screen >>> .loupe-player[data-page="0"] svg text');
 
   await page.evaluate(() => location.assign("#/expectations"));
