@@ -41,7 +41,7 @@ turn_ended = Try another order.
 turn_too_long = An order can have at most { $max } moves. Try a shorter one.
 turn_impossible = Move { $number } is not possible with this program. Start the puzzle again.
 turn_lag = The cache cannot lag by more than { $max } events, so the next one arrives now.
-turn_not_final = This is not the goal yet: if nothing goes wrong, the cleanup still happens.
+turn_not_final = This is not a failure yet: if nothing goes wrong, the cleanup still happens.
 reconcile_ends =
     { $queued ->
         [yes] The reconcile ends, and { $name } is in the queue again.

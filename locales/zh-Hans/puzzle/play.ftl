@@ -41,7 +41,7 @@ turn_ended = 请换一种顺序。
 turn_too_long = 一种顺序最多有 { $max } 步。请尝试更短的顺序。
 turn_impossible = 在此程序下无法执行第 { $number } 步。请重新开始谜题。
 turn_lag = 缓存最多落后 { $max } 个事件，所以下一个事件现在必须到达。
-turn_not_final = 这还不算达成目标：只要不出意外，清理仍会进行。
+turn_not_final = 这还不算出错：只要不出意外，清理仍会进行。
 reconcile_ends =
     { $queued ->
         [yes] 本次调谐结束，{ $name } 再次进入队列。

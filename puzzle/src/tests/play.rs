@@ -69,7 +69,7 @@ fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
     let turn = puzzle.play(&program, &moves, WIDE).unwrap();
     assert_eq!(turn.outcome, Outcome::Open);
     assert!(
-        turn.caption.contains("This is not the goal yet"),
+        turn.caption.contains("This is not a failure yet"),
         "{}",
         turn.caption
     );
