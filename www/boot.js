@@ -4305,6 +4305,7 @@ var Editor = class {
     const list3 = view.listing.element;
     list3.addEventListener("focusin", ({ target }) => this.#select(view.listing.indexOf(target)), { signal });
     list3.addEventListener("pointerdown", (event) => this.#onPointerDown(event), { signal });
+    list3.addEventListener("touchstart", preventFling, { signal, passive: false });
     list3.addEventListener("click", ({ target }) => this.#onClick(target), { signal });
     list3.addEventListener("keydown", (event) => this.#onKey(event), { signal });
     list3.addEventListener("change", ({ target }) => this.#onChange(target), { signal });
@@ -4388,6 +4389,9 @@ var Editor = class {
     event.preventDefault();
   }
 };
+function preventFling(event) {
+  if (event.target.matches("button")) event.preventDefault();
+}
 
 // src/puzzle/replay.ts
 var MOVE_MS = 600;

@@ -196,12 +196,15 @@ test("the puzzle player", async (t) => {
     assert.deepEqual(await program(), lines);
 
     const session = await page.context().newCDPSession(page);
-    const touch = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
-    await touch("touchStart", from);
-    await touch("touchMove", await centre(7));
-    await touch("touchEnd");
+    // The timestamps make the drag a flick on any machine. The tap after it must still work.
+    const [above, start] = [await centre(7), Date.now()];
+    const touch = (type, ms, ...touchPoints) =>
+      session.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: (start + ms) / 1000 });
+    await touch("touchStart", 0, from);
+    await touch("touchMove", 8, above);
+    await touch("touchEnd", 16);
     await eventuallyEqual(program, fixing(FIRST.fixes[0]).program);
-    await button("Move the line down").tap();
+    await button("Move the line down").tap({ force: true });
     await eventuallyEqual(program, lines);
   });
 

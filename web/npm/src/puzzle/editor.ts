@@ -36,6 +36,7 @@ export class Editor {
     const list = view.listing.element;
     list.addEventListener("focusin", ({ target }) => this.#select(view.listing.indexOf(target)), { signal });
     list.addEventListener("pointerdown", (event) => this.#onPointerDown(event), { signal });
+    list.addEventListener("touchstart", preventFling, { signal, passive: false });
     list.addEventListener("click", ({ target }) => this.#onClick(target as Element), { signal });
     list.addEventListener("keydown", (event) => this.#onKey(event), { signal });
     list.addEventListener("change", ({ target }) => this.#onChange(target as HTMLSelectElement), { signal });
@@ -130,4 +131,9 @@ export class Editor {
     else return;
     event.preventDefault();
   }
+}
+
+/** Chromium would otherwise treat a quick drag of a line as a fling, and use the next tap to stop it. */
+function preventFling(event: TouchEvent): void {
+  if ((event.target as Element).matches("button")) event.preventDefault();
 }
