@@ -1,0 +1,368 @@
+//! Reads each case of `tests/inputs/*.json` at once, in slices and as a stream of chunks. Every method must give the
+//! objects, notes and skipped parts that the case lists.
+//!
+//! Fields of a case:
+//!
+//! - `inputs`: each has a `name`, and `text`, `file` or `tar`. `as` lists transformations of the bytes, in order.
+//!   `found` marks a file that was found in a folder instead of being named by the user.
+//! - `objects`: all objects, in order.
+//! - `owners`: by object, the objects that its owner references resolve to by uid, or `-` for none.
+//! - `uids`, `versions`: uid and resourceVersion, by object.
+//! - `notes`: a substring of each expected note.
+//! - `first`: a substring of the first note.
+//! - `silent`: there are no notes other than `notes` and `leftOut`.
+//! - `leftOut`: all parts of the input that are skipped. Only the given fields are compared.
+//! - `failing`: the group versions whose discovery fails.
+//! - `graphs`: the names of the inputs that are DOT graphs.
+//! - `limits`: limits to override.
+//! - `error`, `at`: a substring of the error message, and its document and line.
+//! - `incomplete`: some input is reported as missing.
+
+use super::SLICES;
+use super::bytes::{Input, input};
+use crate::support::{data_path, json_list};
+use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::object::{DiscoveryFailure, Name, Object};
+use kubeloupe_formats::LoadError;
+use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options};
+use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::limits::{Limit, Limits};
+use kubeloupe_formats::result::SkippedInput;
+use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+struct ReadResult {
+    cluster: Cluster,
+    dump: Result<Dump, LoadError>,
+}
+
+#[test]
+fn input_cases_give_the_expected_result_for_any_slice_size() {
+    let folder = data_path("inputs");
+    let mut topics: Vec<_> = std::fs::read_dir(&folder)
+        .expect("the folder is readable")
+        .map(|entry| entry.expect("the entry is readable").path())
+        .filter(|path| path.extension().is_some_and(|end| end == "json"))
+        .collect();
+    topics.sort();
+    assert!(topics.len() >= 6, "{topics:?}");
+    let (mut failures, mut count) = (Vec::new(), 0);
+    for topic in topics {
+        let text = std::fs::read_to_string(&topic).expect("the topic is readable");
+        let cases: Value =
+            serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", topic.display()));
+        let cases = cases.as_object().expect("a topic maps names to cases");
+        assert!(!cases.is_empty(), "{}", topic.display());
+        for (name, case) in cases {
+            count += 1;
+            if let Err(difference) = check(case) {
+                let topic = topic.file_stem().unwrap_or_default().to_string_lossy();
+                failures.push(format!("{topic}: {name}:\n  {difference}"));
+            }
+        }
+    }
+    assert!(
+        failures.is_empty(),
+        "{} of {count} inputs failed\n\n{}",
+        failures.len(),
+        failures.join("\n\n")
+    );
+}
+
+fn check(case: &Value) -> Result<(), String> {
+    let known = [
+        "why",
+        "inputs",
+        "objects",
+        "owners",
+        "uids",
+        "versions",
+        "notes",
+        "silent",
+        "leftOut",
+        "failing",
+        "graphs",
+        "limits",
+        "error",
+        "at",
+        "incomplete",
+        "first",
+    ];
+    for field in case.as_object().into_iter().flatten().map(|(field, _)| field) {
+        if !known.contains(&field.as_str()) {
+            return Err(format!("unknown field {field}"));
+        }
+    }
+    let inputs: Vec<Input> = json_list(&case["inputs"]).iter().map(input).collect();
+    let mut first: Option<String> = None;
+    for (slice, streamed) in SLICES
+        .into_iter()
+        .flat_map(|slice| [(slice, false), (slice, true)])
+    {
+        let read = read(&inputs, limits(&case["limits"]), slice, streamed)?;
+        let described = read.describe();
+        match &first {
+            None => {
+                compare(case, &read)?;
+                first = Some(described);
+            }
+            Some(first) if *first != described => {
+                return Err(format!(
+                    "slices of {slice} (streamed: {streamed}) give\n{described}\n  instead of\n{first}"
+                ));
+            }
+            Some(_) => {}
+        }
+    }
+    Ok(())
+}
+
+fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Result<ReadResult, String> {
+    let options = Options {
+        limits,
+        ..Options::default()
+    };
+    let mut reader = DumpReader::new(built_in(37), options);
+    let mut added = 0;
+    for Input { name, bytes, found } in inputs {
+        added += bytes.len() as u64;
+        if streamed {
+            reader.add_streamed(name, bytes.len() as u64, *found);
+        } else if *found {
+            reader.add_found(name, bytes);
+        } else {
+            reader.add(name, bytes);
+        }
+    }
+    let mut last = 0;
+    let mut chunks: Vec<_> = inputs.iter().map(|input| input.bytes.chunks(slice)).collect();
+    loop {
+        while let Some(source) = reader.awaited_source() {
+            reader.supply(chunks[source].next().unwrap_or_default());
+        }
+        match reader.advance(slice) {
+            Err(_) => break,
+            Ok(progress) => {
+                if progress.added != added || progress.read < last || progress.read > added {
+                    return Err(format!("invalid progress: {progress:?} after {last}"));
+                }
+                last = progress.read;
+                if progress.done {
+                    if last != added {
+                        return Err(format!("done, but {progress:?}"));
+                    }
+                    break;
+                }
+            }
+        }
+    }
+    let (cluster, dump) = reader.finish();
+    Ok(ReadResult { cluster, dump })
+}
+
+fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
+    let dump = match (&read.dump, case["error"].as_str()) {
+        (Err(error), Some(expected)) => {
+            let message = error.to_string();
+            let at = json!([error.place.document, error.place.line]);
+            return if !message.contains(expected) {
+                Err(format!("refused with `{message}`, not with `{expected}`"))
+            } else if !case["at"].is_null() && case["at"] != at {
+                Err(format!("refused at {at}: {message}"))
+            } else {
+                Ok(())
+            };
+        }
+        (Err(error), None) => return Err(format!("refused: {error}")),
+        (Ok(_), Some(_)) => return Err(format!("read: {:?}", read.references())),
+        (Ok(dump), None) => dump,
+    };
+    let mut mismatches = Vec::new();
+    let mut check_equal = |what: &str, actual: Value, expected: &Value| {
+        if !expected.is_null() && actual != *expected {
+            mismatches.push(format!("{what}: {actual}, expected {expected}"));
+        }
+    };
+    let is_incomplete = dump.notes.iter().any(Note::is_missing_input);
+    let has_failed = case["failing"].is_array()
+        || json_list(&case["leftOut"])
+            .iter()
+            .any(|omission| omission["reason"] == "file");
+    if !has_failed || case["incomplete"] == true {
+        check_equal(
+            "incomplete",
+            json!(is_incomplete),
+            &json!(case["incomplete"] == true),
+        );
+    }
+    if let Some(part) = case["first"].as_str() {
+        let lines = describe_notes(&dump.notes, &read.cluster, Lang::En);
+        check_equal(&lines[0], json!(lines[0].contains(part)), &json!(true));
+    }
+    check_equal("objects", json!(read.references()), &case["objects"]);
+    for (object, owners) in case["owners"].as_object().into_iter().flatten() {
+        check_equal(&format!("owners of {object}"), json!(read.owners(object)), owners);
+    }
+    let field = |object: &str, value: fn(&ReadResult, &Object) -> Value| {
+        let found = dump
+            .objects
+            .iter()
+            .find(|candidate| read.reference(candidate) == object);
+        found.map_or(Value::Null, |found| value(read, found))
+    };
+    for (object, uid) in case["uids"].as_object().into_iter().flatten() {
+        check_equal(
+            &format!("uid of {object}"),
+            field(object, |read, object| read.text(object.meta.uid).into()),
+            uid,
+        );
+    }
+    for (object, version) in case["versions"].as_object().into_iter().flatten() {
+        let actual = field(object, |_, object| object.meta.resource_version.into());
+        check_equal(&format!("version of {object}"), actual, version);
+    }
+    let failing: BTreeSet<&str> = read
+        .cluster
+        .discovery_failure
+        .iter()
+        .flat_map(|failure| match failure {
+            DiscoveryFailure::Groups(groups) => groups.to_vec(),
+            DiscoveryFailure::Whole(_) => Vec::new(),
+        })
+        .map(|group| read.text(group.group_version))
+        .collect();
+    let expected = case.get("failing").cloned().unwrap_or(json!([]));
+    check_equal("failing", json!(failing), &expected);
+    let graphs: Vec<&str> = dump.graphs.iter().map(|graph| graph.source.as_str()).collect();
+    check_equal(
+        "graphs",
+        json!(graphs),
+        &case.get("graphs").cloned().unwrap_or(json!([])),
+    );
+    let messages: Vec<String> = dump
+        .notes
+        .iter()
+        .map(|note| describe_note(note, &read.cluster, Lang::En))
+        .collect();
+    for note in json_list(&case["notes"]) {
+        if !messages
+            .iter()
+            .any(|message| message.contains(note.as_str().unwrap_or_default()))
+        {
+            mismatches.push(format!("no note contains {note}: {messages:?}"));
+        }
+    }
+    let left_out = SkippedInput::of_notes(&dump.notes, &read.cluster);
+    let expected = json_list(&case["leftOut"]);
+    if left_out.len() != expected.len()
+        || !left_out
+            .iter()
+            .zip(expected)
+            .all(|(actual, expected)| has_fields(actual, expected))
+    {
+        mismatches.push(format!(
+            "left out {}, expected {}",
+            json!(left_out),
+            case["leftOut"]
+        ));
+    }
+    let others = messages.len() - left_out.len();
+    if case["silent"] == true && others != json_list(&case["notes"]).len() {
+        mismatches.push(format!("unexpected notes: {messages:?}"));
+    }
+    for lang in Lang::ALL {
+        let lines = describe_notes(&dump.notes, &read.cluster, lang);
+        if lines.len() > messages.len() || lines.is_empty() != messages.is_empty() {
+            mismatches.push(format!("folded to {lines:?}"));
+        }
+    }
+    if mismatches.is_empty() {
+        Ok(())
+    } else {
+        Err(mismatches.join("\n  "))
+    }
+}
+
+fn has_fields(actual: &SkippedInput, expected: &Value) -> bool {
+    let actual = json!(actual);
+    let fields = expected.as_object().into_iter().flatten();
+    fields.into_iter().all(|(field, value)| actual[field] == *value)
+}
+
+impl ReadResult {
+    fn text(&self, name: Name) -> &str {
+        self.cluster.names.text(name)
+    }
+
+    fn reference(&self, object: &Object) -> String {
+        let kind = self.text(self.cluster.kinds.get(object.kind).kind);
+        match (self.text(object.meta.namespace), self.text(object.meta.name)) {
+            ("", name) => format!("{kind} {name}"),
+            (namespace, name) => format!("{kind} {namespace}/{name}"),
+        }
+    }
+
+    fn objects(&self) -> &[Object] {
+        self.dump.as_ref().map_or(&[], |dump| &dump.objects)
+    }
+
+    fn references(&self) -> Vec<String> {
+        self.objects()
+            .iter()
+            .map(|object| self.reference(object))
+            .collect()
+    }
+
+    /// The objects that the owner references of `object` resolve to by uid.
+    fn owners(&self, object: &str) -> Vec<String> {
+        let found = self
+            .objects()
+            .iter()
+            .filter(|candidate| self.reference(candidate) == object);
+        found
+            .flat_map(|object| object.meta.owner_references.iter())
+            .map(|reference| {
+                let owner = self
+                    .objects()
+                    .iter()
+                    .find(|candidate| candidate.meta.uid == reference.uid);
+                owner.map_or("-".to_owned(), |owner| self.reference(owner))
+            })
+            .collect()
+    }
+
+    /// Describes the whole result, for comparison.
+    fn describe(&self) -> String {
+        match &self.dump {
+            Err(error) => error.to_string(),
+            Ok(dump) => {
+                let notes: Vec<String> = dump
+                    .notes
+                    .iter()
+                    .map(|note| describe_note(note, &self.cluster, Lang::Zh))
+                    .collect();
+                let objects: Vec<String> = dump
+                    .objects
+                    .iter()
+                    .map(|object| format!("{} {:?} {:?}", self.reference(object), object.meta, object.facts))
+                    .collect();
+                format!("{objects:#?}\n{notes:#?}\n{:?}", dump.epoch)
+            }
+        }
+    }
+}
+
+fn limits(given: &Value) -> Limits {
+    given
+        .as_object()
+        .into_iter()
+        .flatten()
+        .fold(Limits::default(), |limits, (name, value)| {
+            let limit = Limit::ALL.into_iter().find(|limit| format!("{limit:?}") == *name);
+            limits.with(
+                limit.expect("a limit of that name"),
+                value.as_u64().expect("a number"),
+            )
+        })
+}
