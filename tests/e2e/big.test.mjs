@@ -8,6 +8,7 @@ import { startBrowser } from "./helpers/browser.mjs";
 import { dropCluster, opened } from "./helpers/clusters.mjs";
 import { box, DESKTOP, finish, menuItem } from "./helpers/deletion-stage.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { flick } from "./helpers/flick.mjs";
 import { idle, sourceName } from "./helpers/shell.mjs";
 
 const browser = await startBrowser(after);
@@ -74,6 +75,13 @@ test("a cluster of 20,000 objects", async (t) => {
     await page.mouse.move(400, 300);
     await page.mouse.wheel(0, 200);
     await expectScale(2.2 * Math.exp(-0.5));
+  });
+
+  await t.test("a tap works right after a flick", async () => {
+    const scale = await paintedScale(page);
+    await flick(page, { x: 400, y: 300 }, { x: 440, y: 300 });
+    await button(page, "Zoom in").tap({ force: true });
+    await eventuallyEqual(async () => (await paintedScale(page)) > scale, true);
   });
 
   await t.test("the object menu starts a deletion, which a group counts", async () => {

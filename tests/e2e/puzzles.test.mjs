@@ -5,6 +5,7 @@ import { openApp } from "./helpers/app.mjs";
 import { assertAccessible } from "./helpers/axe.mjs";
 import { startBrowser } from "./helpers/browser.mjs";
 import { eventuallyEqual } from "./helpers/eventually.mjs";
+import { flick } from "./helpers/flick.mjs";
 import { activate, feedback, plain, player } from "./helpers/lesson.mjs";
 import { fixing, PUZZLES, storeWork } from "./helpers/puzzle-files.mjs";
 
@@ -195,14 +196,7 @@ test("the puzzle player", async (t) => {
     await button("Undo").click();
     assert.deepEqual(await program(), lines);
 
-    const session = await page.context().newCDPSession(page);
-    // The timestamps make the drag a flick on any machine. The tap after it must still work.
-    const [above, start] = [await centre(7), Date.now()];
-    const touch = (type, ms, ...touchPoints) =>
-      session.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: (start + ms) / 1000 });
-    await touch("touchStart", 0, from);
-    await touch("touchMove", 8, above);
-    await touch("touchEnd", 16);
+    await flick(page, from, await centre(7));
     await eventuallyEqual(program, fixing(FIRST.fixes[0]).program);
     await button("Move the line down").tap({ force: true });
     await eventuallyEqual(program, lines);

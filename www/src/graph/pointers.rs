@@ -48,6 +48,10 @@ impl Pointers {
         )
     }
 
+    pub fn is_dragging(&self) -> bool {
+        self.dragging
+    }
+
     /// Returns whether the release completes a click.
     pub fn release(&mut self, pointer: i32) -> bool {
         let was_pressed = self.pressed.iter().any(|&(id, _)| id == pointer);

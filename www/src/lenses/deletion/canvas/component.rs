@@ -183,7 +183,7 @@ pub fn Canvas(props: &Props) -> Html {
     }
 }
 
-/// Gives the surface its size and wheel events, and empties it on unmount.
+/// Gives the surface its size, wheel and touch events, and empties it on unmount.
 #[hook]
 fn use_surface(surface: &Surface) {
     let size = use_size(surface.canvas.clone());
@@ -191,16 +191,21 @@ fn use_surface(surface: &Surface) {
         surface.update(&mut |state| state.screen = *size)
     });
     use_effect_with(surface.clone(), |surface| {
-        let (surface, target) = (surface.clone(), surface.clone());
-        // Yew's wheel listeners are passive, and could not stop the page from scrolling.
-        let listener = surface.canvas.get().map(|canvas| {
+        let [surface, wheel, touch] = [(); 3].map(|()| surface.clone());
+        // Yew's wheel and touch listeners are passive, and could not prevent the default action.
+        let listeners = surface.canvas.get().map(|canvas| {
             let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&canvas, "wheel", options, move |event| {
-                target.on_wheel(event.unchecked_ref())
-            })
+            [
+                EventListener::new_with_options(&canvas, "wheel", options, move |event| {
+                    wheel.on_wheel(event.unchecked_ref())
+                }),
+                EventListener::new_with_options(&canvas, "touchmove", options, move |event| {
+                    touch.on_touch_move(event)
+                }),
+            ]
         });
         move || {
-            drop(listener);
+            drop(listeners);
             surface.clear();
         }
     });

@@ -3,7 +3,7 @@
 use super::Surface;
 use crate::graph::{Direction, Node};
 use kubeloupe_engine::picture::Point;
-use web_sys::{Element, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
+use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
 pub const ZOOM_STEP: f64 = 1.4;
 const PAN_STEP: f64 = 60.0;
@@ -56,6 +56,13 @@ impl Surface {
             _ => {}
         }
         None
+    }
+
+    /// Chromium would otherwise treat a quick drag as a fling, and use the next tap to stop it.
+    pub(super) fn on_touch_move(&self, event: &Event) {
+        if self.state().pointers.is_dragging() {
+            event.prevent_default();
+        }
     }
 
     pub(super) fn on_wheel(&self, event: &WheelEvent) {
