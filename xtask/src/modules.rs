@@ -110,9 +110,9 @@ impl Profile {
 /// The compiler flags of the quick build. A profile of its own would compile all macros and build scripts again.
 fn quick_flags() -> Vec<&'static str> {
     let mut flags = vec!["-Cdebug-assertions=off", "-Coverflow-checks=off"];
-    // Function names are 40% of the module.
+    // Function names are 40% of the module. wasm-bindgen needs the list of features, which stripping would remove too.
     if env::var_os("KUBELOUPE_WASM_NAMES").is_none() {
-        flags.push("-Cstrip=symbols");
+        flags.extend(["-Cstrip=symbols", "-Clink-arg=--keep-section=target_features"]);
     }
     flags
 }
