@@ -1,6 +1,8 @@
-//! Generates JavaScript bindings with wasm-bindgen.
+//! Builds wasm-bindgen, and generates JavaScript bindings with it.
 
 use std::{
+    env::consts::EXE_SUFFIX,
+    fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -12,6 +14,9 @@ use crate::{
     workspace::Workspace,
 };
 
+const CLI: &str = "wasm-bindgen";
+const TEST_RUNNER: &str = "wasm-bindgen-test-runner";
+
 pub(crate) enum Bindgen {
     /// The wasm-bindgen CLI, at the version in `Cargo.lock`.
     Installed(PathBuf),
@@ -20,14 +25,19 @@ pub(crate) enum Bindgen {
 }
 
 impl Bindgen {
-    /// Uses the wasm-bindgen CLI if it is installed. Otherwise builds this package's `bindgen` binary, which compiles
-    /// several times faster than the CLI.
+    /// Uses the wasm-bindgen CLI if it is installed. Otherwise builds this package's `bindgen` binary, which compiles in
+    /// half the time.
     pub(crate) fn find_or_build(workspace: &Workspace) -> Outcome<Self> {
         let version = workspace.locked_version("wasm-bindgen")?;
-        match tools::find(workspace, "wasm-bindgen", &version) {
-            Some(path) => Ok(Self::Installed(path)),
-            None => build(workspace).map(Self::Built),
+        if let Some(path) = tools::find(workspace, CLI, &version) {
+            return Ok(Self::Installed(path));
         }
+        let program = built(workspace, "bindgen");
+        if !program.is_file() {
+            status("Compiling", "wasm-bindgen (about half a minute, once)");
+        }
+        build(workspace, "bindgen", &["bindgen"])?;
+        Ok(Self::Built(program))
     }
 
     /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after
@@ -58,17 +68,36 @@ impl Bindgen {
     }
 }
 
-/// Builds this package's `bindgen` binary, and returns its path.
-fn build(workspace: &Workspace) -> Outcome<PathBuf> {
-    let program = workspace
-        .target()
-        .join(format!("debug/bindgen{}", std::env::consts::EXE_SUFFIX));
-    if !program.is_file() {
-        status("Compiling", "wasm-bindgen (about half a minute, once)");
+/// Finds or installs the CLI's programs at the version in `Cargo.lock`, and returns wasm-bindgen-test-runner.
+pub(crate) fn install_cli(workspace: &Workspace) -> Outcome<PathBuf> {
+    let version = workspace.locked_version("wasm-bindgen")?;
+    let find = || tools::find(workspace, CLI, &version).and(tools::find(workspace, TEST_RUNNER, &version));
+    if let Some(runner) = find() {
+        return Ok(runner);
     }
+    status("Compiling", "the wasm-bindgen CLI (about a minute, once)");
+    // The binaries cannot have the programs' names, because rustc rejects a crate `wasm_bindgen` of another version.
+    let programs = [("bindgen-cli", CLI), ("bindgen-test-runner", TEST_RUNNER)];
+    build(workspace, "bindgen-cli", &programs.map(|(binary, _)| binary))?;
+    let folder = workspace.tools().join("bin");
+    for (binary, name) in programs {
+        let installed = folder.join(format!("{name}{EXE_SUFFIX}"));
+        fs::create_dir_all(&folder)
+            .and_then(|()| fs::copy(built(workspace, binary), &installed))
+            .map_err(|error| format!("cannot write {}: {error}", installed.display()))?;
+    }
+    find().ok_or_else(|| format!("{CLI} {version} is installed, but does not start"))
+}
+
+/// Builds binaries of this package that need `feature`.
+fn build(workspace: &Workspace, feature: &str, binaries: &[&str]) -> Outcome {
     let mut build = process::cargo(workspace, &["build", "--quiet", "--profile", "test"]);
     // Selecting the app builds nothing more. It enables the app's features of common dependencies, so they are reused.
     build.args(["--package", "xtask", "--package", "kubeloupe-www"]);
-    process::run_quietly(build.args(["--bin", "bindgen", "--features", "xtask/bindgen"]))?;
-    Ok(program)
+    build.arg(format!("--features=xtask/{feature}"));
+    process::run_quietly(build.args(binaries.iter().map(|binary| format!("--bin={binary}"))))
+}
+
+fn built(workspace: &Workspace, binary: &str) -> PathBuf {
+    workspace.target().join(format!("debug/{binary}{EXE_SUFFIX}"))
 }

@@ -47,17 +47,9 @@ pub(crate) fn lint(context: &Context) -> Outcome {
     Ok(())
 }
 
-/// Lints the optional `bindgen` binary, whose dependencies nothing else needs.
+/// Lints the optional wasm-bindgen binaries, whose dependencies nothing else needs.
 pub(crate) fn lint_bindgen(workspace: &Workspace) -> Outcome {
-    let args = [
-        "clippy",
-        "--package",
-        "xtask",
-        "--bin",
-        "bindgen",
-        "--features",
-        "bindgen",
-    ];
+    let args = ["clippy", "--package", "xtask", "--bins", "--all-features"];
     process::run(process::cargo(workspace, &args).args(["--", "-D", "warnings"]))
 }
 

@@ -2,14 +2,14 @@
 
 use std::time::Instant;
 
-use crate::{Outcome, process::status, stage::Stage, tools, trunk, workspace::Workspace};
+use crate::{Outcome, bindgen, process::status, stage::Stage, trunk, workspace::Workspace};
 
 pub(crate) fn run(workspace: &Workspace) -> Outcome {
     let start = Instant::now();
     Stage::ALL
         .iter()
         .try_for_each(|stage| stage.install_tools(workspace))?;
-    tools::test_runner(workspace)?;
+    bindgen::install_cli(workspace)?;
     trunk::find_or_install(workspace)?;
     status("Ready", &format!("after {:.1} s", start.elapsed().as_secs_f64()));
     Ok(())

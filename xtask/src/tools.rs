@@ -42,24 +42,6 @@ pub(crate) fn find(workspace: &Workspace, name: &str, version: &str) -> Option<P
         .find(|path| path.is_file() && has_version(path, version))
 }
 
-/// Finds or installs the version of wasm-bindgen-test-runner that matches `Cargo.lock`.
-pub(crate) fn test_runner(workspace: &Workspace) -> Outcome<PathBuf> {
-    let version = workspace.locked_version("wasm-bindgen")?;
-    let name = "wasm-bindgen-test-runner";
-    if let Some(found) = find(workspace, name, &version) {
-        return Ok(found);
-    }
-    install(
-        workspace,
-        "wasm-bindgen-cli",
-        &version,
-        // Disable the default feature, TLS, which a local WebDriver does not use.
-        &["--no-default-features", "--bin", "wasm-bindgen", "--bin", name],
-    )?;
-    find(workspace, name, &version)
-        .ok_or_else(|| format!("wasm-bindgen-cli {version} is installed, but {name} does not start"))
-}
-
 /// Finds or installs a Rust program. Compiling takes minutes, so conda-forge's build is used if micromamba is present.
 pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
     let environment = workspace.tools().join(format!("{name}-{version}"));
@@ -94,8 +76,7 @@ pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -
 /// Finds or installs a Rust program that has the name of its crate.
 pub(crate) fn cargo_tool(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
     if find(workspace, name, version).is_none() {
-        // Use the crate's lock file, because newer versions of dependencies can conflict, as Trunk's do.
-        install(workspace, name, version, &["--locked"])?;
+        install(workspace, name, version)?;
     }
     find(workspace, name, version).ok_or_else(|| format!("{name} {version} is installed, but does not start"))
 }
@@ -126,7 +107,7 @@ pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
 }
 
 /// Installs a crate's binaries into `target/tools`, with `cargo binstall` if it is present and otherwise from source.
-fn install(workspace: &Workspace, package: &str, version: &str, flags: &[&str]) -> Outcome {
+fn install(workspace: &Workspace, package: &str, version: &str) -> Outcome {
     let tools = workspace.tools();
     if on_path("cargo-binstall").is_some() {
         status(
@@ -153,7 +134,8 @@ fn install(workspace: &Workspace, package: &str, version: &str, flags: &[&str]) 
         &["install", package, "--version", version, "--force", "--root"],
     );
     install.arg(&tools).arg("--target-dir").arg(&scratch);
-    install.args(flags);
+    // Use the crate's lock file, because newer versions of dependencies can conflict, as Trunk's do.
+    install.arg("--locked");
     // A tool that runs for seconds is not worth minutes of optimisation.
     install.env("CARGO_PROFILE_RELEASE_LTO", "off");
     install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0");

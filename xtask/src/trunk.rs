@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf, process::Command};
 
-use crate::{Outcome, process, tools, workspace::Workspace};
+use crate::{Outcome, bindgen, process, tools, workspace::Workspace};
 
 const VERSION: &str = "0.21.14";
 
@@ -16,8 +16,8 @@ pub(crate) fn check(workspace: &Workspace) -> Outcome {
         workspace.npm_package().join("node_modules/.bin"),
     ])?;
     let trunk = find_or_install(workspace)?;
-    // Installing the test runner also installs wasm-bindgen, which Trunk looks for on the PATH.
-    tools::test_runner(workspace)?;
+    // Trunk looks for wasm-bindgen on the PATH.
+    bindgen::install_cli(workspace)?;
     let mut build = Command::new(trunk);
     build
         .args(["build", "--offline", "--color", "never", "--cargo-profile", "dev"])

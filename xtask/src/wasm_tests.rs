@@ -1,6 +1,6 @@
 //! Runs the `wasm-bindgen-test` tests in Chromium.
 
-use crate::{Outcome, chromium, context::Context, modules::Profile, process, tally::Tally, tools};
+use crate::{Outcome, bindgen, chromium, context::Context, modules::Profile, process, tally::Tally};
 
 pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
     if context.test_names.is_empty() {
@@ -21,7 +21,7 @@ fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> O
         .args(filter)
         .env(
             "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
-            tools::test_runner(workspace)?,
+            bindgen::install_cli(workspace)?,
         )
         .env("CHROMEDRIVER", chromium::find_or_install_driver()?)
         .env(

@@ -1,0 +1,5 @@
+//! The wasm-bindgen CLI, built from its library.
+
+fn main() -> Result<(), impl std::fmt::Debug> {
+    wasm_bindgen_cli::wasm_bindgen::run_cli_with_args(std::env::args_os())
+}
