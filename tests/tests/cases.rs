@@ -17,9 +17,9 @@
 //! - `ready`: the final status of the Ready condition, by node.
 //! - `evictions`: all added NoExecute taints in order, as `[node, earliest second, latest second]`.
 //! - `zones`: the last evaluation of each zone (`state`, `qps`, `notReady`, `size`).
-//! - `passed`: states that a zone must have been in at some point, by zone.
+//! - `zoneStatesSeen`: states that a zone must have been in at some point, by zone.
 //! - `pods`: the final number of pods, by prefix of the node name.
-//! - `turns`: how many times a node's Ready condition became Unknown, as `[minimum, maximum]`, by node.
+//! - `unknownTransitions`: how many times a node's Ready condition became Unknown, as `[minimum, maximum]`, by node.
 
 use crate::support::data_path;
 use kubeloupe_core::object::{Facts, Name};
@@ -243,7 +243,7 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             mismatches.push(format!("evictions: actual {actual:?}, expected {evictions:?}"));
         }
     }
-    for (zone, states) in expected["passed"].as_object().into_iter().flatten() {
+    for (zone, states) in expected["zoneStatesSeen"].as_object().into_iter().flatten() {
         for state in strings(states) {
             if !result
                 .zones
@@ -264,7 +264,7 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
             mismatches.push(format!("{pods} pods on {prefix}, expected {count}"));
         }
     }
-    for (node, bounds) in expected["turns"].as_object().into_iter().flatten() {
+    for (node, bounds) in expected["unknownTransitions"].as_object().into_iter().flatten() {
         let turns = result
             .nodes
             .iter()

@@ -205,7 +205,7 @@ fn read_in_slices(bytes: &[u8], slice: usize) -> String {
         ..Options::default()
     };
     let mut reader = DumpReader::new(built_in(37), options);
-    reader.add_found("found", bytes);
+    reader.add_from_folder("found", bytes);
     reader.add("given", bytes);
     while reader.advance(slice).is_ok_and(|progress| !progress.done) {}
     let (_, dump) = reader.finish();

@@ -92,7 +92,7 @@ macro_rules! add_all {
         for file in $sources.files {
             match file.streamed_size {
                 Some(size) => reader.add_streamed(file.name, size, file.found),
-                None if file.found => reader.add_found(file.name, file.bytes),
+                None if file.found => reader.add_from_folder(file.name, file.bytes),
                 None => reader.add(file.name, file.bytes),
             }
         }

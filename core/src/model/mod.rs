@@ -39,5 +39,5 @@ pub use random::Random;
 pub use step::{Rejected, Step};
 pub use workloads::{
     DeploymentEvent, EXPECTATIONS_TIMEOUT, Expected, PodEvent, PodKey, Verdict, WorkloadEffect,
-    WorkloadEvent, WorkloadWhat,
+    WorkloadEffectKind, WorkloadEvent,
 };

@@ -73,36 +73,36 @@ macro_rules! gates {
 
 const ABSENT: Option<GateState> = None;
 const ALPHA: Option<GateState> = Some(GateState::AlphaOff);
-const OFF: Option<GateState> = Some(GateState::BetaOff);
-const ON: Option<GateState> = Some(GateState::BetaOn);
+const BETA_OFF: Option<GateState> = Some(GateState::BetaOff);
+const BETA_ON: Option<GateState> = Some(GateState::BetaOn);
 const GA: Option<GateState> = Some(GateState::Locked);
 const DEPRECATED: Option<GateState> = Some(GateState::DeprecatedOff);
-const GONE: Option<GateState> = Some(GateState::GoneOn);
-const GONE_OFF: Option<GateState> = Some(GateState::GoneOff);
+const REMOVED_ON: Option<GateState> = Some(GateState::GoneOn);
+const REMOVED_OFF: Option<GateState> = Some(GateState::GoneOff);
 
 gates! {
-    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [ABSENT, OFF, OFF, OFF, ON, GA, GA, GA, GONE, GONE];
-    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON] needs AtomicFifo;
-    SeparateTaintEvictionController = "SeparateTaintEvictionController" [ON, ON, ON, ON, ON, GA, GA, GA, GA, GONE];
-    PodDisruptionConditions = "PodDisruptionConditions" [ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE, GONE];
+    OrderedNamespaceDeletion = "OrderedNamespaceDeletion" [ABSENT, BETA_OFF, BETA_OFF, BETA_OFF, BETA_ON, GA, GA, GA, REMOVED_ON, REMOVED_ON];
+    NodeControllerLeaseCircuitBreaker = "NodeControllerLeaseCircuitBreaker" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON] needs AtomicFifo;
+    SeparateTaintEvictionController = "SeparateTaintEvictionController" [BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, GA, GA, GA, GA, REMOVED_ON];
+    PodDisruptionConditions = "PodDisruptionConditions" [BETA_ON, BETA_ON, GA, GA, GA, REMOVED_ON, REMOVED_ON, REMOVED_ON, REMOVED_ON, REMOVED_ON];
     TaintTolerationComparisonOperators = "TaintTolerationComparisonOperators" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA];
-    PodObservedGenerationTracking = "PodObservedGenerationTracking" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ON, GA, GA, GA, GA];
-    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
-    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON] needs AtomicFifo;
-    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ON, ON, ON, ON];
-    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON, ON];
-    PodDeletionCost = "PodDeletionCost" [ON, ON, ON, ON, ON, ON, ON, ON, ON, ON];
-    LogarithmicScaleDown = "LogarithmicScaleDown" [ON, ON, GA, GA, GA, GA, GA, GA, GONE, GONE];
-    StatefulSetAutoDeletePvc = "StatefulSetAutoDeletePVC" [ON, ON, ON, GA, GA, GA, GONE, GONE, GONE, GONE];
-    RetryGenerateName = "RetryGenerateName" [ABSENT, ALPHA, ON, GA, GA, GA, GA, GA, GONE, GONE];
-    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA, ALPHA, ON, ON];
-    InOrderInformers = "InOrderInformers" [ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, GA, GA, GA];
-    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON, ON];
-    AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ON, ON, ON];
-    JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, ON, ON, ON, GA, GA, GA, GONE];
-    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEPRECATED, DEPRECATED, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF, GONE_OFF];
+    PodObservedGenerationTracking = "PodObservedGenerationTracking" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, BETA_ON, GA, GA, GA, GA];
+    StaleControllerConsistencyReplicaSet = "StaleControllerConsistencyReplicaSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON] needs AtomicFifo;
+    StaleControllerConsistencyDaemonSet = "StaleControllerConsistencyDaemonSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON] needs AtomicFifo;
+    StaleControllerConsistencyStatefulSet = "StaleControllerConsistencyStatefulSet" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON] needs AtomicFifo;
+    StaleControllerConsistencyJob = "StaleControllerConsistencyJob" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON] needs AtomicFifo;
+    DeploymentReplicaSetTerminatingReplicas = "DeploymentReplicaSetTerminatingReplicas" [ABSENT, ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, BETA_ON, BETA_ON, BETA_ON, BETA_ON];
+    StatefulSetSemanticRevisionComparison = "StatefulSetSemanticRevisionComparison" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON];
+    PodDeletionCost = "PodDeletionCost" [BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON, BETA_ON];
+    LogarithmicScaleDown = "LogarithmicScaleDown" [BETA_ON, BETA_ON, GA, GA, GA, GA, GA, GA, REMOVED_ON, REMOVED_ON];
+    StatefulSetAutoDeletePvc = "StatefulSetAutoDeletePVC" [BETA_ON, BETA_ON, BETA_ON, GA, GA, GA, REMOVED_ON, REMOVED_ON, REMOVED_ON, REMOVED_ON];
+    RetryGenerateName = "RetryGenerateName" [ABSENT, ALPHA, BETA_ON, GA, GA, GA, GA, GA, REMOVED_ON, REMOVED_ON];
+    AllowUnsafeMalformedObjectDeletion = "AllowUnsafeMalformedObjectDeletion" [ABSENT, ABSENT, ABSENT, ALPHA, ALPHA, ALPHA, ALPHA, ALPHA, BETA_ON, BETA_ON];
+    InOrderInformers = "InOrderInformers" [ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON, GA, GA, GA];
+    InOrderInformersBatchProcess = "InOrderInformersBatchProcess" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON, BETA_ON];
+    AtomicFifo = "AtomicFIFO" [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, BETA_ON, BETA_ON, BETA_ON];
+    JobManagedBy = "JobManagedBy" [ABSENT, ALPHA, ALPHA, BETA_ON, BETA_ON, BETA_ON, GA, GA, GA, REMOVED_ON];
+    DefaultHostNetworkHostPortsInPodTemplates = "DefaultHostNetworkHostPortsInPodTemplates" [DEPRECATED, DEPRECATED, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF, REMOVED_OFF];
 }
 
 impl Gate {

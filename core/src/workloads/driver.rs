@@ -4,7 +4,7 @@ use super::{Payload, WorkloadCache};
 use crate::informer::Delivery;
 use crate::model::{
     Actor, Cluster, Effect, Effects, Item, QueueName, QueueReason, Request, Response, Rule, WorkloadEffect,
-    WorkloadWhat,
+    WorkloadEffectKind,
 };
 use crate::object::{Duration, Name, Time};
 use crate::queue::WorkQueue;
@@ -45,7 +45,7 @@ pub(super) struct DriverContext<'a> {
 }
 
 impl DriverContext<'_> {
-    pub(super) fn report(&mut self, key: Name, what: WorkloadWhat, rule: Rule) {
+    pub(super) fn report(&mut self, key: Name, what: WorkloadEffectKind, rule: Rule) {
         let (by, queue) = (actor_of(self.queue), self.queue);
         self.fx.push(|| {
             Effect::Workload(Box::new(WorkloadEffect {

@@ -21,7 +21,7 @@ mod sync_queue;
 
 pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
-    EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict, WorkloadEffect, WorkloadEvent, WorkloadWhat,
+    EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind, WorkloadEvent,
 };
 pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};

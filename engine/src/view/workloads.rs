@@ -51,7 +51,7 @@ impl Context<'_> {
 
 enum_view! {
     /// An effect of a workload controller. `left` is what it still expects afterwards.
-    WorkloadWhat[effect: WorkloadEffect => &effect.what, workloads::WorkloadWhat, cx] {
+    WorkloadWhat[effect: WorkloadEffect => &effect.what, workloads::WorkloadEffectKind, cx] {
         /// Expectations were checked at the start of a sync (EX-7).
         Gate { verdict, expected } => "gate" { verdict: ExpectationsVerdict, expected: Option<Expected> }
         /// Pods were counted (RS-14).

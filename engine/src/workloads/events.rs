@@ -7,7 +7,7 @@ use crate::text::format_duration;
 use kubeloupe_core::apiserver::{Change, Verb};
 use kubeloupe_core::object::{Facts, Name, Object, SyncError};
 use kubeloupe_core::sim::{Action, Actor, Effect, Fault};
-use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadWhat, controller_of};
+use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadEffectKind, controller_of};
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.
 pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
@@ -105,7 +105,7 @@ fn add_sync_events(
         Importance::Phase
     };
     match &effect.what {
-        &WorkloadWhat::ExpectsCreations(count) => timeline
+        &WorkloadEffectKind::ExpectsCreations(count) => timeline
             .add(step, "expectsCreations", &subject, importance)
             .detail(count)
             .caption(move |lang, name, _| {
@@ -128,7 +128,7 @@ fn add_sync_events(
                     count = count
                 )
             }),
-        WorkloadWhat::ExpectsDeletions(pods) => {
+        WorkloadEffectKind::ExpectsDeletions(pods) => {
             let count = pods.len();
             timeline
                 .add(step, "expectsDeletions", &subject, importance)
@@ -154,17 +154,19 @@ fn add_sync_events(
                     )
                 });
         }
-        WorkloadWhat::Pods { .. } if uses_expectations && sync.verdict == Some(Verdict::Waiting) => timeline
-            .add(step, "syncWaits", &subject, Importance::First)
-            .detail("expectations")
-            .caption(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired)),
-        WorkloadWhat::Gate {
+        WorkloadEffectKind::Pods { .. } if uses_expectations && sync.verdict == Some(Verdict::Waiting) => {
+            timeline
+                .add(step, "syncWaits", &subject, Importance::First)
+                .detail("expectations")
+                .caption(move |lang, _, _| tr!(lang, ex_event_waits, cached = cached, desired = desired))
+        }
+        WorkloadEffectKind::Gate {
             verdict: Verdict::Expired,
             ..
         } if uses_expectations => timeline
             .add(step, "expired", &subject, Importance::First)
             .caption(|lang, _, _| tr!(lang, ex_event_expired).into()),
-        WorkloadWhat::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
+        WorkloadEffectKind::Failed(error) if matches!(**error, SyncError::Stale(_)) => timeline
             .add(step, "syncWaits", &subject, Importance::First)
             .detail("staleCache")
             .caption(|lang, _, _| tr!(lang, ex_event_stale).into()),
@@ -174,8 +176,8 @@ fn add_sync_events(
 
 fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
     let (change, left) = match effect.what {
-        WorkloadWhat::CreationObserved { left: Some(left) } => ("creation", left.add),
-        WorkloadWhat::DeletionObserved {
+        WorkloadEffectKind::CreationObserved { left: Some(left) } => ("creation", left.add),
+        WorkloadEffectKind::DeletionObserved {
             tracked: true,
             left: Some(left),
             ..

@@ -7,7 +7,9 @@ use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
-use kubeloupe_core::workloads::{Expected, Verdict, WorkloadEffect, WorkloadWhat, controller_of, is_active};
+use kubeloupe_core::workloads::{
+    Expected, Verdict, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
+};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -166,12 +168,12 @@ impl SyncRecord {
                 self.requests.push((position, kind, call.response.is_success()));
             }
             Effect::Workload(effect) => match &effect.what {
-                WorkloadWhat::Gate { verdict, .. } => self.verdict = Some(*verdict),
-                WorkloadWhat::Pods { active, desired, .. } => self.counted = Some((*active, *desired)),
-                WorkloadWhat::ExpectsCreations(count) => self.creations = *count as usize,
-                WorkloadWhat::ExpectsDeletions(pods) => self.deletions = pods.len(),
-                WorkloadWhat::Batch { size, .. } => self.batches.push((position, *size as usize)),
-                WorkloadWhat::Failed(_) => (self.failed, self.end) = (true, Some(position)),
+                WorkloadEffectKind::Gate { verdict, .. } => self.verdict = Some(*verdict),
+                WorkloadEffectKind::Pods { active, desired, .. } => self.counted = Some((*active, *desired)),
+                WorkloadEffectKind::ExpectsCreations(count) => self.creations = *count as usize,
+                WorkloadEffectKind::ExpectsDeletions(pods) => self.deletions = pods.len(),
+                WorkloadEffectKind::Batch { size, .. } => self.batches.push((position, *size as usize)),
+                WorkloadEffectKind::Failed(_) => (self.failed, self.end) = (true, Some(position)),
                 _ => {}
             },
             _ => {}

@@ -82,12 +82,12 @@ impl<'a> DumpReader<'a> {
 
     /// Adds a file that was found in a folder. If it is invalid or has no Kubernetes objects, it is skipped with a
     /// note.
-    pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
+    pub fn add_from_folder(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         self.feed.add(name.into(), bytes.into(), true);
     }
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. With `skip_if_invalid`,
-    /// the source is treated as in [`Self::add_found`].
+    /// the source is treated as in [`Self::add_from_folder`].
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
         self.feed.add_streamed(name.into(), size, skip_if_invalid);
     }

@@ -18,7 +18,15 @@ pub(super) fn read(
     let Some(parse) = parser() else {
         return Err(source_error(&place.source, Problem::YamlNotBuiltIn));
     };
-    let mut parse = |refusal| parse(text, Request { bounds, refusal });
+    let mut parse = |node| {
+        parse(
+            text,
+            Request {
+                bounds,
+                refusal: node,
+            },
+        )
+    };
     read_parsed(place, &mut parse, documents, read)
 }
 
@@ -85,8 +93,8 @@ fn read_parsed(
     let (line, column, problem) = match reader.stop {
         Some(Stop::Fault(fault)) => fault,
         // Events carry no positions, so the text is parsed again to locate the rejected node.
-        Some(Stop::Rejected(refusal)) => {
-            let (line, column, problem) = last_fault(&parse(Some(refusal)), &limits);
+        Some(Stop::Rejected(node)) => {
+            let (line, column, problem) = last_fault(&parse(Some(node)), &limits);
             let message = failed.to_string();
             let problem = if message.is_empty() {
                 problem

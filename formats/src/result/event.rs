@@ -4,7 +4,7 @@ use crate::text::{event_message, workload_event, workload_key};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{EventReason, EventRecord};
-use kubeloupe_core::workloads::{WorkloadEffect, WorkloadEvent, WorkloadWhat};
+use kubeloupe_core::workloads::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
 use serde::Serialize;
 
 /// An Event that a controller recorded.
@@ -51,7 +51,7 @@ impl EventResult {
     /// Describes the Event that a workload controller recorded. Returns `None` if `effect` is not an Event.
     pub fn of_workload(cluster: &Cluster, effect: &WorkloadEffect, at: Time) -> Option<Self> {
         match &effect.what {
-            WorkloadWhat::Event(event) => Some(Self::of_workload_event(cluster, effect, event, at)),
+            WorkloadEffectKind::Event(event) => Some(Self::of_workload_event(cluster, effect, event, at)),
             _ => None,
         }
     }

@@ -56,7 +56,7 @@ pub(super) struct ReaderState {
 /// Receives the documents of the input.
 pub(super) struct TemplateSink<'c, 'n> {
     pub(super) context: &'c mut Context<'n>,
-    pub(super) found: &'c mut ReaderState,
+    pub(super) state: &'c mut ReaderState,
 }
 
 impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
@@ -65,76 +65,76 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
     }
 
     fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        self.found.log.begin_document(number);
-        Document::new(self.context, self.found, None).read(input)
+        self.state.log.begin_document(number);
+        Document::new(self.context, self.state, None).read(input)
     }
 
     fn begin(&mut self, number: u32, _: bool) -> bool {
-        self.found.log.begin_document(number);
-        self.found.open = Some(PartialDocument::new(self.context, self.found));
+        self.state.log.begin_document(number);
+        self.state.open = Some(PartialDocument::new(self.context, self.state));
         true
     }
 
     fn field(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
-        let Some(mut open) = self.found.open.take() else {
+        let Some(mut open) = self.state.open.take() else {
             return map.ignore();
         };
-        let outcome = open.field(self.context, self.found, key, map);
-        self.found.open = Some(open);
+        let outcome = open.field(self.context, self.state, key, map);
+        self.state.open = Some(open);
         outcome
     }
 
     fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        let assumed_kind = self.found.open.as_mut().map(|open| {
+        let assumed_kind = self.state.open.as_mut().map(|open| {
             open.items = Some(u64::from(index) + 1);
             open.item_kind().to_owned()
         });
-        Document::new(self.context, self.found, assumed_kind).read(input)
+        Document::new(self.context, self.state, assumed_kind).read(input)
     }
 
     fn end(&mut self) -> Result<(), Failed> {
-        match self.found.open.take() {
-            Some(open) => open.close(self.context, self.found, None),
+        match self.state.open.take() {
+            Some(open) => open.close(self.context, self.state, None),
             None => Ok(()),
         }
     }
 
     fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
-        self.found.log.report(line, diagnostic);
+        self.state.log.report(line, diagnostic);
     }
 
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
-            objects: self.found.templates.objects().len(),
-            pending: self.found.untyped.len(),
-            ..self.found.log.checkpoint()
+            objects: self.state.templates.objects().len(),
+            pending: self.state.untyped.len(),
+            ..self.state.log.checkpoint()
         }
     }
 
     fn restore(&mut self, checkpoint: &Checkpoint) {
-        self.found.log.restore(checkpoint);
-        self.found.templates.truncate(checkpoint.objects);
-        self.found.untyped.truncate(checkpoint.pending);
+        self.state.log.restore(checkpoint);
+        self.state.templates.truncate(checkpoint.objects);
+        self.state.untyped.truncate(checkpoint.pending);
     }
 
     fn begin_source(&mut self, name: &str) {
-        self.found.log.begin_source(name);
+        self.state.log.begin_source(name);
     }
 
     fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
-        self.found.log.end_source(start)
+        self.state.log.end_source(start)
     }
 
     fn end_archive(&mut self, name: &str, start: &Checkpoint) -> Result<(), LoadError> {
-        self.found.log.end_archive(name, start)
+        self.state.log.end_archive(name, start)
     }
 
     fn skip_file(&mut self, error: LoadError) {
-        self.found.log.skip_file(error);
+        self.state.log.skip_file(error);
     }
 
     fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
-        self.found.log.note_skipped_file(name, why);
+        self.state.log.note_skipped_file(name, why);
     }
 }
 
@@ -154,14 +154,14 @@ struct PartialDocument {
 }
 
 impl PartialDocument {
-    fn new(context: &Context<'_>, found: &ReaderState) -> Self {
+    fn new(context: &Context<'_>, state: &ReaderState) -> Self {
         PartialDocument {
             fields: Vec::new(),
             value_budget: context.limits.get(Limit::TemplateValues),
             items: None,
             has_object: false,
-            first_template: found.templates.objects().len(),
-            first_untyped: found.untyped.len(),
+            first_template: state.templates.objects().len(),
+            first_untyped: state.untyped.len(),
         }
     }
 
@@ -182,16 +182,16 @@ impl PartialDocument {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
-        found: &mut ReaderState,
+        state: &mut ReaderState,
         key: &str,
         map: &mut impl MapReader<'de>,
     ) -> Result<(), Failed> {
         if key == "items" {
             let kind = self.item_kind().to_owned();
-            self.items = Some(map.read(Items(Document::new(context, found, Some(kind))))?);
+            self.items = Some(map.read(Items(Document::new(context, state, Some(kind))))?);
         } else if key == "object" && self.get("apiVersion").is_none() {
             self.has_object = true;
-            map.read(Document::new(context, found, None))?;
+            map.read(Document::new(context, state, None))?;
         } else if READ_FIELDS.contains(&key) {
             let value_budget = &mut self.value_budget;
             self.fields.push((
@@ -211,12 +211,12 @@ impl PartialDocument {
     fn close(
         mut self,
         context: &mut Context<'_>,
-        found: &mut ReaderState,
+        state: &mut ReaderState,
         assumed_kind: Option<String>,
     ) -> Result<(), Failed> {
         if let Some(event) = WatchEvent::of_type(self.text("type")).filter(|_| self.has_object) {
-            let has_template = found.templates.objects().len() == self.first_template + 1;
-            found
+            let has_template = state.templates.objects().len() == self.first_template + 1;
+            state
                 .log
                 .watch_event(has_template.then_some(self.first_template), event);
             return Ok(());
@@ -226,26 +226,26 @@ impl PartialDocument {
             if context.yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
-            self.close_list(found, items);
+            self.close_list(state, items);
         } else if kind == "Status" && self.text("status") == "Failure" {
-            found.log.status(self.text("message"));
+            state.log.status(self.text("message"));
             return Ok(());
         }
         match assumed_kind.filter(|_| self.get("kind").is_none()) {
-            Some(kind) if kind.is_empty() => found.untyped.push(self.fields),
+            Some(kind) if kind.is_empty() => state.untyped.push(self.fields),
             Some(kind) => {
                 self.fields.push(("kind".into(), Value::text(&kind)));
-                found.add(self.fields);
+                state.add(self.fields);
             }
-            None => found.add(self.fields),
+            None => state.add(self.fields),
         }
         context.check(
             Limit::Objects,
-            found.templates.objects().len() + found.untyped.len(),
+            state.templates.objects().len() + state.untyped.len(),
         )
     }
 
-    fn close_list(&self, found: &mut ReaderState, items: u64) {
+    fn close_list(&self, state: &mut ReaderState, items: u64) {
         let metadata = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
         let text = |name| metadata(name).and_then(Value::as_text).unwrap_or_default();
         let remaining = match metadata("remainingItemCount") {
@@ -253,10 +253,10 @@ impl PartialDocument {
             _ => 0,
         };
         let list = (self.text("kind"), text("resourceVersion").parse().unwrap_or(0));
-        found
+        state
             .log
             .page(list, items, (!text("continue").is_empty()).then_some(remaining));
-        found.assign_kind(self.first_untyped, self.item_kind());
+        state.assign_kind(self.first_untyped, self.item_kind());
     }
 }
 
@@ -289,16 +289,16 @@ impl ReaderState {
 /// Deserializes an object or a list of objects.
 struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
-    found: &'c mut ReaderState,
+    state: &'c mut ReaderState,
     /// `Some` for an item of a list: the kind to assume if the item has none, or empty if that is unknown.
     assumed_kind: Option<String>,
 }
 
 impl<'c, 'n> Document<'c, 'n> {
-    fn new(context: &'c mut Context<'n>, found: &'c mut ReaderState, assumed_kind: Option<String>) -> Self {
+    fn new(context: &'c mut Context<'n>, state: &'c mut ReaderState, assumed_kind: Option<String>) -> Self {
         Document {
             context,
-            found,
+            state,
             assumed_kind,
         }
     }
@@ -312,21 +312,21 @@ impl Seed for Document<'_, '_> {
     }
 
     fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
-        let mut open = PartialDocument::new(self.context, self.found);
+        let mut open = PartialDocument::new(self.context, self.state);
         while let Some(key) = map.key()? {
-            if let Err(error) = open.field(self.context, self.found, &key, &mut map) {
+            if let Err(error) = open.field(self.context, self.state, &key, &mut map) {
                 self.context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
-        open.close(self.context, self.found, self.assumed_kind)
+        open.close(self.context, self.state, self.assumed_kind)
     }
 
     fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), Failed> {
-        let first = self.found.untyped.len();
+        let first = self.state.untyped.len();
         let kind = self.assumed_kind.unwrap_or_default();
-        Items(Document::new(self.context, self.found, Some(kind))).list(list)?;
-        self.found.assign_kind(first, "");
+        Items(Document::new(self.context, self.state, Some(kind))).list(list)?;
+        self.state.assign_kind(first, "");
         Ok(())
     }
 }
@@ -345,7 +345,7 @@ impl Seed for Items<'_, '_> {
         let Items(item) = self;
         let mut index = 0;
         loop {
-            match list.read(Document::new(item.context, item.found, item.assumed_kind.clone())) {
+            match list.read(Document::new(item.context, item.state, item.assumed_kind.clone())) {
                 Ok(Some(())) => index += 1,
                 Ok(None) => return Ok(index as u64),
                 Err(error) => {

@@ -33,7 +33,7 @@ pub struct TemplateReader<'a> {
     names: Names,
     limits: Limits,
     feed: Feed<'a>,
-    found: ReaderState,
+    state: ReaderState,
     failed: Option<LoadError>,
 }
 
@@ -59,7 +59,7 @@ impl<'a> TemplateReader<'a> {
             names: Names::default(),
             limits,
             feed: Feed::default(),
-            found: ReaderState::default(),
+            state: ReaderState::default(),
             failed: None,
         }
     }
@@ -71,13 +71,13 @@ impl<'a> TemplateReader<'a> {
     }
 
     /// Adds a source from a folder. If it is invalid, it is skipped with a note.
-    pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
+    pub fn add_from_folder(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
         let name = self.remember_first_name(name.into());
         self.feed.add(name, bytes.into(), true);
     }
 
     /// Adds a source whose bytes are passed to [`Self::supply`]. `size` is 0 if it is unknown. With `skip_if_invalid`,
-    /// the source is treated as in [`Self::add_found`].
+    /// the source is treated as in [`Self::add_from_folder`].
     pub fn add_streamed(&mut self, name: impl Into<String>, size: u64, skip_if_invalid: bool) {
         let name = self.remember_first_name(name.into());
         self.feed.add_streamed(name, size, skip_if_invalid);
@@ -85,7 +85,7 @@ impl<'a> TemplateReader<'a> {
 
     /// Records that a file in a folder was skipped.
     pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
-        self.found.log.note_skipped_file(name.into(), why);
+        self.state.log.note_skipped_file(name.into(), why);
     }
 
     /// The index of the streamed source whose next chunk is needed to continue.
@@ -128,10 +128,10 @@ impl<'a> TemplateReader<'a> {
     /// As [`Self::finish`]. A source without templates still adds its kubelet versions.
     pub fn finish_into(mut self, templates: &mut Templates) -> Result<(), LoadError> {
         self.read(|feed, sink| feed.finish(sink))?;
-        let (mut found, mut log) = (self.found.templates, self.found.log);
+        let (mut found, mut log) = (self.state.templates, self.state.log);
         found.replay(&log.watch_events);
         let is_empty = found.objects().is_empty();
-        let damaged = log.first_damaged(0);
+        let skip_error = log.first_damaged(0);
         log.note_missing_pages();
         log.add_summary_notes();
         // A folder may contain unrelated files, so report a skipped file only if it may have had templates.
@@ -141,7 +141,7 @@ impl<'a> TemplateReader<'a> {
         templates.append(found, log.notes);
         if is_empty {
             let name = self.name.unwrap_or_default();
-            return Err(damaged.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
+            return Err(skip_error.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
         }
         Ok(())
     }
@@ -160,7 +160,7 @@ impl<'a> TemplateReader<'a> {
         }
         let mut sink = TemplateSink {
             context: &mut Context::new(&mut self.names, self.limits),
-            found: &mut self.found,
+            state: &mut self.state,
         };
         read(&mut self.feed, &mut sink).map_err(|mut error| {
             if error.problem == Problem::NothingFound {

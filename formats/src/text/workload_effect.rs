@@ -8,7 +8,7 @@ use crate::wire::workload_message::{MessageContext, sync_error};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
-use kubeloupe_core::workloads::{Expected, PodKey, Verdict, WorkloadEffect, WorkloadWhat};
+use kubeloupe_core::workloads::{Expected, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind};
 
 /// The maximum number of pods that a sentence names.
 const MAX_NAMED_PODS: usize = 5;
@@ -30,7 +30,7 @@ impl Formatter<'_> {
         let number = |number: &dyn ToString| [text(number.to_string())];
         let error = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
-            WorkloadWhat::Gate { verdict, expected } => {
+            WorkloadEffectKind::Gate { verdict, expected } => {
                 let left = self.counters(expected.as_ref());
                 // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
                 // replaced them.
@@ -48,7 +48,7 @@ impl Formatter<'_> {
                     ),
                 }
             }
-            WorkloadWhat::Pods {
+            WorkloadEffectKind::Pods {
                 active,
                 desired,
                 terminating,
@@ -60,7 +60,7 @@ impl Formatter<'_> {
                 desired = desired,
                 terminating = terminating
             ),
-            WorkloadWhat::ExpectsCreations(count) => {
+            WorkloadEffectKind::ExpectsCreations(count) => {
                 parts!(
                     self.lang,
                     workload_creations_expected,
@@ -68,7 +68,7 @@ impl Formatter<'_> {
                     count = count
                 )
             }
-            WorkloadWhat::ExpectsDeletions(pods) => {
+            WorkloadEffectKind::ExpectsDeletions(pods) => {
                 let mut shown: Vec<Vec<Part>> = pods
                     .iter()
                     .take(MAX_NAMED_PODS)
@@ -85,7 +85,7 @@ impl Formatter<'_> {
                     count = pods.len()
                 )
             }
-            WorkloadWhat::CreationObserved { left } => {
+            WorkloadEffectKind::CreationObserved { left } => {
                 parts!(
                     self.lang,
                     workload_creation_observed,
@@ -93,7 +93,7 @@ impl Formatter<'_> {
                     pending = self.counters(left.as_ref())
                 )
             }
-            WorkloadWhat::DeletionObserved { pod, tracked, left } => {
+            WorkloadEffectKind::DeletionObserved { pod, tracked, left } => {
                 let (pod, left) = (self.pod(*pod), self.counters(left.as_ref()));
                 if *tracked {
                     parts!(
@@ -111,10 +111,10 @@ impl Formatter<'_> {
                     )
                 }
             }
-            WorkloadWhat::ExpectationsDeleted => {
+            WorkloadEffectKind::ExpectationsDeleted => {
                 parts!(self.lang, workload_expectations_deleted, [object = key])
             }
-            WorkloadWhat::Batch { number: batch, size } => {
+            WorkloadEffectKind::Batch { number: batch, size } => {
                 parts!(
                     self.lang,
                     workload_batch_started,
@@ -123,20 +123,20 @@ impl Formatter<'_> {
                     count = size
                 )
             }
-            WorkloadWhat::Skipped { number: count, left } => parts!(
+            WorkloadEffectKind::Skipped { number: count, left } => parts!(
                 self.lang,
                 workload_creations_skipped,
                 [object = key],
                 count = count,
                 pending = self.counters(left.as_ref())
             ),
-            WorkloadWhat::DeletionFailed { pod, left } => parts!(
+            WorkloadEffectKind::DeletionFailed { pod, left } => parts!(
                 self.lang,
                 workload_deletion_failed,
                 [object = key, pod = self.pod(*pod)],
                 pending = self.counters(left.as_ref())
             ),
-            WorkloadWhat::Named {
+            WorkloadEffectKind::Named {
                 name,
                 collision_count,
             } => {
@@ -154,7 +154,7 @@ impl Formatter<'_> {
                     ]
                 )
             }
-            WorkloadWhat::Collided {
+            WorkloadEffectKind::Collided {
                 name,
                 collision_count,
             } => parts!(
@@ -163,7 +163,7 @@ impl Formatter<'_> {
                 [object = key, name = [identifier(self.names.text(*name))]],
                 count = collision_count
             ),
-            WorkloadWhat::RevisionChosen { name, number: count } => parts!(
+            WorkloadEffectKind::RevisionChosen { name, number: count } => parts!(
                 self.lang,
                 workload_revision_chosen,
                 [
@@ -172,7 +172,7 @@ impl Formatter<'_> {
                     revision = number(count)
                 ]
             ),
-            WorkloadWhat::Event(event) => {
+            WorkloadEffectKind::Event(event) => {
                 let name = self.names.text(effect.key).rsplit('/').next().unwrap_or_default();
                 let (_, reason, message) = workload_event(self.context(), name, event);
                 parts!(
@@ -181,14 +181,14 @@ impl Formatter<'_> {
                     [object = key, message = [text(format!("{reason}: {message}"))]]
                 )
             }
-            WorkloadWhat::Reported(why) => {
+            WorkloadEffectKind::Reported(why) => {
                 parts!(
                     self.lang,
                     workload_reported,
                     [actor = self.actor(effect.by), error = error(why)]
                 )
             }
-            WorkloadWhat::Failed(why) => {
+            WorkloadEffectKind::Failed(why) => {
                 parts!(self.lang, workload_failed, [object = key, error = error(why)])
             }
         }

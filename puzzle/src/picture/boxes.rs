@@ -109,8 +109,8 @@ impl Card {
     pub(super) fn draw(&self, layout: &Layout, place: &str, slot: Rect, group: &mut Group) {
         let notes = self.tags.iter().chain(&self.rows).map(|note| note.text.as_str());
         let subject = format!("{} {}", self.kind, self.name);
-        let spoken: Vec<&str> = [subject.as_str()].into_iter().chain(notes).collect();
-        group.describe(&subject, format!("{place}: {}", spoken.join(", ")));
+        let accessible_text: Vec<&str> = [subject.as_str()].into_iter().chain(notes).collect();
+        group.describe(&subject, format!("{place}: {}", accessible_text.join(", ")));
 
         let is_gone = self.tone == Tone::Gone;
         let (fill, border) = self.tone.colours();

@@ -1,4 +1,4 @@
-//! Draws a state as the API server, the operator and the cloud, and a move as motion between them.
+//! Draws a state as the API server, the operator and the cloud, and animates each move.
 //!
 //! Each of those three panels is called a *place*.
 
@@ -22,7 +22,7 @@ pub use layout::Stage;
 use layout::{Content, Layout};
 
 /// The key of the group from which the operator's requests start.
-const MEMORY: &str = "memory";
+const OPERATOR_MEMORY_KEY: &str = "memory";
 
 pub(crate) struct Painter<'a> {
     game: Game<'a>,
@@ -236,12 +236,12 @@ impl<'a> Painter<'a> {
     fn draw_memory(&self, drawing: &mut Drawing, state: &State) {
         let (layout, rows) = (&self.layout, boxes::memory(self.game, state, self.lang));
         let (area, size) = (layout.memory, layout.text - f64::from(!layout.is_narrow));
-        let group = drawing.group(MEMORY, 0.0, 0.0);
-        let spoken: Vec<String> = rows
+        let group = drawing.group(OPERATOR_MEMORY_KEY, 0.0, 0.0);
+        let accessible_text: Vec<String> = rows
             .iter()
             .map(|(name, note)| format!("{name}: {}", note.text))
             .collect();
-        group.describe("", spoken.join(self.lang.comma()));
+        group.describe("", accessible_text.join(self.lang.comma()));
         group.rect(area, 8.0, Some(Ink::Sunk), None);
         for (index, (name, Note { text, ink, .. })) in rows.iter().enumerate() {
             let y = area.y + 4.0 + layout.row * (index + 1) as f64 - 3.0;
@@ -337,7 +337,7 @@ impl<'a> Painter<'a> {
 
     fn pill(&self, before: &State, after: &State, report: &Report) -> Option<Pill> {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let from = matches!(report.event, Event::Ran { .. }).then_some(MEMORY);
+        let from = matches!(report.event, Event::Ran { .. }).then_some(OPERATOR_MEMORY_KEY);
         let Some(call) = &report.call else {
             let Event::Ran { line, result, .. } = report.event else {
                 return None;
@@ -390,7 +390,7 @@ impl<'a> Painter<'a> {
             result: None,
             is_refused: false,
             target: self.layout.slot(self.layout.cache, slot),
-            from: Some(MEMORY),
+            from: Some(OPERATOR_MEMORY_KEY),
         }
     }
 

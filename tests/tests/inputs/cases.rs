@@ -130,7 +130,7 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
         if streamed {
             reader.add_streamed(name, bytes.len() as u64, *found);
         } else if *found {
-            reader.add_found(name, bytes);
+            reader.add_from_folder(name, bytes);
         } else {
             reader.add(name, bytes);
         }

@@ -25,9 +25,9 @@ fn cluster(nodes: &[&str]) -> Driver {
     cluster_with("", nodes)
 }
 
-fn cluster_with(head: &str, nodes: &[&str]) -> Driver {
+fn cluster_with(extra_yaml: &str, nodes: &[&str]) -> Driver {
     let mut text = format!(
-        "kubeloupe: v1\ncontrollers: [kubelet, nodelifecycle, tainteviction]\n{head}\nuntil: 1h\nobjects:\n"
+        "kubeloupe: v1\ncontrollers: [kubelet, nodelifecycle, tainteviction]\n{extra_yaml}\nuntil: 1h\nobjects:\n"
     );
     for node in nodes {
         let (node, rest) = node.split_once(' ').unwrap_or((node, ""));
@@ -248,8 +248,8 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
     };
     let (b, c) = (driver.name("b"), driver.name("c"));
     assert_eq!(waiting(&driver), [b, c]);
-    let token = driver.0.now() + Duration::from_secs(10);
-    driver.run_until(|driver, next| *next == PASS && driver.0.now() + Duration::from_secs(5) > token);
+    let next_token_at = driver.0.now() + Duration::from_secs(10);
+    driver.run_until(|driver, next| *next == PASS && driver.0.now() + Duration::from_secs(5) > next_token_at);
     let mut fair = driver.clone();
     driver.choose(NodeChoice::BeginPass);
     driver.choose(NodeChoice::Evaluate(c));
@@ -258,7 +258,7 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
     fair.apply_enabled(PASS);
     assert_eq!(waiting(&fair), [b, c]);
     for (driver, first, second) in [(&mut fair, "b", "c"), (&mut driver, "c", "b")] {
-        driver.run_until_time(token);
+        driver.run_until_time(next_token_at);
         assert_eq!((driver.tainted(first), driver.tainted(second)), (true, false));
     }
 }
@@ -408,9 +408,9 @@ fn nd_5_seventh_update_attempt_can_succeed() {
 }
 
 /// Returns a cluster of twenty nodes, and the names of two nodes that renew their Leases in the same second.
-fn cluster_with_simultaneous_renewals(head: &str) -> (Driver, [String; 2]) {
+fn cluster_with_simultaneous_renewals(extra_yaml: &str) -> (Driver, [String; 2]) {
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number:02} z")).collect();
-    let mut driver = cluster_with(head, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
+    let mut driver = cluster_with(extra_yaml, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
     driver.run_until_time(seconds(12));
     let kubelets = driver
         .0
@@ -565,7 +565,7 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
         driver.apply_enabled(action);
         taken += 1;
     }
-    assert_eq!(taken, 7, "an eighth worker evaluates what comes next");
+    assert_eq!(taken, 7, "the eighth worker is left to evaluate the next node");
     let left = driver.lifecycle().unevaluated().iter().find(|node| {
         let health = driver.lifecycle().health(node.meta.name).flatten();
         health.is_some_and(|health| driver.0.now() > health.probe + Duration::from_secs(50))

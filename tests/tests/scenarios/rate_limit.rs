@@ -28,7 +28,7 @@ fn garbage_collector_is_limited_to_forty_calls_per_second() {
     let seconds: f64 = result.time.trim_end_matches('s').parse().expect("a time");
     assert!(
         (50.2..50.4).contains(&seconds),
-        "1 s, and 1,970 / 40 s: {seconds}"
+        "expected 1 s plus 1,970 calls at 40 per second, got {seconds}"
     );
 
     let faster = run(&owner_with_dependents(
@@ -38,13 +38,13 @@ fn garbage_collector_is_limited_to_forty_calls_per_second() {
     let seconds: f64 = faster.time.trim_end_matches('s').parse().expect("a time");
     assert!(
         (10.0..10.2).contains(&seconds),
-        "1 s, and 1,800 / 200 s: {seconds}"
+        "expected 1 s plus 1,800 calls at 200 per second, got {seconds}"
     );
 
     let unlimited = run(&owner_with_dependents(1_000, "flags: {kube-api-qps: -1}\n"));
     assert_eq!(unlimited.metrics.client.delayed_calls, 0);
     let seconds: f64 = unlimited.time.trim_end_matches('s').parse().expect("a time");
-    assert!(seconds < 2.0, "the workers' own time alone: {seconds}");
+    assert!(seconds < 2.0, "expected no throttling, got {seconds}");
     assert_eq!(unlimited.stored, result.stored);
 }
 

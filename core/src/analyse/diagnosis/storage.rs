@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 /// claim that is bound to the volume.
 pub(super) type Users = Map<(ObjectKey, Name), Vec<ObjectKey>>;
 
-/// The users of the terminating claims and volumes. There are none in a world without reconcilers.
+/// The users of the terminating claims and volumes. There are none if no built-in reconciler is enabled.
 pub(super) fn users(world: &World) -> Users {
     let mut users = Users::default();
     let kinds = [CLAIM, VOLUME]

@@ -6,6 +6,10 @@ use crate::model::{Config, Rule, Watcher};
 #[deprecated(note = "renamed to `QueueReason`")]
 pub use crate::model::QueueReason as Why;
 
+#[doc(hidden)]
+#[deprecated(note = "renamed to `WorkloadEffectKind`")]
+pub use crate::model::WorkloadEffectKind as WorkloadWhat;
+
 impl Config {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `manages_revisions`")]

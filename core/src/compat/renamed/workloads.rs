@@ -9,6 +9,10 @@ use alloc::sync::Arc;
 
 pub(crate) mod root {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `WorkloadEffectKind`")]
+    pub use crate::model::WorkloadEffectKind as WorkloadWhat;
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `ResponseBatch`")]
     pub type Answered = crate::workloads::ResponseBatch;
 

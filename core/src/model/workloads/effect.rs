@@ -16,13 +16,13 @@ pub struct WorkloadEffect {
     pub queue: QueueName,
     /// The object's `namespace/name`, or empty if the effect concerns no particular object.
     pub key: Name,
-    pub what: WorkloadWhat,
+    pub what: WorkloadEffectKind,
     pub rule: Rule,
 }
 
 /// The kind and details of a [`WorkloadEffect`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum WorkloadWhat {
+pub enum WorkloadEffectKind {
     /// The expectations were checked at the start of a sync (EX-7).
     Gate {
         verdict: Verdict,

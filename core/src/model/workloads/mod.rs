@@ -6,6 +6,6 @@ mod expected;
 mod pod_event;
 
 pub use deployment_event::DeploymentEvent;
-pub use effect::{WorkloadEffect, WorkloadEvent, WorkloadWhat};
+pub use effect::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
 pub use expected::{EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict};
 pub use pod_event::PodEvent;

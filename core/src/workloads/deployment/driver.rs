@@ -2,7 +2,7 @@
 
 use super::{ControllerEvent, DeploymentController, SyncAction};
 use crate::informer::Delivery;
-use crate::model::{Change, QueueReason, Request, Response, Rule, WorkloadEvent, WorkloadWhat};
+use crate::model::{Change, QueueReason, Request, Response, Rule, WorkloadEffectKind, WorkloadEvent};
 use crate::object::{Duration, Name};
 use crate::queue::WorkQueue;
 use crate::workloads::Payload;
@@ -62,7 +62,7 @@ impl Driver for DeploymentController {
 }
 
 fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadWhat as What;
+    use WorkloadEffectKind as What;
     let rule = Rule("DP-15");
     for event in events {
         match event {
@@ -79,7 +79,7 @@ fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut Driver
 }
 
 fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadWhat as What;
+    use WorkloadEffectKind as What;
     let why = QueueReason::ProgressDeadline;
     match action {
         SyncAction::Names {

@@ -2,7 +2,7 @@
 
 use super::{ControllerEvent, HistoryController, SyncAction};
 use crate::informer::Delivery;
-use crate::model::{QueueName, Request, Response, Rule, WorkloadWhat};
+use crate::model::{QueueName, Request, Response, Rule, WorkloadEffectKind};
 use crate::object::Name;
 use crate::queue::WorkQueue;
 use crate::workloads::Payload;
@@ -49,12 +49,12 @@ fn report(events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
         match event {
             ControllerEvent::Added(key) => cx.report_add(key, rule),
             ControllerEvent::Failed(key, error, delay, failures) => {
-                cx.report(key, WorkloadWhat::Failed(Arc::new(error)), rule);
+                cx.report(key, WorkloadEffectKind::Failed(Arc::new(error)), rule);
                 cx.report_retry(key, delay, failures, rule);
             }
             ControllerEvent::Forgot(key) => cx.report_forget(key, rule),
             ControllerEvent::Did(key, SyncAction::Chooses { name, number }) => {
-                cx.report(key, WorkloadWhat::RevisionChosen { name, number }, rule);
+                cx.report(key, WorkloadEffectKind::RevisionChosen { name, number }, rule);
             }
             // The end of a sync is reported as a queue operation.
             ControllerEvent::Did(_, SyncAction::Ends(_)) => {}

@@ -2,7 +2,9 @@
 
 use super::{ControllerEvent, ReplicaSetController, SyncAction};
 use crate::informer::Delivery;
-use crate::model::{Change, Expected, QueueReason, Request, Response, Rule, WorkloadEvent, WorkloadWhat};
+use crate::model::{
+    Change, Expected, QueueReason, Request, Response, Rule, WorkloadEffectKind, WorkloadEvent,
+};
 use crate::object::Name;
 use crate::queue::WorkQueue;
 use crate::workloads::Payload;
@@ -57,7 +59,7 @@ impl Driver for ReplicaSetController {
 }
 
 fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
-    use WorkloadWhat as What;
+    use WorkloadEffectKind as What;
     if !cx.fx.is_on() {
         return;
     }
@@ -95,7 +97,7 @@ fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &
 
 /// `left` is the key's expectations after the action was applied.
 fn report_action(key: Name, action: SyncAction, left: Option<Expected>, cx: &mut DriverContext<'_>) {
-    use WorkloadWhat as What;
+    use WorkloadEffectKind as What;
     let (what, rule) = match action {
         SyncAction::Gate(verdict) => (
             What::Gate {

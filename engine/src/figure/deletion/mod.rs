@@ -197,7 +197,7 @@ impl DeletionPicture {
 
     fn scene<'a>(&'a self, marks: &Marks<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
         let parts = CollectorParts {
-            alone: marks.collector_only,
+            collector_only: marks.collector_only,
             ..CollectorParts::ALL
         };
         Scene {

@@ -124,7 +124,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
             orphan,
             options.cache && is_used(Lane::Cache),
         ],
-        alone: false,
+        collector_only: false,
     }
 }
 

@@ -29,7 +29,7 @@ impl HashPainter {
         Layout::new(viewport, self.frames.iter().map(|frame| frame.sets.len()).max())
     }
 
-    /// Draws the state before the event `index`, and a create request on the ReplicaSet that has the computed name.
+    /// Draws the state before the event `index`, with a CREATE label over the ReplicaSet that has the computed name.
     fn draw_request(
         &self,
         index: usize,
@@ -98,19 +98,19 @@ impl Painter for HashPainter {
         lang: Lang,
     ) {
         let first = (from + 1).max(to.saturating_sub(MAX_ANIMATED_EVENTS)).min(to);
-        let mut beats = Vec::new();
+        let mut keyframes = Vec::new();
         for (index, event) in events.iter().enumerate().take(to + 1).skip(first) {
             let is_request = event.name == "created" || self.frames[index].progress == Progress::Collided;
             if is_request && index > from {
-                beats.extend(
+                keyframes.extend(
                     self.draw_request(index, events, viewport, lang)
                         .map(|drawing| (drawing, event)),
                 );
             }
-            beats.push((self.draw(index, event, viewport, lang), event));
+            keyframes.push((self.draw(index, event, viewport, lang), event));
         }
-        let transition = Transition::Change(TRANSITION_MS.min(MAX_CLIP_MS / beats.len() as u32));
-        for (drawing, event) in beats {
+        let transition = Transition::Change(TRANSITION_MS.min(MAX_CLIP_MS / keyframes.len() as u32));
+        for (drawing, event) in keyframes {
             clip.push(drawing, transition, event.position, event.time);
         }
     }

@@ -25,10 +25,10 @@ pub(super) struct Frame {
     pub zones: usize,
     pub queues: usize,
     pub pods: usize,
-    /// The Pods that were created up to this position are drawn.
+    /// The Pods that were created up to this step are drawn.
     pub new_pods: usize,
-    /// If a zone taints a node between `queues` and this position, the head of its queue is drawn in the gate (the rate
-    /// limiter's ring).
+    /// If a zone taints a node between `queues` and this step, the head of its queue is drawn inside the circle that
+    /// represents the rate limiter.
     pub admitting: usize,
 }
 

@@ -1,6 +1,7 @@
 //! Former names of items in [`crate::dump`].
 
 use crate::dump::{DumpReader, FileSkipReason, Skipped};
+use std::borrow::Cow;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `FileSkipReason`")]
@@ -22,7 +23,13 @@ impl Skipped {
     }
 }
 
-impl DumpReader<'_> {
+impl<'a> DumpReader<'a> {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `add_from_folder`")]
+    pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
+        self.add_from_folder(name, bytes);
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `awaited_source`")]
     pub fn wanted(&self) -> Option<usize> {

@@ -2,12 +2,19 @@
 
 use crate::dump::FileSkipReason;
 use crate::template::{HashOptions, TemplateReader};
+use std::borrow::Cow;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `HashOptions`")]
 pub type HashQuestion = HashOptions;
 
-impl TemplateReader<'_> {
+impl<'a> TemplateReader<'a> {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `add_from_folder`")]
+    pub fn add_found(&mut self, name: impl Into<String>, bytes: impl Into<Cow<'a, [u8]>>) {
+        self.add_from_folder(name, bytes);
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `awaited_source`")]
     pub fn wanted(&self) -> Option<usize> {

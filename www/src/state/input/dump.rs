@@ -63,7 +63,7 @@ impl DumpParser {
         for file in inputs.files {
             match file.blob {
                 Some(blob) => reader.add_streamed(file.name, blob.size() as u64, file.found),
-                None if file.found => reader.add_found(file.name, file.bytes),
+                None if file.found => reader.add_from_folder(file.name, file.bytes),
                 None => reader.add(file.name, file.bytes),
             }
         }

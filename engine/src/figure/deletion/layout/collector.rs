@@ -16,13 +16,13 @@ pub(in crate::figure::deletion) struct CollectorParts {
     /// Whether each queue and the absent-owner cache is drawn, indexed by [`Lane`].
     pub lanes: [bool; 4],
     /// Whether the collector fills the viewport, without a graph.
-    pub alone: bool,
+    pub collector_only: bool,
 }
 
 impl CollectorParts {
     pub(in crate::figure::deletion) const ALL: Self = CollectorParts {
         lanes: [true; 4],
-        alone: false,
+        collector_only: false,
     };
 
     pub(in crate::figure::deletion) fn has_worker(self) -> bool {
@@ -97,9 +97,9 @@ impl CollectorLayout {
         } else {
             !viewport.is_narrow()
         };
-        if parts.alone && content.height >= 330.0 {
+        if parts.collector_only && content.height >= 330.0 {
             layout.place_column(content);
-        } else if is_wide && parts.has_worker() && !parts.alone {
+        } else if is_wide && parts.has_worker() && !parts.collector_only {
             let width = (0.3 * viewport.width)
                 .clamp(if has_height { 310.0 } else { 262.0 }, 400.0)
                 .floor();
@@ -124,7 +124,7 @@ impl CollectorLayout {
     }
 
     fn place_rows(&mut self, content: Rect) {
-        let is_roomy = content.height >= 560.0 || self.parts.alone;
+        let is_roomy = content.height >= 560.0 || self.parts.collector_only;
         let padding = if content.height > 0.0 { 7.0 } else { 4.0 };
         (self.item_height, self.line_height) = (self.font + 6.0, self.font + 5.0);
         let (width, indent) = (

@@ -131,7 +131,7 @@ impl Layout {
         let graph = previous
             .and_then(|previous| incremental::update(previous, model, area))
             .unwrap_or_else(|| place_graph(model, area, viewport));
-        if !parts.alone {
+        if !parts.collector_only {
             area.height = area.height.max(graph.bottom - area.y);
             collector.move_below(area);
         }
