@@ -12,11 +12,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=rules.json");
     let table: Value = serde_json::from_str(&fs::read_to_string("rules.json")?)
         .map_err(|error| format!("rules.json: {error}"))?;
-    let version = text(&table, "/kubernetes")?;
+    let version = string_at(&table, "/kubernetes")?;
     let [mut explanations, mut details, mut reasons] = [const { String::new() }; 3];
-    for topic in list(&table, "topics")? {
-        for rule in list(topic, "rules")? {
-            let id = text(rule, "/id")?;
+    for topic in array_field(&table, "topics")? {
+        for rule in array_field(topic, "rules")? {
+            let id = string_at(rule, "/id")?;
             writeln!(
                 explanations,
                 "({id:?}, {:?}),",
@@ -26,8 +26,8 @@ fn main() -> Result<(), Box<dyn Error>> {
                 Some(Value::Null) => "None".to_owned(),
                 _ => format!(
                     "Some(UpstreamSource {{ version: {version:?}, file: {:?}, symbol: {:?} }})",
-                    text(rule, "/upstream/file")?,
-                    text(rule, "/upstream/symbol")?
+                    string_at(rule, "/upstream/file")?,
+                    string_at(rule, "/upstream/symbol")?
                 ),
             };
             writeln!(
@@ -54,13 +54,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-fn list<'a>(entry: &'a Value, field: &str) -> Result<&'a Vec<Value>, String> {
+fn array_field<'a>(entry: &'a Value, field: &str) -> Result<&'a Vec<Value>, String> {
     entry[field]
         .as_array()
         .ok_or_else(|| format!("rules.json: {field} must be an array"))
 }
 
-fn text<'a>(entry: &'a Value, pointer: &str) -> Result<&'a str, String> {
+fn string_at<'a>(entry: &'a Value, pointer: &str) -> Result<&'a str, String> {
     let text = entry
         .pointer(pointer)
         .and_then(Value::as_str)
@@ -75,7 +75,7 @@ fn text<'a>(entry: &'a Value, pointer: &str) -> Result<&'a str, String> {
 
 fn translations<'a>(rule: &'a Value, field: &str) -> Result<[&'a str; 2], String> {
     Ok([
-        text(rule, &format!("/{field}/en"))?,
-        text(rule, &format!("/{field}/zh"))?,
+        string_at(rule, &format!("/{field}/en"))?,
+        string_at(rule, &format!("/{field}/zh"))?,
     ])
 }

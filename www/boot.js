@@ -649,7 +649,7 @@ var Challenge = class {
       this.#fail(error);
       return;
     }
-    const hasChanged = turn2.clip.beats.length > 0;
+    const hasChanged = turn2.clip.keyframes.length > 0;
     if (turn2.output) this.prompt?.print(turn2.output, hasChanged);
     this.#enable(turn2.canUndo);
     if (!hasChanged) {
@@ -773,7 +773,7 @@ function sheetOf(file, width) {
   });
   return { ...sheet2, columns: 1, scenes };
 }
-var blendTo = (beats, millis = BLEND_MS) => beats.slice(-1).map((beat2) => ({ ...beat2, millis, elapses: false }));
+var blendTo = (keyframes, millis = BLEND_MS) => keyframes.slice(-1).map((keyframe2) => ({ ...keyframe2, millis, elapses: false }));
 
 // src/lesson/route.ts
 var MAX_BUTTON_LABEL = 24;
@@ -894,7 +894,7 @@ var SceneView = class {
     const reserved = sheet2.height + (script.variants?.[1] ? LABELS_HEIGHT : 0);
     view.pictures.element.style.setProperty("--sheet-height", `${reserved}px`);
     if (!challenge2?.isRunning) {
-      const clips = motions.map((beats) => ({ groups: sheet2.groups, beats: animates ? beats : blendTo(beats) }));
+      const clips = motions.map((keyframes) => ({ groups: sheet2.groups, keyframes: animates ? keyframes : blendTo(keyframes) }));
       const options = scene2.options?.filter((option2) => !heading || option2 !== route2.buttonOption) ?? [];
       const choices = options.map((option2) => ({
         ...option2,
@@ -1518,7 +1518,7 @@ var Picture = class {
    */
   play(clip, start, onProgress = () => {
   }) {
-    const [initial, last] = [this.#drawing, clip.beats.at(-1)];
+    const [initial, last] = [this.#drawing, clip.keyframes.at(-1)];
     if (!last) return;
     const final = drawingOf(clip, last);
     this.#drawing = final;
@@ -1526,7 +1526,7 @@ var Picture = class {
       this.stop();
       onProgress(void 0);
     };
-    if (initial?.width !== final.width || prefersReducedMotion() || clip.beats.every(({ millis }) => millis === 0)) {
+    if (initial?.width !== final.width || prefersReducedMotion() || clip.keyframes.every(({ millis }) => millis === 0)) {
       finish();
       return;
     }
@@ -1537,21 +1537,21 @@ var Picture = class {
     let sprites;
     const tick = () => {
       const now = performance.now();
-      let beat2 = clip.beats[index2];
-      while (beat2 && now - since >= beat2.millis) {
-        since += beat2.millis;
+      let keyframe2 = clip.keyframes[index2];
+      while (keyframe2 && now - since >= keyframe2.millis) {
+        since += keyframe2.millis;
         sprites = void 0;
-        beat2 = clip.beats[++index2];
+        keyframe2 = clip.keyframes[++index2];
       }
-      if (!beat2) return finish();
-      const previous = clip.beats[index2 - 1];
-      sprites ??= blend(previous ? drawingOf(clip, previous) : initial, drawingOf(clip, beat2), beat2.elapses);
-      const t = (now - since) / beat2.millis;
-      this.#render(beat2, sprites(t));
-      const { position, seconds } = previous ?? start ?? beat2;
+      if (!keyframe2) return finish();
+      const previous = clip.keyframes[index2 - 1];
+      sprites ??= blend(previous ? drawingOf(clip, previous) : initial, drawingOf(clip, keyframe2), keyframe2.elapses);
+      const t = (now - since) / keyframe2.millis;
+      this.#render(keyframe2, sprites(t));
+      const { position, seconds } = previous ?? start ?? keyframe2;
       onProgress({
-        position: position + (beat2.position - position) * t,
-        seconds: seconds + (beat2.seconds - seconds) * t
+        position: position + (keyframe2.position - position) * t,
+        seconds: seconds + (keyframe2.seconds - seconds) * t
       });
       this.#frame = requestAnimationFrame(tick);
     };
@@ -1780,11 +1780,11 @@ var Pictures = class {
   /** Scales the pictures to their space. */
   fit() {
     const { clips, sideBySide } = this.#showing;
-    const beats = clips.flatMap(({ beats: beats2 }) => beats2.slice(-1));
+    const keyframes = clips.flatMap(({ keyframes: keyframes2 }) => keyframes2.slice(-1));
     const columns = this.#columns.length;
     const [width, height] = [
-      Math.max(...beats.map((beat2) => beat2.width)),
-      Math.max(...beats.map((beat2) => beat2.height))
+      Math.max(...keyframes.map((keyframe2) => keyframe2.width)),
+      Math.max(...keyframes.map((keyframe2) => keyframe2.height))
     ];
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
@@ -1801,7 +1801,7 @@ var Pictures = class {
   #showTab(tab) {
     const { clips, onProgress } = this.#showing;
     this.#tab = tab;
-    const stills = clips.map(({ groups, beats }) => ({ groups, beats: blendTo(beats) }));
+    const stills = clips.map(({ groups, keyframes }) => ({ groups, keyframes: blendTo(keyframes) }));
     this.#play(stills, (progress) => progress || onProgress?.());
   }
   #play(clips, onProgress) {
@@ -1815,7 +1815,7 @@ var Pictures = class {
     for (const [tab, element] of [...this.#tabs.children].entries()) element.ariaPressed = String(tab === this.#tab);
     this.fit();
     const start = this.#end;
-    this.#end = clips[this.#tab]?.beats.at(-1);
+    this.#end = clips[this.#tab]?.keyframes.at(-1);
     let moving = shown.length;
     this.#columns.forEach(({ element, label, stage }, column) => {
       const variant = shown[column] ?? 0;
@@ -1843,16 +1843,16 @@ var Pictures = class {
     this.#row.append(element);
   }
 };
-function withControls({ groups, beats }, subjects) {
+function withControls({ groups, keyframes }, subjects) {
   const area = (group2) => bounds(group2).width * bounds(group2).height;
-  const drawn = beats.at(-1)?.groups.flatMap((index2) => groups[index2] ?? []) ?? [];
+  const drawn = keyframes.at(-1)?.groups.flatMap((index2) => groups[index2] ?? []) ?? [];
   const candidates = drawn.filter(({ subject }) => subject !== void 0 && subjects.includes(subject));
   const keys = new Map(candidates.sort((a, b) => area(a) - area(b)).map(({ subject, key: key2 }) => [subject, key2]));
   const mark = (group2) => {
     const control = keys.get(group2.subject) === group2.key ? group2.subject : void 0;
     return control || group2.control || group2.handle ? { ...group2, control, handle: false } : group2;
   };
-  return { groups: groups.map(mark), beats };
+  return { groups: groups.map(mark), keyframes };
 }
 
 // src/lesson/view.ts
@@ -2473,7 +2473,7 @@ var group = object({
 });
 var indexes = list(matching(Number.isInteger));
 var moment = { position: between(0, 2 ** 31), seconds: between(0, 1e10) };
-var beat = object({ ...size, ...moment, groups: indexes, millis: between(0, 1e4), elapses: flag });
+var keyframe = object({ ...size, ...moment, groups: indexes, millis: between(0, 1e4), elapses: flag });
 var sheet = { ...size, groups: list(group), frames: list(indexes) };
 var common = {
   title: string,
@@ -2486,7 +2486,7 @@ var figureFile = object({
   ...common,
   narrow: object(sheet),
   wide: object(sheet),
-  motion: optional(object({ narrow: list(list(beat)), wide: list(list(beat)) }))
+  motion: optional(object({ narrow: list(list(keyframe)), wide: list(list(keyframe)) }))
 });
 var index = matching((value) => Number.isInteger(value) && value >= 0);
 var span = object({ text: string, code: flag, emphasis: flag, strong: flag, term: optional(index) });
@@ -2514,7 +2514,7 @@ var challenge = object({
   wait: optional(moment.seconds)
 });
 var sceneSheet = optional(
-  object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(beat, 1), 1, MAX_VARIANTS)) })
+  object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(keyframe, 1), 1, MAX_VARIANTS)) })
 );
 var lessonFile = object({
   ...common,
@@ -2539,10 +2539,10 @@ function checkDrawings(file, width) {
   const fits = (frame) => frame.reduce((sum, index2) => sum + (sizes[index2] ?? Infinity), 0) <= MAX_SHAPES_PER_FRAME;
   if (sheet2.frames.length !== file.frames.length || !sheet2.frames.every(fits)) return `.${width}.frames`;
   if (!file.lesson) {
-    return file.motion?.[width].flat().some((beat2) => !fits(beat2.groups)) ? `.motion.${width}` : void 0;
+    return file.motion?.[width].flat().some((keyframe2) => !fits(keyframe2.groups)) ? `.motion.${width}` : void 0;
   }
   const scenes = sheet2.scenes ?? [];
-  const isValid = scenes.length === file.lesson.scenes.length && scenes.flat(2).every((beat2) => fits(beat2.groups));
+  const isValid = scenes.length === file.lesson.scenes.length && scenes.flat(2).every((keyframe2) => fits(keyframe2.groups));
   return isValid ? void 0 : `.${width}.scenes`;
 }
 function checkLinks({ scenes, challenge: challenge2 }) {
@@ -4456,7 +4456,7 @@ var Replay = class {
     this.#isPlaying &&= played < count;
     if (this.#isPlaying) {
       const readingMs = caption.length * CHARACTER_MS2[lang === "en" ? "en" : "zh"];
-      const motionMs = turn2.clip.beats.reduce((sum, { millis }) => sum + millis, 0);
+      const motionMs = turn2.clip.keyframes.reduce((sum, { millis }) => sum + millis, 0);
       this.#timer = window.setTimeout(() => this.#seek(played + 1), MOVE_MS + Math.max(readingMs, motionMs));
     }
     this.#onUpdate();
@@ -4580,7 +4580,7 @@ var Scene = class {
     this.#layout = this.#measure();
     this.#shown = [program, moves];
     const turn2 = this.#puzzle.play(program, moves, this.#layout);
-    this.#picture.play(animates ? turn2.clip : { ...turn2.clip, beats: blendTo(turn2.clip.beats) });
+    this.#picture.play(animates ? turn2.clip : { ...turn2.clip, keyframes: blendTo(turn2.clip.keyframes) });
     return turn2;
   }
   refit() {

@@ -6,13 +6,14 @@ use crate::model::{
 use crate::object::Time;
 use alloc::vec::Vec;
 
-/// The parts of the world that a controller can access. The API server's storage is not one of them.
+/// The parts of the [`World`](crate::sim::World) that a controller can access. The API server's storage is not one of
+/// them.
 pub(crate) struct Context<'a> {
     pub(crate) cluster: &'a mut Cluster,
     pub(crate) config: &'a Config,
     pub(crate) now: Time,
     /// Receives the effects of the step.
-    pub(crate) fx: &'a mut Effects,
+    pub(crate) effects: &'a mut Effects,
     pub(crate) mapper: &'a RestMapper,
     pub(crate) informers: &'a Informers,
 }
@@ -27,9 +28,9 @@ pub(crate) trait Controller {
     /// Handles an event from one of the controller's informers. `relisted` means that a relist produced it.
     fn on_delivery(&mut self, _id: InformerId, _delivery: Delivery, _relisted: bool, _cx: &mut Context<'_>) {}
 
-    /// Handles a write, for controllers whose watches are not simulated as separate steps. `loaded` means that the
+    /// Handles a write, for controllers whose watches are not simulated as separate steps. `is_initial` means that the
     /// object is part of the initial state.
-    fn on_write(&mut self, _event: &WatchEvent, _loaded: bool, _cx: &mut Context<'_>) {}
+    fn on_write(&mut self, _event: &WatchEvent, _is_initial: bool, _cx: &mut Context<'_>) {}
 
     /// Moves delayed items that are due into their queues.
     fn on_clock(&mut self, _cx: &mut Context<'_>) {}
@@ -37,7 +38,8 @@ pub(crate) trait Controller {
     /// Discards the state that a restart of the controller manager loses.
     fn on_restart(&mut self, _cx: &mut Context<'_>) {}
 
-    /// Up to `limit` timer-driven actions that are possible now, in the order of a fair schedule.
+    /// Up to `limit` timer-driven actions that are possible now, in the order in which
+    /// [`Schedule::Fair`](crate::sim::Schedule::Fair) takes them.
     fn actions(&self, _now: Time, _limit: usize) -> Vec<Action> {
         Vec::new()
     }
@@ -45,9 +47,9 @@ pub(crate) trait Controller {
     /// The next time after `now` at which the controller has work.
     fn deadline(&self, now: Time) -> Option<(Time, DueReason)>;
 
-    /// Whether no timer or retry can change anything. `futile` returns whether an item was already attempted since the
-    /// last change to the cluster, so that a retry would have the same result.
-    fn is_quiescent(&self, now: Time, futile: &dyn Fn(&Item) -> bool) -> bool;
+    /// Whether no timer or retry can change anything. `is_retry_futile` returns whether an item was already attempted
+    /// since the last change to the cluster, so that a retry would have the same result.
+    fn is_quiescent(&self, now: Time, is_retry_futile: &dyn Fn(&Item) -> bool) -> bool;
 }
 
 /// A controller whose syncs can be interleaved one API request at a time. The world schedules the workers of its
@@ -69,13 +71,13 @@ pub(crate) trait Workers: Controller {
     fn start(&mut self, worker: WorkerId, cx: &mut Context<'_>);
 
     /// The request that the worker makes next.
-    fn pending(&self, worker: WorkerId) -> Option<&Request>;
+    fn pending_request(&self, worker: WorkerId) -> Option<&Request>;
 
     /// Passes the response to the worker, which runs until its next request.
     fn resume(&mut self, worker: WorkerId, response: &Response, cx: &mut Context<'_>);
 
     /// The end of the worker's back-off within a sync.
-    fn backoff(&self, _worker: WorkerId) -> Option<Time> {
+    fn backoff_deadline(&self, _worker: WorkerId) -> Option<Time> {
         None
     }
 

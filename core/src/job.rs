@@ -18,6 +18,8 @@
 //! assert_eq!(job.finish(), 49_995_000);
 //! ```
 
+pub use crate::compat::renamed::job::*;
+
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use core::fmt;
@@ -25,7 +27,7 @@ use core::pin::{Pin, pin};
 use core::task::{Context, Poll, Waker};
 
 /// The units of work in one slice. One unit costs about as much as one hash lookup.
-const SLICE: usize = 8_192;
+const SLICE_UNITS: usize = 8_192;
 
 /// The most simulation steps in one slice.
 pub const SLICE_STEPS: u64 = 1_024;
@@ -33,24 +35,24 @@ pub const SLICE_STEPS: u64 = 1_024;
 /// Counts the work of a computation, and pauses it after each slice.
 #[derive(Debug, Default)]
 pub struct Pace {
-    spent: usize,
+    units_spent: usize,
 }
 
 impl Pace {
     /// Records `units` of work. If a loop over a list cannot pause, pass the length of the list.
     #[inline]
     pub fn spend(&mut self, units: usize) -> Pause {
-        self.spent += units;
-        let is_due = self.spent >= SLICE;
-        if is_due {
-            self.spent = 0;
+        self.units_spent += units;
+        let should_pause = self.units_spent >= SLICE_UNITS;
+        if should_pause {
+            self.units_spent = 0;
         }
-        Pause { is_due }
+        Pause { should_pause }
     }
 
     /// Pauses now.
     pub fn end_slice(&mut self) -> Pause {
-        self.spend(SLICE)
+        self.spend(SLICE_UNITS)
     }
 }
 
@@ -58,7 +60,7 @@ impl Pace {
 #[derive(Debug)]
 #[must_use = "a computation pauses only where this is awaited"]
 pub struct Pause {
-    is_due: bool,
+    should_pause: bool,
 }
 
 impl Future for Pause {
@@ -66,7 +68,7 @@ impl Future for Pause {
 
     #[inline]
     fn poll(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<()> {
-        if core::mem::take(&mut self.is_due) {
+        if core::mem::take(&mut self.should_pause) {
             Poll::Pending
         } else {
             Poll::Ready(())
@@ -104,9 +106,9 @@ impl<T> fmt::Debug for Job<T> {
 /// Holds a [`Job`] inside a type that must be `Clone`. A job cannot be cloned, so the clone is empty and starts the job
 /// again. The job must therefore have no side effects.
 #[derive(Debug)]
-pub struct Repeatable<T>(Option<Job<T>>);
+pub struct RestartableJob<T>(Option<Job<T>>);
 
-impl<T> Repeatable<T> {
+impl<T> RestartableJob<T> {
     /// Runs one slice of the current job, calling `start` first to create a job if there is none.
     pub fn advance(&mut self, start: impl FnOnce() -> Job<T>) -> Option<T> {
         let result = self.0.get_or_insert_with(start).advance()?;
@@ -115,15 +117,15 @@ impl<T> Repeatable<T> {
     }
 }
 
-impl<T> Default for Repeatable<T> {
+impl<T> Default for RestartableJob<T> {
     fn default() -> Self {
-        Repeatable(None)
+        RestartableJob(None)
     }
 }
 
-impl<T> Clone for Repeatable<T> {
+impl<T> Clone for RestartableJob<T> {
     fn clone(&self) -> Self {
-        Repeatable(None)
+        RestartableJob(None)
     }
 }
 
@@ -140,11 +142,11 @@ pub fn complete<T>(work: impl Future<Output = T>) -> T {
 /// Copies a shared value of `len` entries if it is so large that the copy needs a slice of its own. Returns whether it
 /// made a copy.
 pub(crate) fn unshare<T: Clone>(len: usize, value: &mut Arc<T>) -> bool {
-    let copies = len >= SLICE && Arc::strong_count(value) > 1;
-    if copies {
+    let should_copy = len >= SLICE_UNITS && Arc::strong_count(value) > 1;
+    if should_copy {
         Arc::make_mut(value);
     }
-    copies
+    should_copy
 }
 
 fn resume<T>(work: Pin<&mut (impl Future<Output = T> + ?Sized)>) -> Option<T> {

@@ -42,7 +42,7 @@ impl Example {
     }
 
     /// The examples of one view.
-    pub fn of(lens: Lens) -> impl Iterator<Item = Self> {
+    pub fn for_lens(lens: Lens) -> impl Iterator<Item = Self> {
         Self::ALL
             .iter()
             .copied()

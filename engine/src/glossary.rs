@@ -78,30 +78,33 @@ pub fn annotate(text: &str, lang: Lang) -> Vec<(&str, Option<Term>)> {
     let phrases: Vec<_> = phrases
         .filter(|(phrase, _)| waiting_is_term || *phrase != "waiting")
         .collect();
-    let (mut parts, mut emitted, mut matched) = (Vec::new(), 0, 0);
-    for (start, first) in text.char_indices() {
-        if start < matched || first.is_ascii() && continues_name(text[..start].chars().rev()) {
+    let (mut parts, mut emitted_end, mut match_end) = (Vec::new(), 0, 0);
+    for (start, first_char) in text.char_indices() {
+        if start < match_end || first_char.is_ascii() && continues_name(text[..start].chars().rev()) {
             continue;
         }
         let mentions = phrases
             .iter()
-            .filter_map(|(phrase, term)| Some((mention(&text[start..], phrase)?, *term)));
+            .filter_map(|(phrase, term)| Some((mention_length(&text[start..], phrase)?, *term)));
         let Some((length, term)) = mentions.max_by_key(|(length, _)| *length) else {
             continue;
         };
-        matched = start + length;
-        if !parts.iter().any(|(_, known)| *known == Some(term)) {
-            parts.extend([(&text[emitted..start], None), (&text[start..matched], Some(term))]);
-            emitted = matched;
+        match_end = start + length;
+        if !parts.iter().any(|(_, part_term)| *part_term == Some(term)) {
+            parts.extend([
+                (&text[emitted_end..start], None),
+                (&text[start..match_end], Some(term)),
+            ]);
+            emitted_end = match_end;
         }
     }
-    parts.push((&text[emitted..], None));
+    parts.push((&text[emitted_end..], None));
     parts.retain(|(part, _)| !part.is_empty());
     parts
 }
 
 /// The length of `phrase` or its plural, if `text` starts with it as a whole word.
-fn mention(text: &str, phrase: &str) -> Option<usize> {
+fn mention_length(text: &str, phrase: &str) -> Option<usize> {
     let (_, rest) = text
         .split_at_checked(phrase.len())
         .filter(|(start, _)| start.eq_ignore_ascii_case(phrase))?;
@@ -123,7 +126,7 @@ fn continues_name(mut adjacent: impl Iterator<Item = char>) -> bool {
 mod tests {
     use super::*;
 
-    fn marked(text: &str, lang: Lang) -> String {
+    fn bracket_terms(text: &str, lang: Lang) -> String {
         let parts = annotate(text, lang).into_iter();
         parts
             .map(|(part, term)| term.map_or(part.to_owned(), |_| format!("[{part}]")))
@@ -133,11 +136,11 @@ mod tests {
     #[test]
     fn marks_the_first_and_longest_mention() {
         assert_eq!(
-            marked("Owner references: an owner reference names an owner.", Lang::En),
+            bracket_terms("Owner references: an owner reference names an owner.", Lang::En),
             "[Owner references]: an owner reference names an [owner]."
         );
         assert_eq!(
-            marked("属主引用指向带有finalizer的属主。", Lang::ALL[1]),
+            bracket_terms("属主引用指向带有finalizer的属主。", Lang::ALL[1]),
             "[属主引用]指向带有[finalizer]的[属主]。"
         );
     }
@@ -145,7 +148,7 @@ mod tests {
     #[test]
     fn ignores_names_and_parts_of_words() {
         let text = "Release zone-a, shop/owner and the independent finalizer.example.com, waiting for it";
-        assert_eq!(marked(text, Lang::En), text);
+        assert_eq!(bracket_terms(text, Lang::En), text);
     }
 
     #[test]

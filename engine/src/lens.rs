@@ -43,20 +43,26 @@ impl Lens {
 
     /// Whether the lens has anything to show for a scenario.
     pub fn applies_to(self, scenario: &Scenario) -> bool {
-        let created = scenario.actions.iter().filter_map(|timed| match &timed.action {
+        let requested_kinds = scenario.actions.iter().filter_map(|timed| match &timed.action {
             Action::Client(request) => Some(request.target.kind),
             _ => None,
         });
-        let mut kinds = scenario.objects.iter().map(|object| object.kind).chain(created);
+        let mut kinds = scenario
+            .objects
+            .iter()
+            .map(|object| object.kind)
+            .chain(requested_kinds);
         let cluster = &scenario.cluster;
-        let mut has = |names: &[&str]| {
+        let mut has_any_kind = |names: &[&str]| {
             kinds.any(|kind| names.contains(&cluster.names.text(cluster.kinds.get(kind).kind)))
         };
         match self {
             Deletion => true,
-            Nodes => scenario.config.nodes.lifecycle && has(&["Node"]),
-            Expectations => scenario.config.replica_set_controller && has(&["ReplicaSet", "Deployment"]),
-            Hash => has(&[
+            Nodes => scenario.config.nodes.lifecycle && has_any_kind(&["Node"]),
+            Expectations => {
+                scenario.config.replica_set_controller && has_any_kind(&["ReplicaSet", "Deployment"])
+            }
+            Hash => has_any_kind(&[
                 "Deployment",
                 "ReplicaSet",
                 "StatefulSet",

@@ -4,7 +4,8 @@ use kubeloupe_core::sim::{Action, BranchId, Effect, Schedule, World};
 ///
 /// Only views that create branches need the last three methods.
 pub trait Recorder {
-    /// Called before a new step. Returning `false` lets a run without history skip building the step's effects.
+    /// Called before a new step. Returns whether the recorder needs the step's effects. If it does not, a run without
+    /// history skips building them.
     fn before(&mut self, _world: &World, _action: &Action) -> bool {
         true
     }

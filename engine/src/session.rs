@@ -67,8 +67,8 @@ impl<R: Recorder> Session<R> {
     pub fn seek(&mut self, position: usize) -> Result<(), HistoryError> {
         self.position = position.min(self.length());
         for index in 0..self.runs.len() {
-            let own = self.run_position(index, self.position);
-            self.runs[index].seek(own)?;
+            let run_position = self.run_position(index, self.position);
+            self.runs[index].seek(run_position)?;
         }
         Ok(())
     }
@@ -138,17 +138,20 @@ impl<R: Recorder> Session<R> {
     fn extend_timeline(&mut self) {
         loop {
             let end = self.length();
-            let next = |run: &Run<R>, positions: &[usize]| run.times().get(positions[end] + 1).copied();
+            let next_time = |run: &Run<R>, positions: &[usize]| run.times().get(positions[end] + 1).copied();
             let runs = || self.runs.iter().zip(&self.timeline);
             // A step that is not simulated yet could be the earliest.
-            if runs().any(|(run, positions)| next(run, positions).is_none() && !run.is_complete()) {
+            if runs().any(|(run, positions)| next_time(run, positions).is_none() && !run.is_complete()) {
                 return;
             }
-            let Some(time) = runs().filter_map(|(run, positions)| next(run, positions)).min() else {
+            let Some(time) = runs()
+                .filter_map(|(run, positions)| next_time(run, positions))
+                .min()
+            else {
                 return;
             };
             for (run, positions) in self.runs.iter().zip(&mut self.timeline) {
-                positions.push(positions[end] + usize::from(next(run, positions) == Some(time)));
+                positions.push(positions[end] + usize::from(next_time(run, positions) == Some(time)));
             }
         }
     }

@@ -102,8 +102,8 @@ mod tests {
             name: "t",
             bytes: text.as_bytes(),
         };
-        let found = read_templates(&[source], Limits::default()).expect(text);
-        found[0].template.as_ref().unwrap().value().clone()
+        let templates = read_templates(&[source], Limits::default()).expect(text);
+        templates[0].template.as_ref().unwrap().value().clone()
     }
 
     #[test]
@@ -113,7 +113,7 @@ mod tests {
             "ports":[{"containerPort":80}],"resources":{"limits":{"cpu":0.5,"memory":"1Gi"}},
             "livenessProbe":{"httpGet":{"port":"http"}}},{"name":"d"}],"tolerations":[{"key":null}]}}"#;
         let value = read(json);
-        let written = document(&value);
-        assert_eq!(read(&written), value, "{written}");
+        let yaml = document(&value);
+        assert_eq!(read(&yaml), value, "{yaml}");
     }
 }

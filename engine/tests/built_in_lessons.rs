@@ -1,6 +1,6 @@
 //! The lessons in `www/lessons`: they agree with the simulation, and follow the rules of `docs/lessons.md`.
 
-use crate::lesson_scenes::{items, plain, script};
+use crate::lesson_scenes::{items, plain_text, script};
 use kubeloupe_formats::text::Lang::En;
 use serde_json::{Value, json};
 use std::fs;
@@ -27,7 +27,7 @@ const EXPECTED_IN_PICTURES: &[(&str, &str, &str)] = &[
 
 #[test]
 fn built_in_lessons_agree_with_the_simulation() {
-    let (mut problems, mut pictures) = (Vec::new(), 0);
+    let (mut problems, mut checked_pictures) = (Vec::new(), 0);
     for entry in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/lessons")).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_str().unwrap();
@@ -47,10 +47,11 @@ fn built_in_lessons_agree_with_the_simulation() {
         if !review.checks.iter().any(|check| check.field.contains(".wrong[")) {
             report("the challenge needs a wrong solution".into());
         }
-        let drawn = Vec::from_iter(EXPECTED_IN_PICTURES.iter().filter(|(id, ..)| name[3..] == **id));
+        let expected_pictures =
+            Vec::from_iter(EXPECTED_IN_PICTURES.iter().filter(|(id, ..)| name[3..] == **id));
         let [english, chinese] = ["en", "zh"].map(|tag| {
             // Drawing is slow, so request a layout only if a picture will be checked.
-            let layouts = match tag == "en" && !drawn.is_empty() {
+            let layouts = match tag == "en" && !expected_pictures.is_empty() {
                 true => json!({ "narrow": { "width": 366, "height": 440 } }),
                 false => json!({}),
             };
@@ -59,16 +60,16 @@ fn built_in_lessons_agree_with_the_simulation() {
         });
         check_texts(&english["lesson"], &chinese["lesson"], &mut report);
         check_structure(&english["lesson"], &mut report);
-        for (_, caption, words) in drawn {
-            let picture = picture_beside(&english, caption);
-            if !picture.contains(words) {
-                report(format!("`{caption}` needs `{words}` in:\n{picture}"));
+        for (_, caption, expected_text) in expected_pictures {
+            let picture = picture_labels(&english, caption);
+            if !picture.contains(expected_text) {
+                report(format!("`{caption}` needs `{expected_text}` in:\n{picture}"));
             }
-            pictures += 1;
+            checked_pictures += 1;
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
-    assert_eq!(pictures, EXPECTED_IN_PICTURES.len());
+    assert_eq!(checked_pictures, EXPECTED_IN_PICTURES.len());
 }
 
 /// Checks the rules for built-in lessons: an early choice, two predictions, an explanation for each wrong answer, and
@@ -89,12 +90,12 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
             if can_be_wrong != answer["why"].is_object() {
                 report(format!(
                     "only a wrong answer has a reason, and each does: {}",
-                    plain(&answer["label"])
+                    plain_text(&answer["label"])
                 ));
             }
         }
     }
-    for line in items(&lesson["challenge"]["solution"]).map(plain) {
+    for line in items(&lesson["challenge"]["solution"]).map(plain_text) {
         if line.contains('{') {
             report(format!("the solution needs typed JSON: {line}"));
         }
@@ -105,12 +106,12 @@ fn check_structure(lesson: &Value, report: &mut dyn FnMut(String)) {
 fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String)) {
     if english["spans"].is_array() {
         let is_prose = |span: &&Value| span["code"] != true;
-        let has_words = items(&english["spans"]).filter(is_prose).any(|span| {
+        let has_sentence = items(&english["spans"]).filter(is_prose).any(|span| {
             let text = span["text"].as_str().unwrap();
             text.split(' ').count() > 3
         });
-        if has_words && plain(english) == plain(chinese) {
-            report(format!("needs a translation: {}", plain(english)));
+        if has_sentence && plain_text(english) == plain_text(chinese) {
+            report(format!("needs a translation: {}", plain_text(english)));
         }
         for span in items(&english["spans"])
             .chain(items(&chinese["spans"]))
@@ -131,14 +132,14 @@ fn check_texts(english: &Value, chinese: &Value, report: &mut dyn FnMut(String))
     }
 }
 
-/// The descriptions of everything in the picture of the scene whose caption contains `caption`.
-fn picture_beside(file: &Value, caption: &str) -> String {
+/// The labels of everything in the picture of the scene whose caption contains `caption`.
+fn picture_labels(file: &Value, caption: &str) -> String {
     let mut scenes = items(&file["lesson"]["scenes"]);
     let scene = scenes
-        .position(|scene| plain(&scene["text"]).contains(caption))
+        .position(|scene| plain_text(&scene["text"]).contains(caption))
         .expect(caption);
-    let beat = items(&file["narrow"]["scenes"][scene][0]).next_back().unwrap();
+    let last_frame = items(&file["narrow"]["scenes"][scene][0]).next_back().unwrap();
     let groups =
-        items(&beat["groups"]).map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
+        items(&last_frame["groups"]).map(|index| &file["narrow"]["groups"][index.as_u64().unwrap() as usize]);
     Vec::from_iter(groups.filter_map(|group| group["label"].as_str())).join("\n")
 }

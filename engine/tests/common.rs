@@ -19,8 +19,8 @@ pub(crate) fn example_story(name: &str) -> Story {
     Story::open(example.file(), example.lens.into()).unwrap()
 }
 
-/// Simulates a run to its end, in small slices. The position does not move.
-pub(crate) fn finished<R: Recorder>(mut run: Run<R>) -> Run<R> {
+/// Simulates a run to its end, a few steps at a time. The position does not move.
+pub(crate) fn run_to_end<R: Recorder>(mut run: Run<R>) -> Run<R> {
     while !run.advance(3).unwrap() {}
     run
 }

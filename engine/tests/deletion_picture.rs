@@ -1,11 +1,11 @@
 //! The deletion view's picture: its choice of objects, layout and animations.
 
-use crate::common::{example_story, finished};
+use crate::common::{example_story, run_to_end};
 use kubeloupe_core::object::{Name, Time};
 use kubeloupe_engine::events::KeySteps;
 use kubeloupe_engine::examples::Example;
 use kubeloupe_engine::figure::{
-    DeletionPicture, Drawing, Forecast, Marks, Playback, Step, TooManyObjects, Viewport, Width,
+    DeletionPicture, Drawing, Forecast, Overlays, Playback, Step, TooManyObjects, Viewport, Width,
 };
 use kubeloupe_engine::lesson::Lesson;
 use kubeloupe_engine::picture::{Clip, Rect, Shape};
@@ -51,7 +51,7 @@ impl TestRun {
         let scenario = ScenarioFile::new("test.json", scenario.to_string())
             .read()
             .unwrap();
-        let mut run = finished(Run::from_scenario(scenario.into(), KeySteps::default()));
+        let mut run = run_to_end(Run::from_scenario(scenario.into(), KeySteps::default()));
         run.seek(0).unwrap();
         TestRun(run)
     }
@@ -77,7 +77,7 @@ impl TestRun {
     }
 
     fn draw(&self, picture: &DeletionPicture, viewport: Viewport) -> Drawing {
-        picture.draw(self.step(), &Marks::default(), viewport, Lang::En)
+        picture.draw(self.step(), &Overlays::default(), viewport, Lang::En)
     }
 
     /// The animation that leads to each step at which playback stops.
@@ -86,7 +86,7 @@ impl TestRun {
         let positions: Vec<usize> = (0..).map_while(|index| self.0.recorder.position(index)).collect();
         let clips = positions.into_iter().map(|to| {
             let from = self.0.position();
-            let clip = picture.animate(self, from, to, &Marks::default(), viewport, Lang::En);
+            let clip = picture.animate(self, from, to, &Overlays::default(), viewport, Lang::En);
             assert_eq!(clip.drawings().last(), Some(self.draw(&picture, viewport)));
             clip
         });
@@ -100,7 +100,7 @@ impl Playback for TestRun {
     }
 
     fn step(&self) -> Step<'_> {
-        Step::of(&self.0, &self.0.recorder, Time::START)
+        Step::from_run(&self.0, &self.0.recorder, Time::START)
     }
 }
 
@@ -154,7 +154,7 @@ fn assert_legible(drawing: &Drawing, min_font: f64) {
         assert!(
             boxes
                 .iter()
-                .all(|(other, its)| other == uid || !rect.intersects(its)),
+                .all(|(other, other_rect)| other == uid || !rect.intersects(other_rect)),
             "{uid} overlaps"
         );
     }
@@ -165,7 +165,7 @@ fn a_deletion_animation_shows_causes_before_effects() {
     let objects = [config_map("web", &[]), config_map("page", &["web"])];
     let clips = TestRun::deleting_web(&objects, "Background").clips(DESKTOP);
     let drawings: Vec<Drawing> = clips.iter().flat_map(Clip::drawings).collect();
-    let first_beats = [
+    let first_appearances = [
         "Request from kubectl: DELETE ConfigMap x/web",
         "ConfigMap x/web, deleted",
         "graphChanges: cm/web",
@@ -184,8 +184,8 @@ fn a_deletion_animation_shows_causes_before_effects() {
             .expect(label)
     });
     assert!(
-        first_beats.is_sorted_by(|earlier, later| earlier < later),
-        "{first_beats:?}"
+        first_appearances.is_sorted_by(|earlier, later| earlier < later),
+        "{first_appearances:?}"
     );
 }
 
@@ -213,7 +213,7 @@ fn boxes_stay_in_place_and_clips_are_short_during_a_run() {
         let start = corners(&run.draw(&picture, viewport));
         assert_eq!(start.len(), count + 1);
         let length = run.0.length();
-        let clip = picture.animate(&mut run, 0, length, &Marks::default(), viewport, Lang::En);
+        let clip = picture.animate(&mut run, 0, length, &Overlays::default(), viewport, Lang::En);
         assert!(
             clip.millis() <= 5_500 && clip.drawings().len() <= 60,
             "{}",
@@ -246,18 +246,20 @@ fn boxes_stay_in_place_while_the_user_draws() {
         vec![a.clone(), renamed, c.clone(), d.clone()],
         vec![a, c, d],
     ];
-    let (mut picture, mut known) = (DeletionPicture::default(), BTreeMap::new());
+    let (mut picture, mut first_positions) = (DeletionPicture::default(), BTreeMap::new());
     for objects in versions {
         let run = TestRun::new(&objects, json!([]));
         picture.select(run.0.world(), &[]).unwrap();
         let drawing = run.draw(&picture, DESKTOP);
         assert_legible(&drawing, 13.0);
         for (uid, rect) in boxes(&drawing) {
-            let place = (rect.x + rect.width / 2.0, rect.y);
-            assert_eq!(*known.entry(uid).or_insert(place), place);
+            let position = (rect.x + rect.width / 2.0, rect.y);
+            assert_eq!(*first_positions.entry(uid).or_insert(position), position);
         }
     }
-    assert!(known["a"].1 < known["c"].1 && known["c"].1 < known["d"].1);
+    assert!(
+        first_positions["a"].1 < first_positions["c"].1 && first_positions["c"].1 < first_positions["d"].1
+    );
 }
 
 #[test]
@@ -269,17 +271,17 @@ fn selected_objects_are_drawn_with_related_objects_up_to_a_limit() {
         config_map("c", &["a"]),
     ]);
     let run = TestRun::new(&objects, json!([]));
-    let drawn = |roots: &[&str]| {
+    let drawn_uids = |roots: &[&str]| {
         let mut picture = DeletionPicture::default();
         let roots = Vec::from_iter(roots.iter().map(|root| run.uid(root)));
         picture.select(run.0.world(), &roots)?;
         Ok(Vec::from_iter(boxes(&run.draw(&picture, DESKTOP)).into_keys()).join(" "))
     };
-    assert_eq!(drawn(&["b"]), Ok("a absent b c".into()));
+    assert_eq!(drawn_uids(&["b"]), Ok("a absent b c".into()));
     // Siblings are omitted if there are too many.
-    assert_eq!(drawn(&["web-58c44d967-7"]), Ok("web web-58c44d967-7".into()));
+    assert_eq!(drawn_uids(&["web-58c44d967-7"]), Ok("web web-58c44d967-7".into()));
     assert_eq!(
-        [drawn(&["web"]), drawn(&[])],
+        [drawn_uids(&["web"]), drawn_uids(&[])],
         [Err(TooManyObjects), Err(TooManyObjects)]
     );
 }
@@ -307,10 +309,10 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
                 "spec": {"volumeName": "disk"}}),
         ]);
         let run = TestRun::new(&objects, json!([]));
-        let marks = Marks {
+        let marks = Overlays {
             forecast: Some(&|_| Some(Forecast::Deleted)),
             destroys_data: Some(&|uid| uid == run.uid("disk")),
-            ..Marks::default()
+            ..Overlays::default()
         };
         let drawing = run
             .picture(&["x"])
@@ -319,11 +321,11 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
         assert_legible(&drawing, 13.0);
         assert_eq!((boxes(&drawing).len(), drawing.height), (count + 3, 490.0));
         assert!(labels(&drawing).contains(&"PersistentVolume disk, will be deleted, data will be lost"));
-        let named = texts(&drawing)
+        let named_count = texts(&drawing)
             .iter()
             .filter(|(text, _)| text.starts_with("object-"))
             .count();
-        assert!(count > 41 || named == count, "{named}");
+        assert!(count > 41 || named_count == count, "{named_count}");
     }
 }
 
@@ -331,10 +333,10 @@ fn a_large_namespace_and_its_volume_fit_beside_the_garbage_collector() {
 fn the_collector_only_picture_shows_queue_items_of_undrawn_objects() {
     let mut run = TestRun::deleting_web(&owner_with_pods(3), "Background");
     run.go_to(run.0.recorder.position(2).unwrap());
-    let queue = |collector_only| {
-        let marks = Marks {
+    let queued_pod_count = |collector_only| {
+        let marks = Overlays {
             collector_only,
-            ..Marks::default()
+            ..Overlays::default()
         };
         let viewport = Viewport {
             width: 340.0,
@@ -347,30 +349,34 @@ fn the_collector_only_picture_shows_queue_items_of_undrawn_objects() {
             .find(|label| label.starts_with("attemptToDelete"));
         label.unwrap().matches("pod/").count()
     };
-    assert_eq!([true, false].map(queue), [3, 0]);
+    assert_eq!([true, false].map(queued_pod_count), [3, 0]);
 }
 
 #[test]
 fn every_animation_frame_of_the_examples_is_legible() {
-    let lesson = |width| Viewport {
+    let lesson_viewport = |width| Viewport {
         width,
         height: Some(600.0),
         interactive: false,
     };
-    let figure = Viewport {
+    let figure_viewport = Viewport {
         height: None,
-        ..lesson(288.0)
+        ..lesson_viewport(288.0)
     };
-    for story in Example::of(Lens::Deletion).map(|example| example_story(example.name)) {
-        for (viewport, min_font) in [(figure, 12.0), (lesson(400.0), 13.0), (lesson(860.0), 13.0)] {
-            for ends in story.key_frames().windows(2) {
+    for story in Example::for_lens(Lens::Deletion).map(|example| example_story(example.name)) {
+        for (viewport, min_font) in [
+            (figure_viewport, 12.0),
+            (lesson_viewport(400.0), 13.0),
+            (lesson_viewport(860.0), 13.0),
+        ] {
+            for frame_pair in story.key_frames().windows(2) {
                 let mut clip = Clip::default();
-                story.animate(&mut clip, ends[0], ends[1], viewport, Lang::En);
+                story.animate(&mut clip, frame_pair[0], frame_pair[1], viewport, Lang::En);
                 clip.drawings()
                     .for_each(|drawing| assert_legible(&drawing, min_font));
                 assert_eq!(
                     clip.drawings().last(),
-                    Some(story.draw_in(ends[1], viewport, Lang::En))
+                    Some(story.draw_in(frame_pair[1], viewport, Lang::En))
                 );
             }
         }
@@ -378,7 +384,7 @@ fn every_animation_frame_of_the_examples_is_legible() {
 }
 
 #[test]
-fn lesson_steps_show_what_their_captions_say() {
+fn lesson_pictures_match_their_captions() {
     let labels_at = |text: &str, name: &str, subject: &str| {
         let lesson = Lesson::read(crate::common::source(text)).unwrap();
         let story = &lesson.variants[0].story;

@@ -1,6 +1,6 @@
 //! Deletion events: which steps are important, what their captions say, and how a run is summarised.
 
-use crate::common::finished;
+use crate::common::run_to_end;
 use expect_test::expect_file;
 use kubeloupe_engine::events::{EdgeState, EventLog, KeyEvent, names};
 use kubeloupe_engine::examples::Example;
@@ -9,7 +9,7 @@ use kubeloupe_formats::text::Lang;
 use std::fmt::Write;
 
 fn play(file: &ScenarioFile) -> Run<EventLog> {
-    let mut run = finished(Run::from_scenario(
+    let mut run = run_to_end(Run::from_scenario(
         file.read().unwrap().into(),
         EventLog::default(),
     ));
@@ -17,14 +17,14 @@ fn play(file: &ScenarioFile) -> Run<EventLog> {
     run
 }
 
-fn example(name: &str) -> Run<EventLog> {
+fn play_example(name: &str) -> Run<EventLog> {
     play(&Example::find(name).unwrap().file())
 }
 
-fn scenario(objects: &[&str], rest: &str) -> Run<EventLog> {
+fn play_scenario(objects: &[&str], extra_yaml: &str) -> Run<EventLog> {
     play(&ScenarioFile::new(
         "test.yaml",
-        format!("kubeloupe: v1\nobjects: [{}]\n{rest}", objects.join(", ")),
+        format!("kubeloupe: v1\nobjects: [{}]\n{extra_yaml}", objects.join(", ")),
     ))
 }
 
@@ -39,23 +39,23 @@ fn config_map(namespace: &str, name: &str, owners: &[&str], finalizer: &str) -> 
     )
 }
 
-fn delete(policy: &str) -> String {
+fn delete_action(policy: &str) -> String {
     format!("actions: [{{delete: {{kind: ConfigMap, namespace: ns, name: a, propagationPolicy: {policy}}}}}]")
 }
 
-fn closing(run: &Run<EventLog>) -> KeyEvent {
-    run.recorder.closing(run.world(), run.position())
+fn end_event(run: &Run<EventLog>) -> KeyEvent {
+    run.recorder.end_event(run.world(), run.position())
 }
 
 fn blocked_cycle() -> Run<EventLog> {
-    scenario(
+    play_scenario(
         &[
             &config_map("ns", "a", &["c"], ""),
             &config_map("ns", "b", &["a"], ""),
             &config_map("ns", "c", &["b"], ""),
             &config_map("ns", "d", &["b"], "example.com/hold"),
         ],
-        &delete("Foreground"),
+        &delete_action("Foreground"),
     )
 }
 
@@ -71,7 +71,7 @@ const STORAGE: &str = "{apiVersion: v1, kind: Pod, metadata: {namespace: ns, nam
 #[test]
 fn key_steps_have_short_captions() {
     let storage = |target| {
-        scenario(
+        play_scenario(
             &[NAMESPACE, STORAGE],
             &format!(
                 "controllers: [namespace, kubelet, pvc-protection, pv-protection, persistentvolume-binder]\nactions: [{{delete: {{{target}}}}}]"
@@ -79,25 +79,29 @@ fn key_steps_have_short_captions() {
         )
     };
     let owner = config_map("ns", "a", &[], "");
-    let examples = ["foreground", "finalizer", "recreated", "namespace"].map(|name| (name, example(name)));
+    let examples =
+        ["foreground", "finalizer", "recreated", "namespace"].map(|name| (name, play_example(name)));
     let others = [
         (
             "two owners",
-            scenario(
+            play_scenario(
                 &[
                     &owner,
                     &config_map("ns", "b", &[], ""),
                     &config_map("ns", "c", &["a", "b"], ""),
                 ],
-                &delete("Background"),
+                &delete_action("Background"),
             ),
         ),
         ("cycle", blocked_cycle()),
         (
             "owner in another namespace",
-            scenario(&[&owner, &config_map("other", "b", &["a"], "")], ""),
+            play_scenario(&[&owner, &config_map("other", "b", &["a"], "")], ""),
         ),
-        ("missing target", scenario(&[NAMESPACE], &delete("Orphan"))),
+        (
+            "missing target",
+            play_scenario(&[NAMESPACE], &delete_action("Orphan")),
+        ),
         (
             "claim in use",
             storage("kind: PersistentVolumeClaim, namespace: ns, name: data"),
@@ -105,7 +109,7 @@ fn key_steps_have_short_captions() {
         ("lost volume", storage("kind: Namespace, name: ns")),
         (
             "discovery",
-            scenario(
+            play_scenario(
                 &[NAMESPACE],
                 "actions: [{fault: {discoveryFails: {groupVersions: [metrics.k8s.io/v1beta1]}}}, {delete: {kind: Namespace, name: ns}}]",
             ),
@@ -114,7 +118,7 @@ fn key_steps_have_short_captions() {
     let mut transcript = String::new();
     for (title, run) in examples.into_iter().chain(others) {
         writeln!(transcript, "# {title}").unwrap();
-        for event in run.recorder.events()[1..].iter().chain([&closing(&run)]) {
+        for event in run.recorder.events()[1..].iter().chain([&end_event(&run)]) {
             assert!(names().any(|name| name == event.name), "{event:?}");
             for caption in Lang::ALL.map(|lang| event.caption(lang)) {
                 assert!((1..=170).contains(&caption.chars().count()), "{caption}");
@@ -136,14 +140,14 @@ fn key_steps_have_short_captions() {
 
 #[test]
 fn the_end_event_names_the_root_blocker() {
-    let end = closing(&blocked_cycle());
+    let end = end_event(&blocked_cycle());
     assert_eq!((&*end.subject, &*end.detail), ("ConfigMap ns/d", "stuck"));
     assert!(end.caption(Lang::Zh).contains("example.com/hold"));
 }
 
 #[test]
 fn an_edge_changes_state_at_the_step_that_classifies_its_owner_reference() {
-    let run = example("foreground");
+    let run = play_example("foreground");
     let find = |name| {
         run.recorder
             .events()
@@ -152,21 +156,21 @@ fn an_edge_changes_state_at_the_step_that_classifies_its_owner_reference() {
             .unwrap()
     };
     let (owner, classified) = (find("request").uid.unwrap(), find("classified"));
-    let at = |position| run.recorder.edges().at(position, classified.uid.unwrap(), owner);
-    assert_eq!(at(classified.position - 1), EdgeState::Unclassified);
-    assert_eq!(at(classified.position), EdgeState::Waiting);
+    let edge_state_at = |position| run.recorder.edges().at(position, classified.uid.unwrap(), owner);
+    assert_eq!(edge_state_at(classified.position - 1), EdgeState::Unclassified);
+    assert_eq!(edge_state_at(classified.position), EdgeState::Waiting);
 }
 
 #[test]
 fn a_truncated_run_records_the_same_events_again() {
-    let whole = example("foreground");
-    for position in (0..whole.length()).step_by(5) {
-        let mut run = whole.clone();
+    let full_run = play_example("foreground");
+    for position in (0..full_run.length()).step_by(5) {
+        let mut run = full_run.clone();
         run.seek(position).unwrap();
         run.truncate().unwrap();
-        let mut run = finished(run);
+        let mut run = run_to_end(run);
         run.seek(usize::MAX).unwrap();
-        assert_eq!(run.recorder.events(), whole.recorder.events());
-        assert_eq!(closing(&run), closing(&whole));
+        assert_eq!(run.recorder.events(), full_run.recorder.events());
+        assert_eq!(end_event(&run), end_event(&full_run));
     }
 }

@@ -1,4 +1,4 @@
-//! The drawings and motion of the expectations view.
+//! The drawings and animations of the expectations view.
 
 use crate::common::example_story;
 use kubeloupe_engine::Lens;
@@ -40,8 +40,8 @@ fn text(drawing: &Drawing, prefix: &str) -> String {
     texts.collect::<Vec<_>>().join("|")
 }
 
-/// The successive states of some parts during the motion between two key frames.
-fn motion(story: &Story, from: &str, to: &str, parts: &[&str]) -> Vec<String> {
+/// The successive texts of the groups with these key prefixes, during the animation between two key frames.
+fn animation_states(story: &Story, from: &str, to: &str, prefixes: &[&str]) -> Vec<String> {
     let mut clip = Clip::default();
     story.animate(
         &mut clip,
@@ -50,7 +50,7 @@ fn motion(story: &Story, from: &str, to: &str, parts: &[&str]) -> Vec<String> {
         Width::Wide.into(),
         Lang::En,
     );
-    let state = |drawing| Vec::from_iter(parts.iter().map(|part| text(&drawing, part))).join(", ");
+    let state = |drawing| Vec::from_iter(prefixes.iter().map(|prefix| text(&drawing, prefix))).join(", ");
     let mut states: Vec<_> = clip.drawings().map(state).collect();
     states.dedup();
     states
@@ -59,8 +59,12 @@ fn motion(story: &Story, from: &str, to: &str, parts: &[&str]) -> Vec<String> {
 #[test]
 fn a_sync_waits_while_events_are_in_flight() {
     let story = example_story("behind");
-    let parts = ["stored-count", "cached-count", "counter:0", "decision", "event:"];
-    let state = |name| parts.map(|part| text(&draw(&story, name), part)).join(", ");
+    let prefixes = ["stored-count", "cached-count", "counter:0", "decision", "event:"];
+    let state = |name| {
+        prefixes
+            .map(|prefix| text(&draw(&story, name), prefix))
+            .join(", ")
+    };
     assert_eq!(
         state("expectsCreations"),
         "0 Pods, 0 Pods, 3|creations, ▸|Create 3, "
@@ -75,7 +79,7 @@ fn a_sync_waits_while_events_are_in_flight() {
 #[test]
 fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
     let story = example_story("quota");
-    let states = motion(
+    let states = animation_states(
         &story,
         "fault",
         "batchFailed",
@@ -100,7 +104,7 @@ fn batches_double_one_at_a_time_until_the_quota_rejects_requests() {
 #[test]
 fn an_event_reaches_the_cache_before_it_lowers_the_counter() {
     let story = example_story("behind");
-    let states = motion(
+    let states = animation_states(
         &story,
         "syncWaits",
         "fulfilled",
@@ -136,7 +140,7 @@ fn hundreds_of_pods_are_aggregated() {
 
 #[test]
 fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
-    for example in Example::of(Lens::Expectations) {
+    for example in Example::for_lens(Lens::Expectations) {
         let story = example_story(example.name);
         assert!(story.draw(0, Width::Narrow, Lang::En).height <= 480.0);
         for (width, height, interactive) in
@@ -147,13 +151,13 @@ fn every_clip_fits_its_viewport_and_ends_with_its_frame() {
                 height: Some(height),
                 interactive,
             };
-            for step in story.key_frames().windows(2) {
+            for frame_pair in story.key_frames().windows(2) {
                 let mut clip = Clip::default();
-                story.animate(&mut clip, step[0], step[1], viewport, Lang::En);
+                story.animate(&mut clip, frame_pair[0], frame_pair[1], viewport, Lang::En);
                 assert!(clip.millis() <= 5_500);
                 assert_eq!(
                     clip.drawings().next_back(),
-                    Some(story.draw_in(step[1], viewport, Lang::En))
+                    Some(story.draw_in(frame_pair[1], viewport, Lang::En))
                 );
                 for drawing in clip.drawings() {
                     assert!(drawing.height <= height, "{}: {}", example.name, drawing.height);

@@ -9,7 +9,7 @@ use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-fn open(mut scenario: Value) -> Result<Story, FigureError> {
+fn open_story(mut scenario: Value) -> Result<Story, FigureError> {
     scenario["kubeloupe"] = "v1".into();
     Story::open(
         ScenarioFile::new("test.json", scenario.to_string()),
@@ -65,7 +65,10 @@ fn assert_legible(drawing: &Drawing) {
 
 #[test]
 fn precomputed_frames_equal_a_live_run_and_are_legible() {
-    check_frames(Example::of(Lens::Deletion).map(|example| example.name), 440.0);
+    check_frames(
+        Example::for_lens(Lens::Deletion).map(|example| example.name),
+        440.0,
+    );
 }
 
 #[test]
@@ -84,9 +87,9 @@ fn frames_of_the_other_views_equal_a_live_run_and_are_legible() {
 
 fn check_frames(names: impl Iterator<Item = &'static str>, max_height: f64) {
     for name in names {
-        let (built, live) = (example_story(name), example_story(name));
+        let (precomputed, live) = (example_story(name), example_story(name));
         for lang in Lang::ALL {
-            let file = FrameFile::new(&built, lang).unwrap();
+            let file = FrameFile::new(&precomputed, lang).unwrap();
             assert!(
                 (5..=24).contains(&file.frames.len()),
                 "{name}: {}",
@@ -137,7 +140,7 @@ fn a_recreated_owner_is_a_second_box() {
 #[test]
 fn edges_follow_patches_in_a_cycle() {
     let owners = &config_map("a", &["b"])["metadata"]["ownerReferences"];
-    let story = open(json!({
+    let story = open_story(json!({
         "objects": [config_map("a", &[]), config_map("b", &["a"])],
         "actions": [
             {"patch": {"kind": "ConfigMap", "namespace": "x", "name": "a", "metadata": {"ownerReferences": owners}}},
@@ -158,9 +161,9 @@ fn edges_follow_patches_in_a_cycle() {
 fn queues_are_drawn_only_if_they_are_used_and_allowed() {
     let story = example_story("foreground");
     let drawing = story.draw(0, Width::Narrow, Lang::En);
-    let has = |key| drawing.groups.iter().any(|group| group.key == key);
+    let has_group = |key| drawing.groups.iter().any(|group| group.key == key);
     assert_eq!(
-        ["graphChanges", "attemptToDelete", "attemptToOrphan"].map(has),
+        ["graphChanges", "attemptToDelete", "attemptToOrphan"].map(has_group),
         [true, true, false]
     );
 
@@ -169,31 +172,36 @@ fn queues_are_drawn_only_if_they_are_used_and_allowed() {
         cache: false,
         ..StoryOptions::default()
     };
-    let plain = Story::open(story.file().clone(), options)
+    let without_queues = Story::open(story.file().clone(), options)
         .unwrap()
         .draw(0, Width::Narrow, Lang::En);
-    assert!(plain.height <= 320.0);
-    assert!(!plain.groups.iter().any(|group| group.key == "graphChanges"));
+    assert!(without_queues.height <= 320.0);
+    assert!(
+        !without_queues
+            .groups
+            .iter()
+            .any(|group| group.key == "graphChanges")
+    );
 }
 
 #[test]
 fn limits_and_failed_expectations_are_reported() {
     let error = |scenario| {
-        open(scenario)
+        open_story(scenario)
             .and_then(|story| FrameFile::new(&story, Lang::En))
             .unwrap_err()
             .to_string()
     };
     let names: Vec<_> = (0..25).map(|number| format!("c{number}")).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let objects = |count, owners| {
+    let objects = |count, owner_count| {
         names[..count]
             .iter()
-            .map(|name| config_map(name, &names[..owners]))
+            .map(|name| config_map(name, &names[..owner_count]))
             .collect::<Value>()
     };
     assert_legible(
-        &open(json!({"objects": objects(24, 1)}))
+        &open_story(json!({"objects": objects(24, 1)}))
             .unwrap()
             .draw(0, Width::Narrow, Lang::En),
     );
@@ -214,9 +222,9 @@ fn limits_and_failed_expectations_are_reported() {
     };
     let actions: Value = (0..130).map(patch).collect();
     assert!(error(json!({"objects": objects(1, 0), "actions": actions})).contains("at most 120 frames"));
-    let endless = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h",
+    let endless_scenario = json!({"generate": {"nodesPerZone": 3}, "controllers": ["nodelifecycle", "kubelet"], "until": "999h",
         "actions": [{"fault": {"leaseStops": {"node": "zone-a-01"}}}]});
-    assert!(error(endless).contains("did not end within"));
+    assert!(error(endless_scenario).contains("did not end within"));
 
     let expect = json!({"objects": [{"ref": "ConfigMap x/c0", "fate": "deleted"}]});
     let message = error(json!({"objects": objects(1, 0), "expect": expect}));
@@ -227,9 +235,9 @@ fn limits_and_failed_expectations_are_reported() {
 }
 
 #[test]
-fn stills_have_both_themes_and_escape_names() {
+fn still_images_have_both_themes_and_escape_names() {
     let file = FrameFile::new(
-        &open(json!({"objects": [config_map("a", &["<b>"])]})).unwrap(),
+        &open_story(json!({"objects": [config_map("a", &["<b>"])]})).unwrap(),
         Lang::En,
     )
     .unwrap();

@@ -6,7 +6,7 @@ use kubeloupe_engine::picture::Shape;
 use kubeloupe_formats::text::Lang;
 
 /// The number of events with this name, and how many of them are important, and so get a frame of their own.
-fn count(story: &Story, name: &str) -> (usize, usize) {
+fn event_counts(story: &Story, name: &str) -> (usize, usize) {
     let events = || story.events().iter().filter(|event| event.name == name);
     (events().count(), events().filter(|event| event.important).count())
 }
@@ -17,28 +17,30 @@ fn assert_shows(story: &Story, name: &str, expected: &[&str]) {
         .events()
         .iter()
         .position(|event| event.name == name && event.important);
-    let mut shown = String::new();
+    let mut drawn_text = String::new();
     for group in story.draw(index.unwrap(), Width::Wide, Lang::En).groups {
         for shape in group.shapes {
             if let Shape::Text { text, .. } = shape {
-                shown += &format!("{text}|");
+                drawn_text += &format!("{text}|");
             }
         }
     }
     assert!(
-        expected.iter().all(|text| shown.contains(text)),
-        "{name}: {shown}"
+        expected.iter().all(|text| drawn_text.contains(text)),
+        "{name}: {drawn_text}"
     );
 }
 
 #[test]
 fn the_pipeline_computes_the_names_that_the_controller_creates() {
     let story = example_story("collision");
-    let named = |name| story.events().iter().filter(move |event| event.name == name);
-    let computed: Vec<_> = named("named")
+    let events_named = |name| story.events().iter().filter(move |event| event.name == name);
+    let computed: Vec<_> = events_named("named")
         .map(|event| format!("ReplicaSet shop/{}", event.detail))
         .collect();
-    let created: Vec<_> = named("created").map(|event| event.subject.as_str()).collect();
+    let created: Vec<_> = events_named("created")
+        .map(|event| event.subject.as_str())
+        .collect();
     assert_eq!(computed, [created[0], created[0], created[1]]);
     assert_shows(
         &story,
@@ -53,5 +55,8 @@ fn the_pipeline_computes_the_names_that_the_controller_creates() {
     );
 
     let rollback = example_story("template-hash");
-    assert_eq!(["named", "reused"].map(|name| count(&rollback, name).0), [2, 1]);
+    assert_eq!(
+        ["named", "reused"].map(|name| event_counts(&rollback, name).0),
+        [2, 1]
+    );
 }

@@ -57,7 +57,7 @@ impl Shell {
         }
     }
 
-    fn read(&mut self, entry: &Value) -> Action {
+    fn parse_action(&mut self, entry: &Value) -> Action {
         read_action(
             source(&entry.to_string()),
             &mut self.world,
@@ -70,7 +70,7 @@ impl Shell {
     fn run(&mut self, line: &str) -> Outcome {
         let outcome = run(self.context(), line);
         for entry in &outcome.actions {
-            let action = self.read(entry);
+            let action = self.parse_action(entry);
             self.world.apply(&action).unwrap();
         }
         self.settle();
@@ -79,7 +79,7 @@ impl Shell {
 }
 
 /// Each command with its output.
-fn recorded() -> impl Iterator<Item = (&'static str, &'static str)> {
+fn recorded_commands() -> impl Iterator<Item = (&'static str, &'static str)> {
     TRANSCRIPT
         .trim_end()
         .split("\n$ ")
@@ -100,54 +100,54 @@ fn headings(table: &str) -> Vec<&str> {
 /// Keeps only the `selected` columns of a table, with their padding. `AGE` is always removed, because it depends on the
 /// time of recording.
 fn select_columns(table: &str, selected: &[&str]) -> Vec<String> {
-    let (mut kept, mut rest) = (Vec::new(), table.lines().next().unwrap());
+    let (mut keep_mask, mut rest) = (Vec::new(), table.lines().next().unwrap());
     for heading in headings(table) {
         let next = rest[heading.len()..].trim_start();
-        kept.resize(
-            kept.len() + rest.len() - next.len(),
+        keep_mask.resize(
+            keep_mask.len() + rest.len() - next.len(),
             heading != "AGE" && selected.contains(&heading),
         );
         rest = next;
     }
-    let cut = |line: &str| {
+    let filter_line = |line: &str| {
         let characters = line
             .char_indices()
-            .filter(|(index, _)| line.starts_with("Error") || kept[(kept.len() - 1).min(*index)]);
+            .filter(|(index, _)| line.starts_with("Error") || keep_mask[(keep_mask.len() - 1).min(*index)]);
         String::from_iter(characters.map(|(_, character)| character))
             .trim_end()
             .to_owned()
     };
-    table.lines().map(cut).collect()
+    table.lines().map(filter_line).collect()
 }
 
-fn is_subset(ours: &Value, real: &Value) -> bool {
-    match (ours, real) {
+fn is_subset(simulated: &Value, real: &Value) -> bool {
+    match (simulated, real) {
         (Value::Object(fields), _) => {
             ["name", "finalizers", "ownerReferences", "labels"]
                 .iter()
-                .all(|key| ours["metadata"][key] == real["metadata"][key])
+                .all(|key| simulated["metadata"][key] == real["metadata"][key])
                 && fields
                     .iter()
                     .all(|(key, value)| key == "resourceVersion" || is_subset(value, &real[key]))
         }
-        (Value::Array(ours), Value::Array(real)) => ours
+        (Value::Array(simulated), Value::Array(real)) => simulated
             .iter()
             .all(|item| real.iter().any(|other| is_subset(item, other))),
-        _ => ours == real,
+        _ => simulated == real,
     }
 }
 
-fn outputs_match(command: &str, ours: &str, real: &str) -> bool {
-    if ours.starts_with("NAME") {
-        let [ours, real] = [ours, real].map(|text| Vec::from_iter(text.split("\n\n")));
-        ours.len() == real.len()
-            && ours.iter().zip(real).all(|(ours, real)| {
-                select_columns(ours, &headings(ours)) == select_columns(real, &headings(ours))
+fn outputs_match(command: &str, simulated: &str, real: &str) -> bool {
+    if simulated.starts_with("NAME") {
+        let [simulated, real] = [simulated, real].map(|text| Vec::from_iter(text.split("\n\n")));
+        simulated.len() == real.len()
+            && simulated.iter().zip(real).all(|(simulated, real)| {
+                select_columns(simulated, &headings(simulated)) == select_columns(real, &headings(simulated))
             })
-    } else if ours.starts_with('{') && !command.contains("jobs") {
-        is_subset(&ours.parse().unwrap(), &real.parse().unwrap())
+    } else if simulated.starts_with('{') && !command.contains("jobs") {
+        is_subset(&simulated.parse().unwrap(), &real.parse().unwrap())
     } else {
-        ours == real
+        simulated == real
     }
 }
 
@@ -156,7 +156,7 @@ fn output_and_exit_codes_match_real_kubectl() {
     let mut shell = Shell::new();
     assert_eq!(default_namespace(&shell.world), "shop");
     let mut differences = Vec::new();
-    for (command, real) in recorded() {
+    for (command, real) in recorded_commands() {
         let error = real.strip_suffix("\n[exit code 1]");
         let Outcome {
             output,
@@ -272,8 +272,8 @@ fn a_retained_volume_outlives_its_claim() {
 }
 
 #[test]
-fn a_scenario_notes_the_spec_fields_that_a_patch_does_not_apply() {
-    let is_noted = |actions: &[Value]| {
+fn a_scenario_reports_the_spec_fields_that_a_patch_does_not_apply() {
+    let has_note = |actions: &[Value]| {
         run_scenario(&scenario(actions), RunOptions::default())
             .notes
             .concat()
@@ -281,8 +281,8 @@ fn a_scenario_notes_the_spec_fields_that_a_patch_does_not_apply() {
     };
     let target =
         json!({ "kind": "Deployment", "namespace": "shop", "name": "web", "spec": { "replicas": 1 } });
-    assert!(is_noted(&[json!({ "patch": target })]));
-    assert!(!is_noted(
+    assert!(has_note(&[json!({ "patch": target })]));
+    assert!(!has_note(
         &Shell::new()
             .run(r#"patch no spare -p '{"spec":{"unschedulable":true}}'"#)
             .actions
@@ -301,7 +301,7 @@ fn commands_round_trip_through_requests() {
         r#"kubectl patch persistentvolume static-1 --type=merge -p '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}'"#,
     ] {
         let outcome = run(shell.context(), command);
-        let action = shell.read(&outcome.actions[0]);
+        let action = shell.parse_action(&outcome.actions[0]);
         assert_eq!(equivalent(&shell.world, &action).as_deref(), Some(command));
     }
 }
@@ -341,7 +341,8 @@ fn completes_the_last_word() {
 fn mutated_commands_never_panic_or_fail_silently() {
     let shell = Shell::new();
     let commands = Vec::from_iter(
-        recorded().map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
+        recorded_commands()
+            .map(|(command, _)| Vec::from_iter(command.split_inclusive([' ', ':', ',', '=', '/']))),
     );
     let edge_cases = [
         "",
@@ -377,12 +378,12 @@ fn mutated_commands_never_panic_or_fail_silently() {
             !(outcome.failed && text.is_empty() || text.contains(['\0', '\u{202e}'])),
             "{line}"
         );
-        let start = &line[..line.floor_char_boundary(random_below(line.len() + 1))];
+        let prefix = &line[..line.floor_char_boundary(random_below(line.len() + 1))];
         assert!(
-            complete(shell.context(), start)
+            complete(shell.context(), prefix)
                 .iter()
-                .all(|completion| completion.line.starts_with(start)),
-            "{start}"
+                .all(|completion| completion.line.starts_with(prefix)),
+            "{prefix}"
         );
     }
 }

@@ -1,7 +1,7 @@
 //! Challenges, through the JSON that the lesson player receives: moves, the clock, messages and undo.
 
 use crate::common::docs_example;
-use crate::lesson_scenes::{compile, items, job_lesson, plain, script};
+use crate::lesson_scenes::{compile, items, job_lesson, plain_text, script};
 use kubeloupe_engine::lesson::Exercise;
 use serde_json::{Value, json};
 
@@ -50,12 +50,13 @@ fn message(turn: &Value) -> String {
     format!(
         "{}: {}",
         turn["message"]["tone"].as_str().unwrap(),
-        plain(&turn["message"]["text"])
+        plain_text(&turn["message"]["text"])
     )
 }
 
-fn find_move(turn: &Value, on: &str, label: &str) -> String {
-    let found = items(&turn["moves"]).find(|one| one["on"] == on && plain(&one["label"]) == label);
+fn find_move(turn: &Value, subject: &str, label: &str) -> String {
+    let found = items(&turn["moves"])
+        .find(|candidate| candidate["on"] == subject && plain_text(&candidate["label"]) == label);
     found.unwrap_or_else(|| panic!("{label}: {}", turn["moves"]))["id"]
         .as_str()
         .unwrap()
@@ -74,7 +75,9 @@ fn time_passes_only_when_the_reader_waits() {
     );
     assert_eq!(parse(exercise.undo())["seconds"], 1.0);
     let turn = play(&mut exercise, &["wait"]);
-    let times = Vec::from_iter(items(&turn["clip"]["beats"]).map(|beat| beat["seconds"].as_f64().unwrap()));
+    let times = Vec::from_iter(
+        items(&turn["clip"]["keyframes"]).map(|keyframe| keyframe["seconds"].as_f64().unwrap()),
+    );
     assert!(
         times.is_sorted() && times[0] >= 1.0 && times.last() == Some(&11.0),
         "{times:?}"
@@ -89,7 +92,7 @@ fn time_passes_only_when_the_reader_waits() {
 }
 
 #[test]
-fn a_wrong_solution_is_explained_only_once_the_reader_has_waited_as_long_as_that_solution_does() {
+fn a_wrong_solution_is_explained_only_after_its_full_wait() {
     let mut exercise = start(BACKUP);
     assert!(
         message(&play(
@@ -129,7 +132,7 @@ fn read_only_and_failed_commands_leave_the_attempt_unchanged() {
             (&turn["output"]["failed"], &turn["canUndo"]),
             (&json!(failed), &json!(false))
         );
-        assert_eq!(turn["clip"]["beats"], json!([]));
+        assert_eq!(turn["clip"]["keyframes"], json!([]));
     }
 }
 
@@ -142,18 +145,18 @@ fn challenge_can_be_solved_with_generated_moves_alone() {
     right: [[kubectl get pods]]";
     let mut exercise = start(&job_lesson(section));
     let mut turn = parse(exercise.view(None));
-    for (on, label) in [
+    for (subject, label) in [
         ("Secret shop/token", "Job report"),
         ("Pod shop/report-a", "Job report"),
         ("Job shop/report", "Delete"),
     ] {
         assert_eq!(turn["solved"], false);
-        turn = play(&mut exercise, &[&find_move(&turn, on, label)]);
+        turn = play(&mut exercise, &[&find_move(&turn, subject, label)]);
     }
     assert_eq!(turn["solved"], true);
     let solution = &compile(BACKUP, "en")["lesson"]["challenge"]["solution"];
     assert_eq!(
-        Vec::from_iter(items(solution).map(plain)),
+        Vec::from_iter(items(solution).map(plain_text)),
         [
             "kubectl delete cm db",
             "ConfigMap shop/db: Remove a finalizer: example.com/dns",
@@ -207,7 +210,7 @@ fn settings_are_offered_as_moves() {
     for (option, solved) in [("drop", true), ("keep", false)] {
         let turn = play(&mut exercise, &[option]);
         let selected = items(&turn["moves"])
-            .filter(|one| one["selected"] == true)
+            .filter(|entry| entry["selected"] == true)
             .map(|one| &one["id"]);
         assert_eq!(
             (Vec::from_iter(selected), &turn["solved"]),

@@ -99,7 +99,7 @@ fn unknown_strings_and_placeholders_get_a_warning() {
 fn engine_and_player_have_the_same_string_keys() {
     let player = include_str!("../../web/npm/src/lesson/strings.ts");
     let messages = include_str!("../../locales/en/npm/player.ftl");
-    let own = player.lines().filter_map(|line| {
+    let player_keys = player.lines().filter_map(|line| {
         let (key, id) = line.trim().strip_suffix(',')?.split_once(": messages.")?;
         let text = messages
             .lines()
@@ -107,32 +107,32 @@ fn engine_and_player_have_the_same_string_keys() {
         let placeholders = text.split('$').skip(1).filter_map(|rest| rest.split(' ').next());
         Some(Vec::from_iter([key].into_iter().chain(placeholders)).join(":"))
     });
-    let between =
+    let text_between =
         |text: &'static str, start, end| text.split_once(start).unwrap().1.split_once(end).unwrap().0;
-    let generated = between(player, "const GENERATED = [", "]")
+    let generated_keys = text_between(player, "const GENERATED = [", "]")
         .split('"')
         .skip(1)
         .step_by(2);
-    let engine = between(
+    let engine_keys = text_between(
         include_str!("../src/lesson/strings.rs"),
         "const KEYS: &str = \"",
         "\"",
     );
     assert_eq!(
-        Vec::from_iter(engine.split_whitespace().filter(|&key| key != "\\")),
-        Vec::from_iter(own.chain(generated.map(str::to_owned)))
+        Vec::from_iter(engine_keys.split_whitespace().filter(|&key| key != "\\")),
+        Vec::from_iter(player_keys.chain(generated_keys.map(str::to_owned)))
     );
 }
 
 #[test]
-fn generated_text_names_the_string_that_replaces_it() {
-    let marks = |text: &Value| json!([text["spans"][0]["key"], text["spans"][0]["seconds"]]);
+fn generated_text_carries_the_key_that_overrides_it() {
+    let key_and_seconds = |text: &Value| json!([text["spans"][0]["key"], text["spans"][0]["seconds"]]);
     let section =
         "  steps: [{ ask: a, time: removed, choices: [350s, never, { value: 1s, label: b }], why: c }]";
     let file = compile(&job_lesson(section), "de");
     let answers = items(&file["lesson"]["scenes"][0]["question"]["answers"]);
     assert_eq!(
-        Value::from_iter(answers.map(|answer| marks(&answer["label"]))),
+        Value::from_iter(answers.map(|answer| key_and_seconds(&answer["label"]))),
         json!([[null, 350.0], ["never", null], [null, null]])
     );
     let layout = serde_json::from_str(r#"{ "width": 640 }"#).unwrap();
@@ -141,8 +141,9 @@ fn generated_text_names_the_string_that_replaces_it() {
         .unwrap()
         .unwrap();
     let turn: Value = serde_json::from_str(&exercise.view(None)).unwrap();
-    let on_pod = items(&turn["moves"]).filter(|one| one["on"] == "Pod shop/report-a");
-    let keys = on_pod.map(|one| one.get("group").unwrap_or(&one["label"])["spans"][0]["key"].clone());
+    let pod_moves = items(&turn["moves"]).filter(|entry| entry["on"] == "Pod shop/report-a");
+    let keys =
+        pod_moves.map(|entry| entry.get("group").unwrap_or(&entry["label"])["spans"][0]["key"].clone());
     assert_eq!(
         Value::from_iter(keys),
         json!([
@@ -155,5 +156,8 @@ fn generated_text_names_the_string_that_replaces_it() {
         ])
     );
     let turn: Value = serde_json::from_str(&exercise.play("kubectl delete job report")).unwrap();
-    assert_eq!(marks(&turn["message"]["text"]), json!(["goalLost", null]));
+    assert_eq!(
+        key_and_seconds(&turn["message"]["text"]),
+        json!(["goalLost", null])
+    );
 }

@@ -25,7 +25,7 @@ pub(crate) fn compile(text: &str, tag: &str) -> Value {
     serde_json::from_str(&script(text).compile(tag, Layouts::default()).unwrap()).unwrap()
 }
 
-pub(crate) fn plain(text: &Value) -> String {
+pub(crate) fn plain_text(text: &Value) -> String {
     items(&text["spans"])
         .map(|span| span["text"].as_str().unwrap())
         .collect()
@@ -44,20 +44,20 @@ pub(crate) fn job_lesson(section: &str) -> String {
 }
 
 /// The descriptions of the objects in a scene's picture.
-fn objects(file: &Value, scene: usize) -> Vec<&str> {
-    let beat = items(&file["wide"]["scenes"][scene][0]).next_back().unwrap();
+fn object_labels(file: &Value, scene: usize) -> Vec<&str> {
+    let last_frame = items(&file["wide"]["scenes"][scene][0]).next_back().unwrap();
     let groups =
-        items(&beat["groups"]).map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
+        items(&last_frame["groups"]).map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
     let objects = groups.filter(|group| group["subject"].is_string());
     objects.map(|group| group["label"].as_str().unwrap()).collect()
 }
 
-fn links(file: &Value) -> Vec<String> {
+fn describe_scene_links(file: &Value) -> Vec<String> {
     let describe = |scene: &Value| {
         let options: Value = items(&scene["options"])
             .map(|option| option["scene"].clone())
             .collect();
-        let text = plain(&scene["text"]);
+        let text = plain_text(&scene["text"]);
         format!(
             "{text} step={} next={} back={} {options}",
             scene["step"], scene["next"], scene["back"]
@@ -71,7 +71,7 @@ pub(crate) fn warnings(text: &str) -> String {
     let lines = review
         .warnings
         .iter()
-        .map(|one| format!("{}: {}: {}\n", one.line, one.field, one.message));
+        .map(|warning| format!("{}: {}: {}\n", warning.line, warning.field, warning.message));
     lines.collect()
 }
 
@@ -92,7 +92,7 @@ fn each_option_has_its_own_run_and_goals() {
         (&json!(2), &json!(true))
     );
     let is_deleted = |scene| {
-        objects(&file, scene)
+        object_labels(&file, scene)
             .iter()
             .any(|label| label.starts_with("Pod") && label.contains("eleted"))
     };
@@ -125,7 +125,7 @@ fn side_branches_return_to_their_choice_or_continue() {
         d step=null next=5 back=0 []
         e step=null next=5 back=0 []
         f step=1 next=null back=null []"#]]
-    .assert_eq(&links(&compile(&job_lesson(section), "en")).join("\n"));
+    .assert_eq(&describe_scene_links(&compile(&job_lesson(section), "en")).join("\n"));
 }
 
 #[test]
@@ -142,9 +142,9 @@ fn a_question_before_options_is_answered_from_the_option_without_steps() {
     let answers = items(&file["lesson"]["scenes"][1]["question"]["answers"]);
     let answers = answers.map(|answer| {
         (
-            plain(&answer["label"]),
+            plain_text(&answer["label"]),
             answer["correct"] == true,
-            plain(&answer["why"]),
+            plain_text(&answer["why"]),
         )
     });
     let expected = [
@@ -154,7 +154,7 @@ fn a_question_before_options_is_answered_from_the_option_without_steps() {
     ];
     assert_eq!(
         Vec::from_iter(answers),
-        expected.map(|(label, correct, why)| (label.into(), correct, why.into()))
+        expected.map(|(label, correct, explanation)| (label.into(), correct, explanation.into()))
     );
     assert_eq!(file["lesson"]["scenes"][0]["seconds"], 5.0);
 }
@@ -166,7 +166,7 @@ fn layout_does_not_change_when_the_main_option_creates_an_object() {
       options: [{ label: b, actions: [{ create: { apiVersion: v1, kind: Secret, metadata: { name: new, namespace: shop } } }] }]
     - { at: end, say: c }";
     let file = compile(&job_lesson(section), "en");
-    let places = |frame: usize| {
+    let object_positions = |frame: usize| {
         let groups = items(&file["wide"]["frames"][frame])
             .map(|index| &file["wide"]["groups"][index.as_u64().unwrap() as usize]);
         Vec::from_iter(
@@ -175,8 +175,12 @@ fn layout_does_not_change_when_the_main_option_creates_an_object() {
                 .map(|group| (&group["x"], &group["y"])),
         )
     };
-    assert_eq!((places(0).len(), places(1).len()), (3, 4));
-    assert!(places(0).iter().all(|place| places(1).contains(place)));
+    assert_eq!((object_positions(0).len(), object_positions(1).len()), (3, 4));
+    assert!(
+        object_positions(0)
+            .iter()
+            .all(|position| object_positions(1).contains(position))
+    );
 }
 
 #[test]
@@ -193,8 +197,12 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
         Pod prod/orders-0
         PersistentVolumeClaim prod/data-orders-1, finalizer kubernetes.io/pvc-protection
         Pod prod/orders-1"#]]
-    .assert_eq(&objects(&file, 0).join("\n"));
-    assert!(objects(&file, 4).iter().all(|label| label.contains("eleted")));
+    .assert_eq(&object_labels(&file, 0).join("\n"));
+    assert!(
+        object_labels(&file, 4)
+            .iter()
+            .all(|label| label.contains("eleted"))
+    );
     assert_eq!(
         (&file["frames"][0]["seconds"], &file["frames"][2]["seconds"]),
         (&json!(0.0), &json!(20.02))
@@ -205,9 +213,13 @@ fn operator_example_starts_with_its_pods_and_claims_created() {
         .still(1, Width::Narrow, Theme::Light)
         .unwrap();
     assert!(still.contains("<title>Our finalizer keeps it while the operator takes a final backup.</title>"));
-    let shown = compile(&text.replace("[ControllerRevision]", "[Secret prod/*]"), "en");
-    let has = |kind| objects(&shown, 0).iter().any(|label| label.starts_with(kind));
-    assert!(has("ControllerRevision") && !has("Secret"));
+    let without_secrets = compile(&text.replace("[ControllerRevision]", "[Secret prod/*]"), "en");
+    let has_kind = |kind| {
+        object_labels(&without_secrets, 0)
+            .iter()
+            .any(|label| label.starts_with(kind))
+    };
+    assert!(has_kind("ControllerRevision") && !has_kind("Secret"));
 }
 
 #[test]
@@ -216,20 +228,20 @@ fn pods_created_by_settle_protect_their_claims() {
         .split_once("lesson:")
         .unwrap()
         .0;
-    let removals = |text: &str, at: u32| {
+    let removals = |text: &str, delete_at_seconds: u32| {
         let text = format!(
-            "{text}actions: [{{ at: {at}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
+            "{text}actions: [{{ at: {delete_at_seconds}s, delete: {{ kind: Database, namespace: prod, name: orders }} }}]"
         );
         let story = Story::open(ScenarioFile::new("a.yaml", text), StoryOptions::default()).unwrap();
         let removed = story.events().iter().filter(|event| event.name == "removed");
-        let mut list = Vec::from_iter(removed.map(|event| {
+        let mut removal_times = Vec::from_iter(removed.map(|event| {
             (
                 event.subject.clone(),
-                event.time.0 / 1_000_000_000 - i64::from(at),
+                event.time.0 / 1_000_000_000 - i64::from(delete_at_seconds),
             )
         }));
-        list.sort();
-        list
+        removal_times.sort();
+        removal_times
     };
     let settled = removals(text, 0);
     assert!(
@@ -281,12 +293,12 @@ fn a_lesson_without_steps_has_generated_frames() {
 }
 
 #[test]
-fn text_is_chosen_and_marked_by_its_language_tag() {
+fn text_is_selected_and_tagged_by_language() {
     let section = "  lang: de
   strings: { next: Weiter }
   title: Ein &amp; Titel
   steps: [{ say: { de: Hallo, en: Hello, pt-BR: Olá, zh: 你好 } }]";
-    for (tag, text, marked) in [
+    for (tag, text, expected_lang) in [
         ("de-AT", "Hallo", "de"),
         ("pt", "Olá", "pt-BR"),
         ("zh-Hans", "你好", "zh-Hans"),
@@ -295,14 +307,14 @@ fn text_is_chosen_and_marked_by_its_language_tag() {
     ] {
         let lesson = &compile(&job_lesson(section), tag)["lesson"];
         assert_eq!(
-            (&*plain(&lesson["scenes"][0]["text"]), &lesson["lang"]),
-            (text, &json!(marked))
+            (&*plain_text(&lesson["scenes"][0]["text"]), &lesson["lang"]),
+            (text, &json!(expected_lang))
         );
         assert_eq!(
-            (&*plain(&lesson["title"]), &lesson["title"]["lang"]),
+            (&*plain_text(&lesson["title"]), &lesson["title"]["lang"]),
             ("Ein &amp; Titel", &json!("de"))
         );
-        assert_eq!(lesson["strings"]["next"] == "Weiter", marked == "de");
+        assert_eq!(lesson["strings"]["next"] == "Weiter", expected_lang == "de");
     }
 }
 
@@ -405,9 +417,9 @@ fn invalid_choices_are_reported_with_line_and_field() {
 #[test]
 fn expectations_of_an_option_are_checked() {
     let text = job_lesson(&docs_example("How do you delete it?").replace("fate: orphaned", "fate: deleted"));
-    let failed = script(&text).failed_expectations(En).unwrap();
+    let failures = script(&text).failed_expectations(En).unwrap();
     assert_eq!(
-        (failed.len(), &*failed[0].field),
+        (failures.len(), &*failures[0].field),
         (1, "lesson.steps[0].options[1].expect[0]")
     );
     let review = review(source(&text), En).unwrap();

@@ -14,7 +14,7 @@ fn example() -> &'static str {
     docs_example("$schema")
 }
 
-fn edited(from: &str, to: &str) -> String {
+fn edited_example(from: &str, to: &str) -> String {
     assert!(example().contains(from), "{from}");
     example().replacen(from, to, 1)
 }
@@ -37,14 +37,14 @@ fn variants_follow_the_same_steps() {
         let event = &variant.story.events()[event];
         assert_eq!((event.name, &*event.subject), ("removed", "Job shop/report"));
     }
-    assert_eq!(answers(&text), ["Pod shop/report-a"]);
+    assert_eq!(correct_answers(&text), ["Pod shop/report-a"]);
     assert_eq!(
-        answers(&text.replace("all: removed", "all: removed\n      in: orphan")),
+        correct_answers(&text.replace("all: removed", "all: removed\n      in: orphan")),
         [""; 0]
     );
 }
 
-fn answers(text: &str) -> Vec<String> {
+fn correct_answers(text: &str) -> Vec<String> {
     let choices = read(text).steps.remove(1).prediction.unwrap().choices;
     choices
         .iter()
@@ -64,7 +64,10 @@ fn answers_come_from_the_run() {
         ("time: removed Secret *; choices: [1s, never]", "Never"),
     ] {
         assert_eq!(
-            answers(&edited("all: removed", &question.replace("; ", "\n      "))),
+            correct_answers(&edited_example(
+                "all: removed",
+                &question.replace("; ", "\n      ")
+            )),
             [answer]
         );
     }
@@ -76,32 +79,39 @@ fn the_player_checks_each_prediction_once() {
     player.back();
     player.forward();
     assert!(player.is_asking() && player.feedback(En).is_none());
-    let answered = |subjects: &[&str]| {
+    let submit_answer = |subjects: &[&str]| {
         let mut player = player.clone();
         subjects.iter().for_each(|subject| player.toggle_subject(subject));
         player.forward();
         player
     };
-    assert!(!answered(&[]).feedback(En).unwrap().answered);
-    let wrong = answered(&["Secret shop/token"]);
-    assert_eq!(wrong.score(), (0, 1));
-    let reasons = wrong.feedback(En).unwrap().reasons;
+    assert!(!submit_answer(&[]).feedback(En).unwrap().answered);
+    let wrong_player = submit_answer(&["Secret shop/token"]);
+    assert_eq!(wrong_player.score(), (0, 1));
+    let reasons = wrong_player.feedback(En).unwrap().reasons;
     assert!(
         reasons[0].starts_with("At ") && reasons[0].contains("report-a"),
         "{reasons:?}"
     );
     assert_eq!(reasons[1], "This does not happen to Secret shop/token.");
 
-    let mut right = answered(&["Secret shop/token", "Pod shop/report-a", "Secret shop/token"]);
-    right.toggle(1);
-    assert!(right.feedback(En).unwrap().correct);
-    (0..5).for_each(|_| right.forward());
-    assert_eq!((right.page(), right.step(), right.score()), (3, None, (1, 1)));
+    let mut correct_player = submit_answer(&["Secret shop/token", "Pod shop/report-a", "Secret shop/token"]);
+    correct_player.toggle(1);
+    assert!(correct_player.feedback(En).unwrap().correct);
+    (0..5).for_each(|_| correct_player.forward());
+    assert_eq!(
+        (
+            correct_player.page(),
+            correct_player.step(),
+            correct_player.score()
+        ),
+        (3, None, (1, 1))
+    );
 }
 
 #[test]
 fn only_code_and_emphasis_are_markup() {
-    let question = |text: &str| read(&edited("Where did my logs go?", &format!("{text:?}"))).question;
+    let question = |text: &str| read(&edited_example("Where did my logs go?", &format!("{text:?}"))).question;
     for text in [
         "<script>alert(1)</script>",
         "![*a*](b.png) [c](d) <b>e</b>",
@@ -152,25 +162,25 @@ fn an_attempt_exports_the_run_that_was_evaluated() {
 
 #[test]
 fn commands_can_run_before_scripted_actions() {
-    let later = "    set: { actions: [{ at: 9s, delete: { kind: Job, namespace: shop, name: report, propagationPolicy: Background } }] }";
-    assert!(failures(&format!("{}{later}", example()))[0].contains("NotFound"));
+    let delayed_deletion = "    set: { actions: [{ at: 9s, delete: { kind: Job, namespace: shop, name: report, propagationPolicy: Background } }] }";
+    assert!(failures(&format!("{}{delayed_deletion}", example()))[0].contains("NotFound"));
     assert_eq!(
-        failures(&format!("{}{later}\n    commandsAt: 1s", example())),
+        failures(&format!("{}{delayed_deletion}\n    commandsAt: 1s", example())),
         [""; 0]
     );
 }
 
 #[test]
 fn missing_event_error_lists_the_actual_events() {
-    let text = edited("at: removed Pod shop/report-a", "at: removed Pod shop/other");
+    let text = edited_example("at: removed Pod shop/report-a", "at: removed Pod shop/other");
     let error = failures(&text).remove(0);
     assert!(
         error.starts_with("a.yaml:23: lesson.steps[2].at: The event `removed Pod shop/other` never happens."),
         "{error}"
     );
     assert!(error.contains("\n  removed Pod shop/report-a\n"), "{error}");
-    let plain = example().split_once("lesson:").unwrap().0;
-    for text in [&text, plain] {
+    let scenario_only = example().split_once("lesson:").unwrap().0;
+    for text in [&text, scenario_only] {
         assert!(
             list_events(source(text), En)
                 .unwrap()
@@ -180,7 +190,7 @@ fn missing_event_error_lists_the_actual_events() {
 }
 
 #[test]
-fn a_json_lesson_above_the_size_limit_is_refused() {
+fn a_json_lesson_above_the_size_limit_is_rejected() {
     let json = kubeloupe_formats::scenario::read_tree(source(example()), Default::default())
         .unwrap()
         .to_string();
@@ -235,7 +245,7 @@ fn mistakes_are_reported_with_line_and_field() {
         (" --cascade=orphan", ""),
     ];
     let first_lines = edits.map(|(from, to)| {
-        failures(&edited(from, to))
+        failures(&edited_example(from, to))
             .join("\n")
             .lines()
             .next()

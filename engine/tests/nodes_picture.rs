@@ -1,4 +1,4 @@
-//! The events, drawings and motion of the nodes view.
+//! The events, drawings and animations of the nodes view.
 
 use crate::common::example_story;
 use kubeloupe_engine::figure::{Story, Viewport, Width};
@@ -7,20 +7,20 @@ use kubeloupe_engine::{Lens, ScenarioFile};
 use kubeloupe_formats::text::Lang;
 use serde_json::json;
 
-const WORKBENCH: Viewport = Viewport {
+const DESKTOP: Viewport = Viewport {
     width: 1280.0,
     height: Some(500.0),
     interactive: true,
 };
 
 /// The number of events with this name, and how many of them are important, and so get a frame of their own.
-fn count(story: &Story, name: &str) -> (usize, usize) {
+fn event_counts(story: &Story, name: &str) -> (usize, usize) {
     let events = || story.events().iter().filter(|event| event.name == name);
     (events().count(), events().filter(|event| event.important).count())
 }
 
 /// The index of the `nth` event with this name, from 0.
-fn find(story: &Story, name: &str, nth: usize) -> usize {
+fn event_index(story: &Story, name: &str, nth: usize) -> usize {
     let mut indexes = (0..story.events().len()).filter(|index| story.events()[*index].name == name);
     indexes.nth(nth).unwrap()
 }
@@ -60,10 +60,10 @@ fn outage(zones: u32, nodes: u32, pods: u32) -> Story {
 #[test]
 fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
     let story = example_story("one-zone");
-    assert_eq!(count(&story, "nodeDown"), (20, 1));
-    assert_eq!(count(&story, "tainted"), (20, 2));
-    assert_eq!(count(&story, "evicted"), (200, 2));
-    assert_eq!(count(&story, "evictionCancelled"), (0, 0));
+    assert_eq!(event_counts(&story, "nodeDown"), (20, 1));
+    assert_eq!(event_counts(&story, "tainted"), (20, 2));
+    assert_eq!(event_counts(&story, "evicted"), (200, 2));
+    assert_eq!(event_counts(&story, "evictionCancelled"), (0, 0));
     let end = story.draw(usize::MAX, Width::Wide, Lang::En);
     assert_eq!(texts(&end, "evicted:"), "200 evicted");
 }
@@ -71,7 +71,7 @@ fn repeated_events_are_all_listed_but_only_the_first_and_last_are_frames() {
 #[test]
 fn each_zone_shows_its_state_queue_and_rate() {
     let story = example_story("three-zones");
-    let drawing = story.draw_in(find(&story, "tainted", 2), WORKBENCH, Lang::En);
+    let drawing = story.draw_in(event_index(&story, "tainted", 2), DESKTOP, Lang::En);
     assert_eq!(
         texts(&drawing, "state:"),
         "Normal|Full disruption|Partial disruption"
@@ -89,13 +89,16 @@ fn each_zone_shows_its_state_queue_and_rate() {
 #[test]
 fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
     let (story, mut clip) = (example_story("three-zones"), Clip::default());
-    let (from, to) = (find(&story, "tainted", 1), find(&story, "tainted", 2));
-    story.animate(&mut clip, from, to, WORKBENCH, Lang::En);
+    let (from, to) = (
+        event_index(&story, "tainted", 1),
+        event_index(&story, "tainted", 2),
+    );
+    story.animate(&mut clip, from, to, DESKTOP, Lang::En);
     let stage = |drawing: Drawing| {
-        let gate = groups(&drawing, "gate:1").next().unwrap().x;
-        let is_in_gate = groups(&drawing, "queued:").any(|node| node.x == gate);
+        let limiter_x = groups(&drawing, "gate:1").next().unwrap().x;
+        let is_in_limiter = groups(&drawing, "queued:").any(|node| node.x == limiter_x);
         (
-            is_in_gate,
+            is_in_limiter,
             groups(&drawing, "queued:").count(),
             texts(&drawing, "label:").matches("NoExecute").count(),
         )
@@ -112,18 +115,18 @@ fn a_node_passes_the_rate_limiter_before_its_box_shows_the_taint() {
 fn replacement_pods_are_drawn_as_soon_as_they_are_created() {
     let story = example_story("three-zones");
     let pods = |index| groups(&story.draw(index, Width::Wide, Lang::En), "pod:").count();
-    assert_eq!([0, find(&story, "created", 17)].map(pods), [54, 72]);
+    assert_eq!([0, event_index(&story, "created", 17)].map(pods), [54, 72]);
 }
 
 #[test]
 fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
     let story = example_story("stale-breaker");
-    let counts =
-        ["cacheBehind", "breakerOpened", "breakerClosed", "nodeNotReady"].map(|name| count(&story, name).0);
+    let counts = ["cacheBehind", "breakerOpened", "breakerClosed", "nodeNotReady"]
+        .map(|name| event_counts(&story, name).0);
     assert_eq!(counts, [1, 1, 1, 0]);
-    let behind = story.draw_in(find(&story, "cacheBehind", 0), WORKBENCH, Lang::En);
-    assert_eq!(groups(&behind, "lease:").count(), 60);
-    for lease in groups(&behind, "lease:") {
+    let stale_drawing = story.draw_in(event_index(&story, "cacheBehind", 0), DESKTOP, Lang::En);
+    assert_eq!(groups(&stale_drawing, "lease:").count(), 60);
+    for lease in groups(&stale_drawing, "lease:") {
         let [
             _,
             Shape::Rect { width: live, .. },
@@ -135,8 +138,11 @@ fn a_stalled_cache_ages_while_the_live_leases_are_renewed() {
         };
         assert!(cached > 2.0 * live, "{lease:?}");
     }
-    let opened = story.draw(find(&story, "breakerOpened", 0), Width::Wide, Lang::En);
-    assert_eq!(texts(&opened, "breaker"), "Circuit breaker: health checks paused");
+    let breaker_drawing = story.draw(event_index(&story, "breakerOpened", 0), Width::Wide, Lang::En);
+    assert_eq!(
+        texts(&breaker_drawing, "breaker"),
+        "Circuit breaker: health checks paused"
+    );
 }
 
 #[test]
@@ -145,9 +151,9 @@ fn clips_are_short_and_end_with_the_drawing_of_their_event() {
         let story = example_story(name);
         for pair in story.key_frames().windows(2) {
             let mut clip = Clip::default();
-            story.animate(&mut clip, pair[0], pair[1], WORKBENCH, Lang::En);
+            story.animate(&mut clip, pair[0], pair[1], DESKTOP, Lang::En);
             assert!(
-                clip.drawings().last() == Some(story.draw_in(pair[1], WORKBENCH, Lang::En)),
+                clip.drawings().last() == Some(story.draw_in(pair[1], DESKTOP, Lang::En)),
                 "{name} {pair:?}"
             );
             assert!(clip.millis() <= 6_000, "{name} {pair:?}");
@@ -159,7 +165,7 @@ fn clips_are_short_and_end_with_the_drawing_of_their_event() {
 fn any_cluster_fits_the_width_of_its_viewport() {
     let phone = Viewport {
         width: 390.0,
-        ..WORKBENCH
+        ..DESKTOP
     };
     for (zones, nodes, pods) in [
         (1, 1, 0),
@@ -170,7 +176,7 @@ fn any_cluster_fits_the_width_of_its_viewport() {
         (2, 101, 1),
     ] {
         let story = outage(zones, nodes, pods);
-        for viewport in [WORKBENCH, phone, Width::Narrow.into(), Width::Wide.into()] {
+        for viewport in [DESKTOP, phone, Width::Narrow.into(), Width::Wide.into()] {
             let drawing = story.draw_in(usize::MAX, viewport, Lang::En);
             assert_eq!(
                 groups(&drawing, "Node ").count() as u32,

@@ -1,7 +1,7 @@
 //! Runs and sessions agree with the scenario runner, however many steps they take at a time, and however they are
 //! rewound or combined.
 
-use crate::common::{finished, source};
+use crate::common::{run_to_end, source};
 use kubeloupe_core::sim::{Action, BranchId, Fault, Schedule};
 use kubeloupe_engine::{RecordedStep, Recorder, Run, Session};
 use kubeloupe_formats::limits::Limits;
@@ -9,7 +9,7 @@ use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun, read_scenar
 use std::sync::Arc;
 
 /// Deletes an owner with one dependent at the given time.
-fn deletion(at: &str) -> Arc<Scenario> {
+fn deletion_scenario(at: &str) -> Arc<Scenario> {
     let text = r#"{"kubeloupe": "v1", "objects": [
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "n", "name": "a", "uid": "a"}},
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "n", "name": "b", "uid": "b",
@@ -35,16 +35,16 @@ impl Recorder for Digests {
     }
 }
 
-fn run(at: &str) -> Run<Digests> {
-    Run::from_scenario(deletion(at), Digests::default())
+fn deletion_run(at: &str) -> Run<Digests> {
+    Run::from_scenario(deletion_scenario(at), Digests::default())
 }
 
 #[test]
 fn every_way_of_playing_matches_the_scenario_runner() {
-    let scenario = deletion("5s");
+    let scenario = deletion_scenario("5s");
     let mut runner = ScenarioRun::new(&scenario, RunOptions::default());
     assert!(runner.advance(1000));
-    let mut played = finished(run("5s"));
+    let mut played = run_to_end(deletion_run("5s"));
     assert_eq!(played.recorder.0.last(), Some(&runner.world().digest()));
     for position in (1..=played.length()).rev() {
         played.seek(position).unwrap();
@@ -52,26 +52,26 @@ fn every_way_of_playing_matches_the_scenario_runner() {
     }
     let sampled = Run::without_history(scenario.world(scenario.seed), Digests::default());
     assert_eq!(
-        finished(sampled.playing(scenario.clone())).recorder,
+        run_to_end(sampled.playing(scenario.clone())).recorder,
         played.recorder
     );
-    let mut stepped = run("5s");
+    let mut stepped = deletion_run("5s");
     while stepped.step(scenario.until).unwrap() {}
     assert_eq!(stepped.recorder, played.recorder);
 }
 
 #[test]
 fn the_timeline_is_ordered_by_time_however_many_steps_each_advance_takes() {
-    let timeline = |slice| {
-        let mut session = Session::new(run("5s")).with(run("2s"));
-        while !session.advance(slice).unwrap() {}
+    let timeline = |steps_per_advance| {
+        let mut session = Session::new(deletion_run("5s")).with(deletion_run("2s"));
+        while !session.advance(steps_per_advance).unwrap() {}
         session.seek(usize::MAX).unwrap();
         assert!(session.runs().iter().all(|run| run.position() == run.length()));
-        let row = |at| {
+        let row = |position| {
             (
-                session.time(at),
-                session.run_position(0, at),
-                session.run_position(1, at),
+                session.time(position),
+                session.run_position(0, position),
+                session.run_position(1, position),
             )
         };
         (0..=session.length()).map(row).collect::<Vec<_>>()
@@ -83,11 +83,11 @@ fn the_timeline_is_ordered_by_time_however_many_steps_each_advance_takes() {
 #[test]
 fn deviations_list_the_step_that_started_a_branch() {
     let restart = Action::Fault(Fault::RestartControllers);
-    let mut run = finished(Run::from_scenario(deletion("5s"), ()));
+    let mut run = run_to_end(Run::from_scenario(deletion_scenario("5s"), ()));
     let position = run.action_positions()[0];
     run.seek(position).unwrap();
     run.act(&restart).unwrap();
-    let mut run = finished(run);
+    let mut run = run_to_end(run);
     run.seek(usize::MAX).unwrap();
     assert_eq!(
         run.branches().last().unwrap().parent,

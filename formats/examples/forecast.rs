@@ -34,7 +34,7 @@ fn main() -> ExitCode {
     };
     match result {
         Ok(analysis) => {
-            println!("{}", analysis.table(Lang::En));
+            println!("{}", analysis.text(Lang::En));
             ExitCode::SUCCESS
         }
         Err(message) => {

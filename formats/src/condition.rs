@@ -6,13 +6,13 @@ use kubeloupe_core::object::{
     GroupError, GroupFailure, List, Name, Names, ResourceCount,
 };
 
-const DISCOVERY: &str = "unable to retrieve the complete list of server APIs: ";
-const REMAINING: &str = "Some resources are remaining: ";
-const FINALIZERS: &str = "Some content in the namespace has finalizers remaining: ";
-const ITEMS_REMAIN: &str = "unexpected items still remain in namespace: ";
-const INSTANCES: &str = " resource instances";
-const UNAVAILABLE: &str = "the server is currently unable to handle the request";
-const STALE: &str = "stale GroupVersion discovery: ";
+const DISCOVERY_PREFIX: &str = "unable to retrieve the complete list of server APIs: ";
+const REMAINING_PREFIX: &str = "Some resources are remaining: ";
+const FINALIZERS_PREFIX: &str = "Some content in the namespace has finalizers remaining: ";
+const ITEMS_REMAIN_PREFIX: &str = "unexpected items still remain in namespace: ";
+const INSTANCES_SUFFIX: &str = " resource instances";
+const UNAVAILABLE_MESSAGE: &str = "the server is currently unable to handle the request";
+const STALE_PREFIX: &str = "stale GroupVersion discovery: ";
 
 /// Formats the message of one of `namespace`'s conditions, exactly as the namespace controller writes it.
 pub fn message(names: &Names, namespace: &str, condition: &ConditionFact) -> String {
@@ -41,32 +41,38 @@ fn format_message(names: &Names, namespace: &str, kind: Name, message: &Conditio
         ConditionMessage::Discovery(DiscoveryFailure::Whole(error)) => names.text(*error).to_owned(),
         ConditionMessage::Discovery(DiscoveryFailure::Groups(groups)) => {
             let count = groups.len();
-            let groups = joined(groups, |failure| group_failure(names, failure));
-            format!("Discovery failed for some groups, {count} failing: {DISCOVERY}{groups}")
+            let groups = join_formatted(groups, |failure| format_group_failure(names, failure));
+            format!("Discovery failed for some groups, {count} failing: {DISCOVERY_PREFIX}{groups}")
         }
         ConditionMessage::Content(failures) => {
             let count = failures.len();
-            let failures = joined(failures, |failure| content_failure(names, namespace, failure));
+            let failures = join_formatted(failures, |failure| {
+                format_content_failure(names, namespace, failure)
+            });
             format!("Failed to delete all resource types, {count} remaining: {failures}")
         }
         ConditionMessage::Remaining(counts) => {
             let format_count = |count: &ResourceCount| {
                 let (resource, group) = (names.text(count.resource), names.text(count.group));
-                format!("{resource}.{group} has {}{INSTANCES}", count.count)
+                format!("{resource}.{group} has {}{INSTANCES_SUFFIX}", count.count)
             };
-            format!("{REMAINING}{}", joined(counts, format_count))
+            format!("{REMAINING_PREFIX}{}", join_formatted(counts, format_count))
         }
         ConditionMessage::Finalizers(counts) => {
             let format_count = |count: &FinalizerCount| {
-                format!("{} in {}{INSTANCES}", names.text(count.finalizer), count.count)
+                format!(
+                    "{} in {}{INSTANCES_SUFFIX}",
+                    names.text(count.finalizer),
+                    count.count
+                )
             };
-            format!("{FINALIZERS}{}", joined(counts, format_count))
+            format!("{FINALIZERS_PREFIX}{}", join_formatted(counts, format_count))
         }
         ConditionMessage::Text(text) => names.text(*text).to_owned(),
     }
 }
 
-fn joined<T>(items: &[T], format: impl Fn(&T) -> String) -> String {
+fn join_formatted<T>(items: &[T], format: impl Fn(&T) -> String) -> String {
     items.iter().map(format).collect::<Vec<String>>().join(", ")
 }
 
@@ -84,21 +90,21 @@ fn ok_message(kind: Name) -> &'static str {
     }
 }
 
-fn group_failure(names: &Names, failure: &GroupFailure) -> String {
+fn format_group_failure(names: &Names, failure: &GroupFailure) -> String {
     let group_version = names.text(failure.group_version);
     match failure.error {
-        GroupError::Unavailable => format!("{group_version}: {UNAVAILABLE}"),
-        GroupError::Stale => format!("{group_version}: {STALE}{group_version}"),
+        GroupError::Unavailable => format!("{group_version}: {UNAVAILABLE_MESSAGE}"),
+        GroupError::Stale => format!("{group_version}: {STALE_PREFIX}{group_version}"),
         GroupError::Other(error) => format!("{group_version}: {}", names.text(error)),
     }
 }
 
-fn content_failure(names: &Names, namespace: &str, failure: &ContentFailure) -> String {
+fn format_content_failure(names: &Names, namespace: &str, failure: &ContentFailure) -> String {
     let version = names.text(failure.group_version);
     let slash = if version.contains('/') { "" } else { "/" };
     let resource = format!("{slash}{version}, Resource={}", names.text(failure.resource));
     match failure.fault {
-        ContentFault::ItemsRemain => format!("{ITEMS_REMAIN}{namespace} for gvr: {resource}"),
+        ContentFault::ItemsRemain => format!("{ITEMS_REMAIN_PREFIX}{namespace} for gvr: {resource}"),
         // Upstream repeats the API server's message, which is not simulated.
         ContentFault::Refused(reason) => format!("{} ({resource})", rejection_message(reason)),
     }
@@ -126,7 +132,7 @@ fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionM
     }
     match kind {
         Name::NAMESPACE_DELETION_DISCOVERY_FAILURE => {
-            let (_, groups) = text.split_once(DISCOVERY)?;
+            let (_, groups) = text.split_once(DISCOVERY_PREFIX)?;
             let groups: Option<Vec<GroupFailure>> = groups
                 .split(", ")
                 .map(|group| parse_group_failure(names, group))
@@ -136,7 +142,7 @@ fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionM
         }
         Name::NAMESPACE_DELETION_CONTENT_FAILURE => {
             let (_, failures) = text.split_once(" remaining: ")?;
-            let failures = failures.split(ITEMS_REMAIN).skip(1);
+            let failures = failures.split(ITEMS_REMAIN_PREFIX).skip(1);
             let failures: Option<List<ContentFailure>> = failures
                 .map(|failure| parse_content_failure(names, failure.trim_end_matches(", ")))
                 .collect::<Option<Vec<_>>>()
@@ -144,13 +150,13 @@ fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionM
             Some(ConditionMessage::Content(failures?))
         }
         Name::NAMESPACE_CONTENT_REMAINING => {
-            let counts = text.strip_prefix(REMAINING)?.split(", ");
+            let counts = text.strip_prefix(REMAINING_PREFIX)?.split(", ");
             let counts: Option<Vec<ResourceCount>> =
                 counts.map(|count| parse_resource_count(names, count)).collect();
             Some(ConditionMessage::Remaining(counts?.into()))
         }
         Name::NAMESPACE_FINALIZERS_REMAINING => {
-            let counts = text.strip_prefix(FINALIZERS)?.split(", ");
+            let counts = text.strip_prefix(FINALIZERS_PREFIX)?.split(", ");
             let counts: Option<Vec<FinalizerCount>> =
                 counts.map(|count| parse_finalizer_count(names, count)).collect();
             Some(ConditionMessage::Finalizers(counts?.into()))
@@ -161,9 +167,9 @@ fn parse_message(names: &mut Names, kind: Name, text: &str) -> Option<ConditionM
 
 fn parse_group_failure(names: &mut Names, text: &str) -> Option<GroupFailure> {
     let (group_version, error) = text.split_once(": ")?;
-    let error = if error == UNAVAILABLE {
+    let error = if error == UNAVAILABLE_MESSAGE {
         GroupError::Unavailable
-    } else if error.strip_prefix(STALE) == Some(group_version) {
+    } else if error.strip_prefix(STALE_PREFIX) == Some(group_version) {
         GroupError::Stale
     } else {
         GroupError::Other(names.intern(error))
@@ -175,7 +181,7 @@ fn parse_group_failure(names: &mut Names, text: &str) -> Option<GroupFailure> {
 }
 
 fn namespace_of(text: &str) -> Option<&str> {
-    let (_, rest) = text.split_once(ITEMS_REMAIN)?;
+    let (_, rest) = text.split_once(ITEMS_REMAIN_PREFIX)?;
     rest.split_once(' ').map(|(namespace, _)| namespace)
 }
 
@@ -190,7 +196,7 @@ fn parse_content_failure(names: &mut Names, text: &str) -> Option<ContentFailure
 }
 
 fn parse_resource_count(names: &mut Names, text: &str) -> Option<ResourceCount> {
-    let (resource, count) = text.strip_suffix(INSTANCES)?.split_once(" has ")?;
+    let (resource, count) = text.strip_suffix(INSTANCES_SUFFIX)?.split_once(" has ")?;
     let (resource, group) = resource.split_once('.')?;
     Some(ResourceCount {
         group: names.intern(group),
@@ -200,7 +206,7 @@ fn parse_resource_count(names: &mut Names, text: &str) -> Option<ResourceCount> 
 }
 
 fn parse_finalizer_count(names: &mut Names, text: &str) -> Option<FinalizerCount> {
-    let (finalizer, count) = text.strip_suffix(INSTANCES)?.rsplit_once(" in ")?;
+    let (finalizer, count) = text.strip_suffix(INSTANCES_SUFFIX)?.rsplit_once(" in ")?;
     Some(FinalizerCount {
         finalizer: names.intern(finalizer),
         count: count.parse().ok()?,

@@ -55,8 +55,8 @@ impl Default for Epoch {
 /// Parses an RFC 3339 timestamp into Unix nanoseconds. Returns `Ok(None)` if it overflows, as Go's zero time does.
 pub(crate) fn parse_timestamp(text: &str) -> Result<Option<i64>, InvalidTimestamp> {
     let time = Timestamp::parse(text).ok_or(InvalidTimestamp)?;
-    let whole = time.unix_s.checked_mul(SECOND);
-    Ok(whole.and_then(|whole| whole.checked_add(time.nanosecond.into())))
+    let whole_seconds_ns = time.unix_s.checked_mul(SECOND);
+    Ok(whole_seconds_ns.and_then(|unix_ns| unix_ns.checked_add(time.nanosecond.into())))
 }
 
 #[cfg(test)]
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn fractions_and_zones_are_read() {
+    fn fractions_and_utc_offsets_are_parsed() {
         assert_eq!(
             parse_timestamp("1970-01-01T00:00:01.25Z"),
             Ok(Some(1_250_000_000))

@@ -70,7 +70,7 @@ pub fn write_text(json: &mut String, text: &str) {
     }
 }
 
-/// Spells floats as `{:?}` does: reports contain `1e16` and `1e-5` where serde_json's default is `1e+16` and `0.00001`.
+/// Formats floats as `{:?}` does: reports contain `1e16` and `1e-5` where serde_json's default is `1e+16` and `0.00001`.
 struct ReportFormatter;
 
 impl Formatter for ReportFormatter {
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn number_spelling_is_stable() {
+    fn float_formatting_is_stable() {
         assert_eq!(
             to_json(&[100.0, 0.001, 1e-5, 1e16, -0.0, f64::NAN]),
             "[100.0,0.001,1e-5,1e16,-0.0,null]"

@@ -89,8 +89,8 @@ pub(crate) fn key_reference(cluster: &Cluster, key: ObjectKey) -> String {
 /// Like [`reference`], for a garbage collector identity. An owner's identity carries its dependent's namespace, which
 /// is omitted here if the owner's kind is cluster-scoped.
 pub(crate) fn identity_reference(cluster: &Cluster, identity: &Identity) -> String {
-    let known = cluster.kinds.known(identity.api_version, identity.kind);
-    let namespaced = known.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
+    let kind_id = cluster.kinds.known(identity.api_version, identity.kind);
+    let namespaced = kind_id.is_none_or(|kind| cluster.kinds.get(kind).is_namespaced());
     let namespace = if namespaced {
         identity.namespace
     } else {
@@ -117,7 +117,7 @@ pub fn qualified(cluster: &Cluster, name: Name, group: Name) -> String {
 }
 
 /// How kubectl addresses a kind: by its plural if Kubernetes or a CRD defines one, and otherwise by the kind.
-pub(crate) fn resource(cluster: &Cluster, kind: KindId) -> String {
+pub(crate) fn kubectl_resource_name(cluster: &Cluster, kind: KindId) -> String {
     let kind = cluster.kinds.get(kind);
     let is_defined = matches!(kind.known_from, KindSource::BuiltIn | KindSource::Crd);
     qualified(

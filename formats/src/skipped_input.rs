@@ -25,7 +25,7 @@ pub struct SkippedInput {
     /// The index in a list, from 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub item: Option<u32>,
-    /// For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (stray lines) or `message`
+    /// For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (non-data lines) or `message`
     /// (a kubectl message). For a whole file: `file`, or if it was not opened, `name`, `link`, `special` or
     /// `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML
     /// key, and `missing` is input that is forbidden, failed or cut off.
@@ -49,7 +49,7 @@ impl SkippedInput {
     pub fn of_notes(notes: &[Note], cluster: &Cluster) -> Vec<SkippedInput> {
         notes
             .iter()
-            .filter_map(|note| Self::of_note(note, cluster))
+            .filter_map(|note| Self::from_note(note, cluster))
             .collect()
     }
 
@@ -58,7 +58,7 @@ impl SkippedInput {
         to_json(list)
     }
 
-    pub(crate) fn of_note(note: &Note, cluster: &Cluster) -> Option<Self> {
+    pub(crate) fn from_note(note: &Note, cluster: &Cluster) -> Option<Self> {
         let entry_at = |place: &crate::Place, reason, count| SkippedInput {
             source: place.source.clone(),
             document: place.document,
@@ -70,9 +70,13 @@ impl SkippedInput {
         };
         let unknown_place = crate::Place::default();
         let entry = match note {
-            Note::Skipped { place, item, why } => SkippedInput {
+            Note::Skipped {
+                place,
+                item,
+                why: reason,
+            } => SkippedInput {
                 item: *item,
-                ..entry_at(place, why.as_str(), 1)
+                ..entry_at(place, reason.as_str(), 1)
             },
             Note::MoreSkipped(count) => entry_at(&unknown_place, "more", *count),
             Note::FileSkipped(error) if let NoteKind::Warning(issue) = note.kind() => match issue {
@@ -88,9 +92,13 @@ impl SkippedInput {
                     ..entry_at(&error.place, "file", 1)
                 });
             }
-            Note::FilesPassedOver { why, first, count } => SkippedInput {
+            Note::FilesPassedOver {
+                why: reason,
+                first,
+                count,
+            } => SkippedInput {
                 source: first.clone(),
-                ..entry_at(&unknown_place, why.as_str(), *count)
+                ..entry_at(&unknown_place, reason.as_str(), *count)
             },
             Note::StrayText { place, count } => entry_at(place, "text", *count),
             Note::TextPassedOver { place, count } => entry_at(place, "message", u64::from(*count)),

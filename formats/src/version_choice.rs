@@ -1,7 +1,7 @@
 //! The Kubernetes version, switches and feature gates that a user selects.
 
 use crate::dump::Note;
-use crate::error::{Issue, LoadError, Place, Problem, Vocabulary, nearest};
+use crate::error::{Issue, LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::excerpt;
 use crate::minor::parse_minor;
 use kubeloupe_core::sim::Config;
@@ -57,7 +57,7 @@ impl VersionChoice {
 
     /// Merges `other` into this choice. Its version and settings take precedence.
     #[must_use]
-    pub fn then(mut self, other: &VersionChoice) -> Self {
+    pub fn merged_with(mut self, other: &VersionChoice) -> Self {
         self.minor = other.minor.or(self.minor);
         self.switches.extend(&other.switches);
         self.gates.extend(&other.gates);
@@ -74,7 +74,16 @@ impl VersionChoice {
         let mut overrides = Overrides::default();
         overrides
             .set_gates(&self.gates, minor)
-            .map_err(|(gate, why)| (gate, Problem::Gate { gate, minor, why }))?;
+            .map_err(|(gate, reason)| {
+                (
+                    gate,
+                    Problem::Gate {
+                        gate,
+                        minor,
+                        why: reason,
+                    },
+                )
+            })?;
         for &(switch, on) in &self.switches {
             overrides.set(switch, on);
         }
@@ -127,12 +136,12 @@ impl VersionChoice {
 }
 
 fn option_error(option: &str, problem: Problem) -> LoadError {
-    LoadError::of_field(Place::default(), option.to_owned(), problem)
+    LoadError::for_field(Place::default(), option.to_owned(), problem)
 }
 
 /// A warning if `minor` is older than the versions that were compared with upstream.
 pub(crate) fn minor_note(minor: u32) -> Option<Note> {
-    (Evidence::of(minor) == Some(Evidence::Older)).then_some(Note::OlderMinor(minor))
+    (Evidence::for_minor(minor) == Some(Evidence::Older)).then_some(Note::OlderMinor(minor))
 }
 
 /// Parses a version such as `1.37`, `v1.37` or `1.37.2`, and checks that it is supported.
@@ -164,13 +173,13 @@ pub(crate) fn parse_gate(name: &str) -> Result<Gate, Problem> {
     Gate::named(name).ok_or_else(|| unknown_name(Vocabulary::Gate, name, Gate::NAMES))
 }
 
-fn unknown_name(vocabulary: Vocabulary, name: &str, known: &'static [&'static str]) -> Problem {
-    let word = excerpt(name);
+fn unknown_name(vocabulary: Vocabulary, name: &str, known_names: &'static [&'static str]) -> Problem {
+    let name_excerpt = excerpt(name);
     Problem::UnknownWord {
         vocabulary,
-        nearest: nearest(&word, known),
-        word,
-        known,
+        nearest: closest_match(&name_excerpt, known_names),
+        word: name_excerpt,
+        known: known_names,
     }
 }
 
@@ -189,16 +198,16 @@ fn parse_setting(setting: &str) -> Result<(&str, bool), Problem> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kubeloupe_core::versions::GateRefused;
+    use kubeloupe_core::versions::GateError;
 
-    fn choice(kubernetes: &str, switches: &[&str], gates: &[&str]) -> Result<VersionChoice, LoadError> {
-        let owned = |arguments: &[&str]| {
+    fn parse_choice(kubernetes: &str, switches: &[&str], gates: &[&str]) -> Result<VersionChoice, LoadError> {
+        let to_strings = |arguments: &[&str]| {
             arguments
                 .iter()
                 .map(|&argument| argument.to_owned())
                 .collect::<Vec<_>>()
         };
-        VersionChoice::from_args(Some(kubernetes), &owned(switches), &owned(gates))
+        VersionChoice::from_args(Some(kubernetes), &to_strings(switches), &to_strings(gates))
     }
 
     #[test]
@@ -211,10 +220,10 @@ mod tests {
             ("1.31+", 31),
             ("1.16", 16),
         ] {
-            assert_eq!(choice(text, &[], &[]).unwrap().minor(), minor, "{text}");
+            assert_eq!(parse_choice(text, &[], &[]).unwrap().minor(), minor, "{text}");
         }
         for text in ["37", "1", "1.x", "", "2.1"] {
-            let problem = choice(text, &[], &[]).unwrap_err().problem;
+            let problem = parse_choice(text, &[], &[]).unwrap_err().problem;
             assert!(
                 matches!(problem, Problem::Unreadable { .. }),
                 "{text}: {problem:?}"
@@ -225,14 +234,14 @@ mod tests {
             ("1.15", 15, 16),
             ("1.4000000000", 4_000_000_000, 38),
         ] {
-            let problem = choice(text, &[], &[]).unwrap_err().problem;
+            let problem = parse_choice(text, &[], &[]).unwrap_err().problem;
             assert_eq!(problem, Problem::MinorNotKnown { minor, nearest });
         }
     }
 
     #[test]
     fn settings_change_switches() {
-        let choice = choice(
+        let choice = parse_choice(
             "1.32",
             &["gc_delete_uses_resource_version=on", "namespace_pods_first=off"],
             &["OrderedNamespaceDeletion=true"],
@@ -257,10 +266,10 @@ mod tests {
                 "--feature-gate",
             ),
         ] {
-            let error = choice("1.37", switches, gates).unwrap_err();
+            let error = parse_choice("1.37", switches, gates).unwrap_err();
             assert_eq!(error.field, option, "{error}");
         }
-        let choice = choice("1.34", &[], &["OrderedNamespaceDeletion=false"]).unwrap();
+        let choice = parse_choice("1.34", &[], &["OrderedNamespaceDeletion=false"]).unwrap();
         let mut config = Config::default();
         let error = choice.configure(&mut config).unwrap_err();
         assert_eq!(config, Config::default());
@@ -269,7 +278,7 @@ mod tests {
             error.problem,
             Problem::Gate {
                 minor: 34,
-                why: GateRefused::Fixed(_),
+                why: GateError::Fixed(_),
                 ..
             }
         ));
@@ -277,7 +286,7 @@ mod tests {
 
     #[test]
     fn notes_report_ineffective_settings_and_older_versions() {
-        let choice = choice("1.29", &["job_consistency_store=on"], &["PodDeletionCost=false"]).unwrap();
+        let choice = parse_choice("1.29", &["job_consistency_store=on"], &["PodDeletionCost=false"]).unwrap();
         assert_eq!(
             choice.notes(),
             [

@@ -5,7 +5,7 @@ use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{self, SimulatedGraph};
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::text::Lang;
 use kubeloupe_fuzz::{check_error, seeds, small_limits, source};
 
@@ -21,13 +21,13 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(graphs), |bytes: &[u8]| {
     if let Some(simulated) = simulate(bytes) {
         let difference = simulated.compare(&graph);
         std::hint::black_box((difference.text(Lang::En), difference.to_json()));
-        // Like Kubernetes, the writer prints an invalid `apiVersion` differently from how it was given.
+        // Like Kubernetes, the writer does not preserve an invalid `apiVersion`.
         if graph.vertices.values().any(|vertex| !is_valid(&vertex.api_version)) {
             return;
         }
-        let written = simulated.text(DotForm::Corrected);
-        let read = dot::read("written", &written, &Default::default()).unwrap();
-        let difference = simulated.compare(&read);
+        let dot_text = simulated.text(DotForm::Corrected);
+        let parsed = dot::read("written", &dot_text, &Default::default()).unwrap();
+        let difference = simulated.compare(&parsed);
         assert!(difference.is_empty(), "{}", difference.text(Lang::En));
     }
 });
@@ -38,7 +38,7 @@ fn is_valid(api_version: &str) -> bool {
 
 fn simulate(bytes: &[u8]) -> Option<SimulatedGraph> {
     let config = Config::default();
-    let mut cluster = built_in(config.minor);
+    let mut cluster = built_in_cluster(config.minor);
     let dump = read_dump(&[source(bytes)], &mut cluster, &Options::default()).ok()?;
     Some(SimulatedGraph::of_dump(cluster, dump, config))
 }

@@ -2,7 +2,7 @@
 #![no_main]
 
 use kubeloupe_formats::dump::{DumpReader, Options};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::template::{TemplateReader, Templates};
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::wire::object_json;
@@ -107,7 +107,7 @@ fn templates(file: &[u8], chunk: Option<usize>) -> Result<String, String> {
 }
 
 thread_local! {
-    static CLUSTER: kubeloupe_core::apiserver::Cluster = built_in(37);
+    static CLUSTER: kubeloupe_core::apiserver::Cluster = built_in_cluster(37);
 }
 
 /// The test data, and some of it as gzip, tar and UTF-16.

@@ -36,8 +36,8 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(links), |text: &str| {
     };
     let Some(saved) = saved else { return };
     if let Ok(link) = saved.to_link() {
-        let again = SavedState::from_link(&link).unwrap().unwrap();
-        assert_eq!((again.minor, again.lens()), (saved.minor, saved.lens()));
+        let decoded = SavedState::from_link(&link).unwrap().unwrap();
+        assert_eq!((decoded.minor, decoded.lens()), (saved.minor, saved.lens()));
     }
     if let Some(shared) = &saved.cluster {
         replay_link(shared);

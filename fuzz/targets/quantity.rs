@@ -4,7 +4,7 @@
 use kubeloupe_core::hash::Quantity;
 use kubeloupe_fuzz::seeds;
 
-libfuzzer_sys::fuzz_target!(init: seeds::write(recorded), |bytes: &[u8]| {
+libfuzzer_sys::fuzz_target!(init: seeds::write(recorded_pairs), |bytes: &[u8]| {
     let text = String::from_utf8_lossy(bytes);
     let quantities: Vec<Quantity> = text.lines().take(2).filter_map(|line| Quantity::parse(line).ok()).collect();
     quantities.iter().for_each(check);
@@ -26,7 +26,7 @@ fn check(quantity: &Quantity) {
     rounded.cache_string();
 }
 
-fn recorded() -> Vec<Vec<u8>> {
+fn recorded_pairs() -> Vec<Vec<u8>> {
     let texts = seeds::fields("tests/recordings/hash/quantities.jsonl.gz", "json");
     let pairs = texts.windows(2).map(|pair| pair.join("\n").replace('"', ""));
     pairs.map(String::into_bytes).collect()

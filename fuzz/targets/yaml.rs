@@ -17,8 +17,8 @@ libfuzzer_sys::fuzz_target!(init: seeds::write(seeds::documents), |bytes: &[u8]|
     let text = String::from_utf8_lossy(bytes);
     let nodes = check(&events(&text, Request { bounds: BOUNDS, refusal: None }));
     if let Some(nodes @ 1..) = nodes {
-        let refusal = Some(RejectedNode { node: bytes.len() as u32 % nodes, as_text: false });
-        assert_eq!(check(&events(&text, Request { bounds: BOUNDS, refusal })), None);
+        let rejected_node = Some(RejectedNode { node: bytes.len() as u32 % nodes, as_text: false });
+        assert_eq!(check(&events(&text, Request { bounds: BOUNDS, refusal: rejected_node })), None);
     }
 });
 

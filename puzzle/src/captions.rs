@@ -1,4 +1,4 @@
-//! The sentences and labels of a puzzle.
+//! The captions, labels and other text that a puzzle shows.
 
 use crate::cluster::{BACKUP_FINALIZER, Cluster};
 use crate::failure::Failure;
@@ -6,7 +6,7 @@ use crate::format::{Action, ChildKind, Fault};
 use crate::level::Level;
 use crate::moves::{Game, MAX_LAG, Move};
 use crate::program::{Exit, Reader, Statement, Write};
-use crate::report::{Call, Event, LineResult, Report};
+use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{State, is_watched};
 use kubeloupe_core::apiserver::{Response, Verb};
 use kubeloupe_core::object::ObjectKey;
@@ -19,19 +19,19 @@ pub(crate) fn join(sentences: &[String], lang: Lang) -> String {
 }
 
 /// The kinds of the reconciled object and of its child.
-fn kinds(level: &Level) -> (String, &'static str) {
+fn kind_names(level: &Level) -> (String, &'static str) {
     (
         level.cluster.kind(level.cluster.object),
         level.vocabulary.child.map_or("", ChildKind::name),
     )
 }
 
-fn subject(cluster: &Cluster, key: ObjectKey) -> String {
+fn kind_and_name(cluster: &Cluster, key: ObjectKey) -> String {
     format!("{} {}", cluster.kind(key), cluster.text(key.name))
 }
 
 /// The type of a watch event.
-pub(crate) fn change(change: Change) -> &'static str {
+pub(crate) fn event_type(change: Change) -> &'static str {
     match change {
         Change::Added => "ADDED",
         Change::Modified => "MODIFIED",
@@ -40,15 +40,15 @@ pub(crate) fn change(change: Change) -> &'static str {
 }
 
 /// A status code with its reason, such as `409 Conflict`.
-pub(crate) fn status(response: &Response) -> String {
+pub(crate) fn status_text(response: &Response) -> String {
     match response.reason() {
         Some(reason) => format!("{} {}", response.code, wire::reason(reason)),
         None => response.code.to_string(),
     }
 }
 
-pub(crate) fn failure(level: &Level, failure: Failure, lang: Lang) -> String {
-    let (kind, child) = kinds(level);
+pub(crate) fn failure_message(level: &Level, failure: Failure, lang: Lang) -> String {
+    let (kind, child) = kind_names(level);
     match failure {
         Failure::LeakedBucket => tr!(lang, failure_leaked_bucket, kind = kind),
         Failure::LeakedChild => tr!(lang, failure_leaked_child, kind = kind, child = child),
@@ -70,14 +70,14 @@ pub(crate) fn failure(level: &Level, failure: Failure, lang: Lang) -> String {
 }
 
 /// The caption for a state that has failed: the cause where the last move does not show it, and otherwise the failure.
-pub(crate) fn explanation(level: &Level, state: &State, found: Failure, lang: Lang) -> String {
-    let (kind, child) = kinds(level);
-    match found {
-        _ if found == Failure::LeakedChild
+pub(crate) fn failure_explanation(level: &Level, state: &State, failure: Failure, lang: Lang) -> String {
+    let (kind, child) = kind_names(level);
+    match failure {
+        _ if failure == Failure::LeakedChild
             && state
                 .api
                 .objects()
-                .any(|one| state.has_unresolvable_owner(&level.cluster, one)) =>
+                .any(|object| state.has_unresolvable_owner(&level.cluster, object)) =>
         {
             tr!(lang, cause_unresolvable_owner, kind = kind, child = child)
         }
@@ -90,24 +90,24 @@ pub(crate) fn explanation(level: &Level, state: &State, found: Failure, lang: La
             )
         }
         Failure::DroppedFinalizer => tr!(lang, cause_dropped_finalizer, finalizer = BACKUP_FINALIZER),
-        _ => failure(level, found, lang),
+        _ => failure_message(level, failure, lang),
     }
 }
 
-pub(crate) fn goal(level: &Level, goal: Option<Failure>, lang: Lang) -> String {
+pub(crate) fn goal_message(level: &Level, goal: Option<Failure>, lang: Lang) -> String {
     match goal {
-        Some(goal) => tr!(lang, goal, failure = failure(level, goal, lang)),
+        Some(goal) => tr!(lang, goal, failure = failure_message(level, goal, lang)),
         None => tr!(lang, goal_any).to_owned(),
     }
 }
 
-/// What a search of this level assumes.
-pub(crate) fn bounds(level: &Level, lang: Lang) -> Vec<String> {
+/// The assumptions that limit a search of this level, as sentences.
+pub(crate) fn search_bounds(level: &Level, lang: Lang) -> Vec<String> {
     let actions: Vec<String> = level
         .spec
         .actions
         .iter()
-        .map(|&one| action_label(level, one, lang))
+        .map(|&action| action_label(level, action, lang))
         .collect();
     vec![
         match actions.is_empty() {
@@ -131,7 +131,7 @@ pub(crate) fn bounds(level: &Level, lang: Lang) -> Vec<String> {
 }
 
 fn action_label(level: &Level, action: Action, lang: Lang) -> String {
-    let ((kind, child), name) = (kinds(level), &level.vocabulary.name);
+    let ((kind, child), name) = (kind_names(level), &level.vocabulary.name);
     let kind = kind.to_lowercase();
     match action {
         Action::Delete => format!("kubectl delete {kind} {name}"),
@@ -144,9 +144,9 @@ fn action_label(level: &Level, action: Action, lang: Lang) -> String {
 }
 
 /// The label of a possible move.
-pub(crate) fn label(game: Game<'_>, state: &State, one: Move, lang: Lang) -> String {
+pub(crate) fn move_label(game: Game<'_>, state: &State, next_move: Move, lang: Lang) -> String {
     let line = game.next_line(state).unwrap_or_default() + 1;
-    match one {
+    match next_move {
         Move::Run => tr!(lang, move_run, line = line),
         Move::Deliver => tr!(lang, move_deliver).to_owned(),
         Move::Overtake => {
@@ -165,8 +165,8 @@ pub(crate) fn label(game: Game<'_>, state: &State, one: Move, lang: Lang) -> Str
 }
 
 /// What a line does, for the editor.
-pub(crate) fn about(level: &Level, statement: Statement, lang: Lang) -> String {
-    let (kind, child) = kinds(level);
+pub(crate) fn describe_statement(level: &Level, statement: Statement, lang: Lang) -> String {
+    let (kind, child) = kind_names(level);
     match statement {
         Statement::Get(reader) => tr!(lang, about_get, kind = kind, cached = reader == Reader::Cache),
         Statement::Find(reader) => tr!(lang, about_find, child = child, cached = reader == Reader::Cache),
@@ -201,22 +201,22 @@ pub(crate) fn about(level: &Level, statement: Statement, lang: Lang) -> String {
 }
 
 /// The sentences for a move that led to `state`.
-pub(crate) fn caption(game: Game<'_>, state: &State, report: &Report, lang: Lang) -> Vec<String> {
+pub(crate) fn caption(game: Game<'_>, state: &State, report: &MoveReport, lang: Lang) -> Vec<String> {
     let (cluster, name) = (&game.level.cluster, &game.level.vocabulary.name);
-    let (kind, child) = kinds(game.level);
-    let refusal = report
+    let (kind, child) = kind_names(game.level);
+    let error_response = report
         .call
         .as_ref()
         .map(|call| &call.response)
         .filter(|response| !response.is_success());
     match (&report.event, &report.call) {
-        (&Event::Ran { line, result, exit }, call) => {
-            let end = exit.map(|_| tr!(lang, reconcile_ends, name = name, queued = state.queued));
-            let ran = line_caption(game, state, line, result, call.as_ref(), lang);
-            ran.into_iter().chain(end).collect()
+        (&MoveEvent::Ran { line, result, exit }, call) => {
+            let end_sentence = exit.map(|_| tr!(lang, reconcile_ends, name = name, queued = state.queued));
+            let line_sentence = line_caption(game, state, line, result, call.as_ref(), lang);
+            line_sentence.into_iter().chain(end_sentence).collect()
         }
-        (Event::Delivered(change, resource), _) => {
-            let object = subject(cluster, resource.object.key());
+        (MoveEvent::Delivered(change, resource), _) => {
+            let object = kind_and_name(cluster, resource.object.key());
             let mut sentences = vec![match change {
                 Change::Added => tr!(lang, delivered_added, object = object),
                 Change::Modified => tr!(lang, delivered_modified, object = object),
@@ -227,24 +227,24 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &Report, lang: Lang
             );
             sentences
         }
-        (Event::Collected, call) => vec![match call.as_ref().map(|call| &call.request) {
+        (MoveEvent::Collected, call) => vec![match call.as_ref().map(|call| &call.request) {
             Some(request) if matches!(request.verb, Verb::Delete(_)) => {
                 tr!(
                     lang,
                     collected_child,
-                    object = subject(cluster, request.target.key())
+                    object = kind_and_name(cluster, request.target.key())
                 )
             }
             _ => tr!(lang, collected_finalizer, kind = kind),
         }],
-        (Event::Acted(_), _) if refusal.is_some() => {
+        (MoveEvent::Acted(_), _) if error_response.is_some() => {
             vec![tr!(
                 lang,
                 acted_refused,
-                status = refusal.map(status).unwrap_or_default()
+                status = error_response.map(status_text).unwrap_or_default()
             )]
         }
-        (Event::Acted(action), _) => vec![match action {
+        (MoveEvent::Acted(action), _) => vec![match action {
             Action::Delete => tr!(
                 lang,
                 acted_delete,
@@ -257,7 +257,7 @@ pub(crate) fn caption(game: Game<'_>, state: &State, report: &Report, lang: Lang
             Action::AddFinalizer => tr!(lang, acted_add_finalizer).to_owned(),
             Action::RemoveFinalizer => tr!(lang, acted_remove_finalizer).to_owned(),
         }],
-        (Event::Crashed, _) => vec![tr!(lang, crashed, name = name, queued = state.queued)],
+        (MoveEvent::Crashed, _) => vec![tr!(lang, crashed, name = name, queued = state.queued)],
     }
 }
 
@@ -269,8 +269,8 @@ fn line_caption(
     call: Option<&Call>,
     lang: Lang,
 ) -> Option<String> {
-    let ((kind, child), line, done) = (kinds(game.level), index + 1, result == LineResult::Done);
-    let read = |reader, kind: &str, is_stale: bool| match (reader, done) {
+    let ((kind, child), line, done) = (kind_names(game.level), index + 1, result == LineResult::Done);
+    let read_caption = |reader, kind: &str, is_stale: bool| match (reader, done) {
         (Reader::Cache, true) => tr!(lang, ran_read_cache, line = line, kind = kind, stale = is_stale),
         (Reader::Api, true) => tr!(lang, ran_read_api, line = line, kind = kind),
         (_, false) => tr!(
@@ -295,12 +295,12 @@ fn line_caption(
                 lang,
                 ran_refused,
                 line = line,
-                status = status(&call.response),
+                status = status_text(&call.response),
                 conflict = call.response.code == 409
             ),
             None => tr!(lang, ran_cloud_error, line = line),
         },
-        Statement::Get(reader) => read(
+        Statement::Get(reader) => read_caption(
             reader,
             &kind,
             state
@@ -309,7 +309,7 @@ fn line_caption(
         ),
         Statement::Find(reader) => {
             let cached = state.cache.iter().find(|cached| cluster.is_child(&cached.object));
-            read(reader, child, cached.is_some_and(|cached| state.is_stale(cached)))
+            read_caption(reader, child, cached.is_some_and(|cached| state.is_stale(cached)))
         }
         Statement::If(_) | Statement::ExitIf(..) => tr!(lang, ran_condition, line = line, holds = done),
         Statement::Exit(_) => return None,

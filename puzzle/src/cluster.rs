@@ -23,16 +23,16 @@ pub(crate) struct Cluster {
     /// The kinds and interned strings. Strings are only added, so they stay valid in every state.
     names: RefCell<apiserver::Cluster>,
     /// A world without objects, in which the garbage collector runs.
-    collector: World,
+    collector_world: World,
     /// The reconciled object.
     pub object: ObjectKey,
     /// The child that has the fixed name.
     pub child: Option<ObjectKey>,
     pub finalizer: Name,
     pub backup_finalizer: Name,
-    label: (Name, Name),
+    owner_label: (Name, Name),
     /// The `generateName` of children.
-    prefix: Name,
+    name_prefix: Name,
 }
 
 impl Cluster {
@@ -81,10 +81,10 @@ impl Cluster {
         Ok(Cluster {
             finalizer: names.intern(FINALIZER),
             backup_finalizer: names.intern(BACKUP_FINALIZER),
-            label: (names.intern(OWNER_LABEL), names.intern(&owner)),
-            prefix: names.intern(&prefix),
+            owner_label: (names.intern(OWNER_LABEL), names.intern(&owner)),
+            name_prefix: names.intern(&prefix),
             names: cluster.into(),
-            collector,
+            collector_world: collector,
             object,
             child,
         })
@@ -108,7 +108,7 @@ impl Cluster {
 
     /// Whether the object has the label of the operator's children.
     pub(crate) fn is_child(&self, object: &Object) -> bool {
-        object.meta.labels.contains(&self.label) && object.key() != self.object
+        object.meta.labels.contains(&self.owner_label) && object.key() != self.object
     }
 
     pub(crate) fn request(&self, key: ObjectKey, verb: Verb) -> Request {
@@ -132,12 +132,16 @@ impl Cluster {
         let meta = ObjectMeta {
             name: if generate_name { Name::EMPTY } else { key.name },
             namespace: key.namespace,
-            labels: vec![self.label].into(),
+            labels: vec![self.owner_label].into(),
             owner_references: reference.into_iter().collect(),
             ..ObjectMeta::default()
         };
         Create {
-            generate_name: if generate_name { self.prefix } else { Name::EMPTY },
+            generate_name: if generate_name {
+                self.name_prefix
+            } else {
+                Name::EMPTY
+            },
             ..Create::new(Object {
                 kind: key.kind,
                 meta,
@@ -146,11 +150,11 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn send(&self, api: &mut ApiServer, by: Actor, request: &Request) -> Response {
+    pub(crate) fn send(&self, api: &mut ApiServer, actor: Actor, request: &Request) -> Response {
         api.handle(
             &mut self.names.borrow_mut(),
             Time::START,
-            by,
+            actor,
             request,
             &mut Effects::off(),
         )
@@ -170,7 +174,7 @@ impl Cluster {
         if !has_work {
             return None;
         }
-        let mut world = self.collector.clone();
+        let mut world = self.collector_world.clone();
         world.cluster_mut().names = self.names().names.clone();
         world.load(api.objects().cloned());
         for _ in 0..MAX_COLLECTOR_STEPS {

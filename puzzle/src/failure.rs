@@ -1,4 +1,4 @@
-//! What counts as a failure.
+//! The ways in which the reconciler of a puzzle can fail.
 
 use serde::Deserialize;
 

@@ -1,4 +1,4 @@
-//! The `puzzle` section as it is written. The JSON Schema is generated from these types and their comments.
+//! The file format of the `puzzle` section. The JSON Schema is generated from these types and their comments.
 
 use crate::failure::Failure;
 use kubeloupe_engine::lesson::Text;
@@ -74,7 +74,7 @@ pub(crate) struct Spec {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, expecting = "a mapping with `failure` and `program`")]
 pub(crate) struct WrongFix {
-    /// A failure that some order must cause.
+    /// A failure that some sequence of moves must cause.
     pub failure: Failure,
     pub program: String,
 }

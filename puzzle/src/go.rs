@@ -6,7 +6,7 @@ use crate::program::{Condition, Exit, Line, Program, Reader, Statement, Write};
 use serde_json::Value;
 
 /// The Go code that follows `Reconcile`. The lines between `#if WORD` and `#end` are kept if `Reconcile` contains the
-/// word, or if it names a feature that [`source`] finds. Names that start with `$` are replaced.
+/// word, or if it names a feature that [`generate_source`] finds. Names that start with `$` are replaced.
 const TEMPLATE: &str = include_str!("go.template");
 
 /// The imports, grouped and ordered as gofmt requires.
@@ -50,9 +50,9 @@ const ERROR: Variable = Variable {
 };
 
 /// One gofmt-clean file, with `Reconcile` first and then only what it needs.
-pub(crate) fn source(level: &Level, program: &Program) -> String {
+pub(crate) fn generate_source(level: &Level, program: &Program) -> String {
     let (cluster, child) = (&level.cluster, level.vocabulary.child);
-    let reconcile = reconcile(program, child);
+    let reconcile = reconcile_function(program, child);
     let has_feature = |word: &str| match word {
         "hasBucket" => level.vocabulary.has_bucket,
         "hasChild" => child.is_some(),
@@ -85,20 +85,25 @@ pub(crate) fn source(level: &Level, program: &Program) -> String {
     }
     let api_version = Value::from(cluster.text(cluster.api_version(cluster.object)));
     // Reading a level accepts only kinds that are exported identifiers in Go.
-    format!("package controller\n\nimport (\n{})\n\n{code}", imports(&code))
-        .replace("$object", &variable)
-        .replace("$Kind", &cluster.kind(cluster.object))
-        .replace("$apiVersion", &api_version.to_string())
+    format!(
+        "package controller\n\nimport (\n{})\n\n{code}",
+        import_lines(&code)
+    )
+    .replace("$object", &variable)
+    .replace("$Kind", &cluster.kind(cluster.object))
+    .replace("$apiVersion", &api_version.to_string())
 }
 
 /// Whether the code has this identifier outside its comment lines.
 fn mentions(code: &str, identifier: &str) -> bool {
     let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let mut words = lines.flat_map(|line| line.split(|one: char| !one.is_ascii_alphanumeric() && one != '$'));
+    let mut words = lines.flat_map(|line| {
+        line.split(|character: char| !character.is_ascii_alphanumeric() && character != '$')
+    });
     words.any(|word| word == identifier)
 }
 
-fn imports(code: &str) -> String {
+fn import_lines(code: &str) -> String {
     let group = |imports: &[&str]| {
         let used = imports.iter().filter(|import| {
             let name = import.split_once(' ').map(|(alias, _)| alias);
@@ -113,17 +118,17 @@ fn imports(code: &str) -> String {
     IMPORTS.map(group).join("\n")
 }
 
-fn reconcile(program: &Program, child: Option<ChildKind>) -> String {
-    let lines = reachable(program);
-    let mut function = Function {
+fn reconcile_function(program: &Program, child: Option<ChildKind>) -> String {
+    let lines = reachable_lines(program);
+    let mut writer = FunctionWriter {
         is_cluster_scoped: child == Some(ChildKind::ClusterRole),
-        ..Function::default()
+        ..FunctionWriter::default()
     };
     let mut rest = &lines[..];
     while let [line, after @ ..] = rest {
         rest = after;
         if !line.nested {
-            function.close_block();
+            writer.close_block();
         }
         let return_if_missing = Statement::ExitIf(Condition::Missing, Exit::Return);
         match (line.statement, after) {
@@ -134,13 +139,13 @@ fn reconcile(program: &Program, child: Option<ChildKind>) -> String {
                         ..*line
                     }) =>
             {
-                function.get_or_return(reader);
+                writer.get_or_return(reader);
                 rest = after;
             }
-            (statement, _) => function.statement(statement, after),
+            (statement, _) => writer.write_statement(statement, after),
         }
     }
-    function.close_block();
+    writer.close_block();
     if !matches!(
         lines.last(),
         Some(Line {
@@ -148,7 +153,7 @@ fn reconcile(program: &Program, child: Option<ChildKind>) -> String {
             nested: false
         })
     ) {
-        function.write(exit(Exit::Return));
+        writer.write(return_statement(Exit::Return));
     }
     let note = if lines.len() < program.0.len() {
         "// Lines that can never run are left out.\n"
@@ -157,12 +162,12 @@ fn reconcile(program: &Program, child: Option<ChildKind>) -> String {
     };
     format!(
         "{note}func (r *$KindReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {{\n{}{}}}\n",
-        function.declarations, function.body
+        writer.declarations, writer.body
     )
 }
 
 /// The lines that do not follow an exit in their scope. `go vet` reports the others.
-fn reachable(program: &Program) -> Vec<Line> {
+fn reachable_lines(program: &Program) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     for &line in &program.0 {
         match lines.last() {
@@ -201,9 +206,9 @@ impl Variable {
     }
 }
 
-/// The body of `Reconcile`.
+/// Writes the body of `Reconcile`.
 #[derive(Default)]
-struct Function {
+struct FunctionWriter {
     is_cluster_scoped: bool,
     /// The `var` lines, for variables that are first used in a block or read before they are assigned.
     declarations: String,
@@ -215,78 +220,97 @@ struct Function {
     block: Option<usize>,
 }
 
-impl Function {
-    fn statement(&mut self, statement: Statement, later: &[Line]) {
+impl FunctionWriter {
+    fn write_statement(&mut self, statement: Statement, later_lines: &[Line]) {
         for variable in [OBJECT, CHILD, BUCKET] {
             if variable.is_read_by(statement) {
                 self.declare(variable);
             }
         }
         match statement {
-            Statement::Get(from) => {
-                self.assign(OBJECT, &format!("getOrNil(ctx, {}, req)", reader(from)), later)
-            }
-            Statement::Find(from) => {
-                self.assign(CHILD, &format!("findChild(ctx, {}, req)", reader(from)), later)
-            }
-            Statement::If(test) => {
-                self.write(&format!("if {} {{", condition(test)));
+            Statement::Get(reader) => self.assign(
+                OBJECT,
+                &format!("getOrNil(ctx, {}, req)", reader_expression(reader)),
+                later_lines,
+            ),
+            Statement::Find(reader) => self.assign(
+                CHILD,
+                &format!("findChild(ctx, {}, req)", reader_expression(reader)),
+                later_lines,
+            ),
+            Statement::If(condition) => {
+                self.write(&format!("if {} {{", condition_expression(condition)));
                 self.block = Some(self.assigned.len());
             }
-            Statement::ExitIf(test, how) => self.write(&guarded(condition(test), exit(how))),
-            Statement::Exit(how) => self.write(exit(how)),
+            Statement::ExitIf(condition, exit) => {
+                self.write(&if_block(condition_expression(condition), return_statement(exit)))
+            }
+            Statement::Exit(exit) => self.write(return_statement(exit)),
             Statement::AddFinalizer(write) => self.write(&change_finalizer("Add", write)),
             Statement::RemoveFinalizer(write) => self.write(&change_finalizer("Remove", write)),
-            Statement::CreateChild { generate_name, owned } => self.create_child(generate_name, owned, later),
+            Statement::CreateChild { generate_name, owned } => {
+                self.create_child(generate_name, owned, later_lines)
+            }
             Statement::DeleteChild { by_uid: true } => {
                 let call = "r.Delete(ctx, child, client.Preconditions{UID: &child.UID})";
-                self.write(&guarded("child != nil", &checked_except(call, "NotFound")));
+                self.write(&if_block(
+                    "child != nil",
+                    &checked_call_ignoring(call, "NotFound"),
+                ));
             }
             Statement::DeleteChild { by_uid: false } => {
-                self.set(
+                self.assign_local(
                     "named",
                     "&$Child{ObjectMeta: metav1.ObjectMeta{Namespace: $childNamespace, Name: req.Name}}",
                 );
-                self.write(&checked_except("r.Delete(ctx, named)", "NotFound"));
+                self.write(&checked_call_ignoring("r.Delete(ctx, named)", "NotFound"));
             }
             Statement::UpdateStatus => {
                 let update = format!(
                     "$object.Status.Bucket = bucket\n{}",
-                    checked("r.Status().Update(ctx, $object)")
+                    checked_call("r.Status().Update(ctx, $object)")
                 );
                 let has_bucket = self.assigned.contains(&BUCKET.name);
                 self.write(&if has_bucket {
                     update
                 } else {
-                    guarded(r#"bucket != """#, &update)
+                    if_block(r#"bucket != """#, &update)
                 });
             }
             Statement::CreateBucket { idempotent: true } => {
-                self.assign(BUCKET, r#"r.Cloud.EnsureBucket(ctx, req.Name+"-data")"#, later);
+                self.assign(
+                    BUCKET,
+                    r#"r.Cloud.EnsureBucket(ctx, req.Name+"-data")"#,
+                    later_lines,
+                );
             }
             Statement::CreateBucket { idempotent: false } => {
-                self.assign(BUCKET, "r.Cloud.CreateBucket(ctx)", later)
+                self.assign(BUCKET, "r.Cloud.CreateBucket(ctx)", later_lines)
             }
             Statement::DeleteBucket => {
-                self.write(&checked("r.Cloud.DeleteBucket(ctx, bucketID(req, $object))"))
+                self.write(&checked_call("r.Cloud.DeleteBucket(ctx, bucketID(req, $object))"))
             }
             Statement::Expect => self.write("r.expectations.Store(req, true)"),
         }
     }
 
     /// The usual form of a read that is followed by a return if the object is missing.
-    fn get_or_return(&mut self, from: Reader) {
+    fn get_or_return(&mut self, reader: Reader) {
         let operator = if self.can_declare_here(OBJECT) { ":=" } else { "=" };
-        let receiver = if from == Reader::Cache { "r" } else { reader(from) };
+        let receiver = if reader == Reader::Cache {
+            "r"
+        } else {
+            reader_expression(reader)
+        };
         self.write(&format!("$object {operator} &$Kind{{}}"));
-        self.write(&guarded(
+        self.write(&if_block(
             &format!("err := {receiver}.Get(ctx, req.NamespacedName, $object); err != nil"),
             "return ctrl.Result{}, client.IgnoreNotFound(err)",
         ));
     }
 
-    fn create_child(&mut self, generate_name: bool, owned: bool, later: &[Line]) {
-        self.set("desired", "newChild(req)");
+    fn create_child(&mut self, generate_name: bool, owned: bool, later_lines: &[Line]) {
+        self.assign_local("desired", "newChild(req)");
         self.write(if generate_name {
             r#"desired.GenerateName = req.Name + "-""#
         } else {
@@ -300,35 +324,35 @@ impl Function {
                  desired.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef($object, gvk)}",
             );
         } else if owned {
-            self.write(&checked(
+            self.write(&checked_call(
                 "controllerutil.SetControllerReference($object, desired, r.Scheme())",
             ));
         }
-        if CHILD.is_read_in(later) {
+        if CHILD.is_read_in(later_lines) {
             self.declare(CHILD);
-            let otherwise = guarded("!apierrors.IsAlreadyExists(err)", RETURN_ERROR);
-            let created = guarded("err := r.Create(ctx, desired); err == nil", "child = desired");
+            let otherwise = if_block("!apierrors.IsAlreadyExists(err)", RETURN_ERROR);
+            let created = if_block("err := r.Create(ctx, desired); err == nil", "child = desired");
             self.write(&format!("{created} else {otherwise}"));
         } else {
-            self.write(&checked_except("r.Create(ctx, desired)", "AlreadyExists"));
+            self.write(&checked_call_ignoring("r.Create(ctx, desired)", "AlreadyExists"));
         }
     }
 
     /// Writes a call that returns a value and an error.
-    fn assign(&mut self, variable: Variable, call: &str, later: &[Line]) {
+    fn assign(&mut self, variable: Variable, call: &str, later_lines: &[Line]) {
         let name = variable.name;
         self.assigned.push(name);
-        if !variable.is_read_in(later) {
-            self.write(&guarded(&format!("_, err := {call}; err != nil"), RETURN_ERROR));
+        if !variable.is_read_in(later_lines) {
+            self.write(&if_block(&format!("_, err := {call}; err != nil"), RETURN_ERROR));
         } else if self.can_declare_here(variable) {
             self.declared.push(ERROR);
             self.write(&format!(
                 "{name}, err := {call}\n{}",
-                guarded("err != nil", RETURN_ERROR)
+                if_block("err != nil", RETURN_ERROR)
             ));
         } else {
             self.declare(ERROR);
-            self.write(&guarded(
+            self.write(&if_block(
                 &format!("{name}, err = {call}; err != nil"),
                 RETURN_ERROR,
             ));
@@ -336,7 +360,7 @@ impl Function {
     }
 
     /// Assigns a variable that only one statement uses.
-    fn set(&mut self, name: &'static str, value: &str) {
+    fn assign_local(&mut self, name: &'static str, value: &str) {
         let operator = if self.assigned.contains(&name) { "=" } else { ":=" };
         self.assigned.push(name);
         self.write(&format!("{name} {operator} {value}"));
@@ -373,16 +397,18 @@ impl Function {
 
 const RETURN_ERROR: &str = "return ctrl.Result{}, err";
 
-fn guarded(condition: &str, code: &str) -> String {
+fn if_block(condition: &str, code: &str) -> String {
     format!("if {condition} {{\n\t{}\n}}", code.replace('\n', "\n\t"))
 }
 
-fn checked(call: &str) -> String {
-    guarded(&format!("err := {call}; err != nil"), RETURN_ERROR)
+/// Go code that makes the call and returns its error, if any.
+fn checked_call(call: &str) -> String {
+    if_block(&format!("err := {call}; err != nil"), RETURN_ERROR)
 }
 
-fn checked_except(call: &str, reason: &str) -> String {
-    guarded(
+/// Like [`checked_call`], but ignores an API error with this reason.
+fn checked_call_ignoring(call: &str, reason: &str) -> String {
+    if_block(
         &format!("err := {call}; client.Ignore{reason}(err) != nil"),
         RETURN_ERROR,
     )
@@ -400,27 +426,27 @@ fn change_finalizer(change: &str, write: Write) -> String {
             "r.Patch(ctx, $object, client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{}))",
         ),
     };
-    guarded(
+    if_block(
         &format!("{copy}controllerutil.{change}Finalizer($object, finalizer)"),
-        &checked(call),
+        &checked_call(call),
     )
 }
 
-fn reader(reader: Reader) -> &'static str {
+fn reader_expression(reader: Reader) -> &'static str {
     match reader {
         Reader::Cache => "r.Client",
         Reader::Api => "r.APIReader",
     }
 }
 
-fn exit(exit: Exit) -> &'static str {
+fn return_statement(exit: Exit) -> &'static str {
     match exit {
         Exit::Return => "return ctrl.Result{}, nil",
         Exit::Requeue => "return ctrl.Result{RequeueAfter: time.Second}, nil",
     }
 }
 
-fn condition(condition: Condition) -> &'static str {
+fn condition_expression(condition: Condition) -> &'static str {
     match condition {
         Condition::Missing => "$object == nil",
         Condition::Terminating(true) => "!$object.DeletionTimestamp.IsZero()",
@@ -442,7 +468,7 @@ mod tests {
     use kubeloupe_formats::Source;
     use serde_json::json;
 
-    fn go(kind: &str, variable: &str, child: &str, program: &[&str]) -> String {
+    fn generate_go(kind: &str, variable: &str, child: &str, program: &[&str]) -> String {
         let file = json!({
             "kubeloupe": "v1",
             "kinds": [{ "apiVersion": "example.com/v1", "kind": kind }],
@@ -455,7 +481,7 @@ mod tests {
         })
         .unwrap();
         let lines: Vec<String> = program.iter().map(|&line| line.to_owned()).collect();
-        source(&level, &level.vocabulary.parse(&lines, "").unwrap())
+        generate_source(&level, &level.vocabulary.parse(&lines, "").unwrap())
     }
 
     #[test]
@@ -478,7 +504,7 @@ mod tests {
             "  expectations.Add()",
             "  api.Create(Secret, generateName, owned)",
         ];
-        expect_file!["go.snapshot"].assert_eq(&go("Database", "db", "Secret", &program));
+        expect_file!["go.snapshot"].assert_eq(&generate_go("Database", "db", "Secret", &program));
     }
 
     #[test]
@@ -492,7 +518,7 @@ mod tests {
             "return",
             "if child exists: requeue",
         ];
-        let source = go("Team", "type", "ClusterRole", &program);
+        let source = generate_go("Team", "type", "ClusterRole", &program);
         let reconcile = source
             .split("\n\n")
             .find(|part| part.contains("Reconcile(ctx"))

@@ -25,6 +25,7 @@ const MAX_PALETTE: usize = 20;
 const SCENARIO_FIELDS: [&str; 5] = ["kubeloupe", "kubernetes", "kinds", "objects", "puzzle"];
 const RESERVED_WORDS: [&str; 6] = ["api", "bucket", "cache", "child", "cloud", "expectations"];
 
+/// A validated puzzle file.
 pub(crate) struct Level {
     pub spec: Spec,
     pub vocabulary: Vocabulary,
@@ -85,7 +86,7 @@ impl Level {
             Some(lines) => (lines.iter().enumerate())
                 .map(|(index, line)| vocabulary.parse_statement(line, &format!("puzzle.palette[{index}]")))
                 .collect::<Result<_, _>>()?,
-            None => vocabulary.whole_palette(),
+            None => vocabulary.full_palette(),
         };
         let fixes = (spec.fixes.iter().enumerate())
             .map(|(index, text)| parse(text, format!("puzzle.fixes[{index}]")))
@@ -116,16 +117,16 @@ impl Level {
     }
 }
 
-/// The deserializer's error for a list would suggest quotes.
+/// Rejects a program that is a list or a mapping. The deserializer's own error would wrongly suggest adding quotes.
 fn check_programs_are_strings(section: &Value) -> Result<(), LessonError> {
     let entries = |field: &str| section[field].as_array().into_iter().flatten().enumerate();
     let fixes = entries("fixes").map(|(index, fix)| (format!("fixes[{index}]"), fix));
-    let wrong =
+    let wrong_fixes =
         entries("wrongFixes").map(|(index, fix)| (format!("wrongFixes[{index}].program"), &fix["program"]));
     let mut programs = [("program".to_owned(), &section["program"])]
         .into_iter()
         .chain(fixes)
-        .chain(wrong);
+        .chain(wrong_fixes);
     match programs.find(|(_, program)| program.is_array() || program.is_object()) {
         Some((field, _)) => Err(LessonError::new(format!("puzzle.{field}"), |lang| {
             tr!(lang, puzzle_program_not_text).to_owned()
@@ -134,9 +135,9 @@ fn check_programs_are_strings(section: &Value) -> Result<(), LessonError> {
     }
 }
 
-/// A finalizer that nobody removes would keep the object, and so hide every leak.
+/// Rejects a finalizer that nothing removes. It would block the object's deletion, and so hide every leak.
 fn check_deletion_can_finish(spec: &Spec, cluster: &Cluster, object: &Object) -> Result<(), LessonError> {
-    let mut others: Vec<_> = object
+    let mut other_finalizers: Vec<_> = object
         .meta
         .finalizers
         .iter()
@@ -144,12 +145,12 @@ fn check_deletion_can_finish(spec: &Spec, cluster: &Cluster, object: &Object) ->
         .collect();
     for action in &spec.actions {
         match action {
-            Action::AddFinalizer => others.push(&cluster.backup_finalizer),
-            Action::RemoveFinalizer => others.retain(|&&name| name != cluster.backup_finalizer),
+            Action::AddFinalizer => other_finalizers.push(&cluster.backup_finalizer),
+            Action::RemoveFinalizer => other_finalizers.retain(|&&name| name != cluster.backup_finalizer),
             _ => {}
         }
     }
-    match others
+    match other_finalizers
         .first()
         .filter(|_| spec.actions.iter().any(|action| action.is_deletion()))
     {
@@ -166,7 +167,7 @@ fn check_deletion_can_finish(spec: &Spec, cluster: &Cluster, object: &Object) ->
 }
 
 fn validate(spec: &Spec) -> Result<(), LessonError> {
-    let refuse = |field: &str, message: &dyn Fn(Lang) -> String| {
+    let field_error = |field: &str, message: &dyn Fn(Lang) -> String| {
         Err(LessonError::new(format!("puzzle.{field}"), message))
     };
     let lengths = [
@@ -176,7 +177,7 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
         ("wrongFixes", spec.wrong_fixes.len(), MAX_FIXES),
     ];
     if let Some(&(field, count, max)) = lengths.iter().find(|(_, count, max)| count > max) {
-        return refuse(field, &|lang| {
+        return field_error(field, &|lang| {
             tr!(lang, puzzle_too_many_entries, count = count, max = max)
         });
     }
@@ -185,24 +186,25 @@ fn validate(spec: &Spec) -> Result<(), LessonError> {
             || !name.bytes().all(|byte| byte.is_ascii_lowercase())
             || RESERVED_WORDS.contains(&name.as_str()))
     {
-        return refuse("variable", &|lang| {
+        return field_error("variable", &|lang| {
             tr!(lang, puzzle_bad_variable, reserved = RESERVED_WORDS.join(", "))
         });
     }
-    let needs = |field, other: &str| refuse(field, &|lang| tr!(lang, puzzle_needs_field, other = other));
+    let needs_field_error =
+        |field, other: &str| field_error(field, &|lang| tr!(lang, puzzle_needs_field, other = other));
     if spec.fault == Some(Fault::CloudError) && spec.bucket.is_none() {
-        return needs("fault", "puzzle.bucket");
+        return needs_field_error("fault", "puzzle.bucket");
     }
     if spec.separate_watches && spec.child.is_none() {
-        return needs("separateWatches", "puzzle.child");
+        return needs_field_error("separateWatches", "puzzle.child");
     }
     if spec.actions.contains(&Action::ReuseName) && spec.child.is_none() {
-        return needs("actions", "puzzle.child");
+        return needs_field_error("actions", "puzzle.child");
     }
     let deletion = spec.actions.iter().position(|action| action.is_deletion());
     let before_deletion = &spec.actions[..deletion.unwrap_or(spec.actions.len())];
     if before_deletion.contains(&Action::ReuseName) {
-        return refuse("actions", &|lang| {
+        return field_error("actions", &|lang| {
             tr!(lang, puzzle_reuse_before_deletion).to_owned()
         });
     }

@@ -6,7 +6,8 @@
 //! - A *level* is a validated puzzle file.
 //! - The *operator* runs the reconciler for one custom resource. It is an ordinary client of the simulated API server.
 //! - It manages a *bucket*, which stands for any resource outside the cluster, or a *child* object, or both.
-//! - A *move* is one step of the operator, its watch, the garbage collector or a user. An *order* is a list of moves.
+//! - A *move* is one step of the operator, its watch, the garbage collector or a user. The messages and the docs call a
+//!   sequence of moves an *order*.
 //! - A *fair* move is the next one when no user acts, nothing goes wrong and no event is late.
 
 #[macro_use]
@@ -15,9 +16,9 @@ extern crate kubeloupe_formats;
 mod captions;
 mod cluster;
 mod failure;
+mod failure_detector;
 mod format;
 mod go;
-mod judge;
 mod level;
 mod moves;
 mod operator;

@@ -4,8 +4,8 @@ use crate::format::{Action, Fault};
 use crate::level::Level;
 use crate::operator;
 use crate::program::Program;
-use crate::report::{Call, Event, Report};
-use crate::state::{State, is_watched, sort};
+use crate::report::{Call, MoveEvent, MoveReport};
+use crate::state::{State, is_watched, sort_by_creation};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Policy, Request, Verb};
 use kubeloupe_core::object::List;
 use kubeloupe_core::sim::{Actor, Change};
@@ -60,13 +60,15 @@ impl Game<'_> {
             Move::Crash,
             Move::Fail,
         ];
-        all.into_iter().filter(|&one| self.allows(state, one)).collect()
+        all.into_iter()
+            .filter(|&candidate| self.allows(state, candidate))
+            .collect()
     }
 
     /// The next move when no user acts, nothing goes wrong and no event is late.
     pub(crate) fn fair_move(self, state: &State) -> Option<Move> {
         let mut by_priority = [Move::Deliver, Move::Collect, Move::Run].into_iter();
-        by_priority.find(|&one| state.failure.is_none() && self.allows(state, one))
+        by_priority.find(|&candidate| state.failure.is_none() && self.allows(state, candidate))
     }
 
     /// The index of the line that [`Move::Run`] runs. It is 0 if a reconcile is queued but has not started.
@@ -76,10 +78,10 @@ impl Game<'_> {
             .filter(|&line| line < self.program.0.len())
     }
 
-    fn allows(self, state: &State, one: Move) -> bool {
+    fn allows(self, state: &State, next_move: Move) -> bool {
         let Level { cluster, spec, .. } = self.level;
         let fault = spec.fault.filter(|_| !state.fault_used);
-        match one {
+        match next_move {
             Move::Run => self.next_line(state).is_some(),
             Move::Deliver => !state.events.is_empty(),
             Move::Overtake => spec.separate_watches && state.overtaking_event().is_some(),
@@ -97,48 +99,48 @@ impl Game<'_> {
     }
 
     /// Returns `None`, and changes nothing, if the move is not possible.
-    pub(crate) fn apply(self, state: &mut State, one: Move) -> Option<Report> {
-        if !self.moves(state).contains(&one) {
+    pub(crate) fn apply(self, state: &mut State, next_move: Move) -> Option<MoveReport> {
+        if !self.moves(state).contains(&next_move) {
             return None;
         }
         let cluster = &self.level.cluster;
-        state.fault_used |= matches!(one, Move::Crash | Move::Fail);
-        let (event, request) = match one {
+        state.fault_used |= matches!(next_move, Move::Crash | Move::Fail);
+        let (event, request) = match next_move {
             Move::Run | Move::Fail => {
                 return Some(operator::run_line(
                     cluster,
                     self.program,
                     state,
-                    one == Move::Fail,
+                    next_move == Move::Fail,
                 ));
             }
             Move::Deliver => (self.deliver(state, 0)?, None),
             Move::Overtake => (self.deliver(state, state.overtaking_event()?)?, None),
             Move::Collect => (
-                Event::Collected,
+                MoveEvent::Collected,
                 Some((Actor::GarbageCollector, state.collector_write(cluster)?.clone())),
             ),
             Move::Act => {
                 let action = self.level.spec.actions[state.actions_done];
                 state.actions_done += 1;
                 (
-                    Event::Acted(action),
-                    Some((Actor::Client, self.request_of(state, action))),
+                    MoveEvent::Acted(action),
+                    Some((Actor::Client, self.action_request(state, action))),
                 )
             }
             Move::Crash => {
                 state.restart_operator(cluster);
-                (Event::Crashed, None)
+                (MoveEvent::Crashed, None)
             }
         };
-        let call = request.map(|(by, request)| Call {
-            response: state.send(cluster, by, &request),
+        let call = request.map(|(actor, request)| Call {
+            response: state.send(cluster, actor, &request),
             request,
         });
-        Some(Report { event, call })
+        Some(MoveReport { event, call })
     }
 
-    fn deliver(self, state: &mut State, index: usize) -> Option<Event> {
+    fn deliver(self, state: &mut State, index: usize) -> Option<MoveEvent> {
         let cluster = &self.level.cluster;
         let (change, resource) = state.events.remove(index)?;
         state
@@ -146,16 +148,16 @@ impl Game<'_> {
             .retain(|cached| cached.object.key() != resource.object.key());
         if change != Change::Deleted {
             state.cache.push(resource.clone());
-            sort(cluster, &mut state.cache);
+            sort_by_creation(cluster, &mut state.cache);
         }
         if change == Change::Added && cluster.is_child(&resource.object) {
             state.expects_child = false;
         }
         state.queued |= is_watched(cluster, &resource.object);
-        Some(Event::Delivered(change, resource))
+        Some(MoveEvent::Delivered(change, resource))
     }
 
-    fn request_of(self, state: &State, action: Action) -> Request {
+    fn action_request(self, state: &State, action: Action) -> Request {
         let cluster = &self.level.cluster;
         let delete = |policy| {
             Verb::Delete(DeleteOptions {
@@ -181,9 +183,9 @@ impl Game<'_> {
                 let stored = state.api.get(&cluster.object).map(|object| &object.meta);
                 let finalizers = stored.iter().flat_map(|meta| meta.finalizers.iter().copied());
                 let others = finalizers.filter(|&name| name != cluster.backup_finalizer);
-                let own = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
+                let own_finalizer = (action == Action::AddFinalizer).then_some(cluster.backup_finalizer);
                 Verb::Patch(Box::new(Patch {
-                    finalizers: Some(others.chain(own).collect()),
+                    finalizers: Some(others.chain(own_finalizer).collect()),
                     resource_version: stored.map(|meta| meta.resource_version),
                     ..Patch::default()
                 }))

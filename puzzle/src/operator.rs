@@ -1,16 +1,21 @@
-//! Runs the lines of a program, as controller-runtime would run the Go that `go` generates.
+//! Runs the lines of a program, as controller-runtime would run the code that the `go` module generates.
 
 use crate::cluster::Cluster;
 use crate::failure::Failure;
 use crate::program::{Condition, Exit, Program, Reader, Statement, Write};
-use crate::report::{Call, Event, LineResult, Report};
+use crate::report::{Call, LineResult, MoveEvent, MoveReport};
 use crate::state::{Bucket, Reconcile, Resource, State};
 use kubeloupe_core::apiserver::{DeleteOptions, Patch, Reason, Response, Verb};
 use kubeloupe_core::object::{Object, ObjectKey};
 use kubeloupe_core::sim::Actor;
 
 /// Runs the next line. With `cloud_fails`, it must be a call to the cloud.
-pub(crate) fn run_line(cluster: &Cluster, program: &Program, state: &mut State, cloud_fails: bool) -> Report {
+pub(crate) fn run_line(
+    cluster: &Cluster,
+    program: &Program,
+    state: &mut State,
+    cloud_fails: bool,
+) -> MoveReport {
     let variables = state.reconcile.take().unwrap_or_else(|| {
         state.queued = false;
         Reconcile::default()
@@ -44,8 +49,8 @@ pub(crate) fn run_line(cluster: &Cluster, program: &Program, state: &mut State, 
     }
     state.queued |= exit == Some(Exit::Requeue);
     state.reconcile = exit.is_none().then_some(variables);
-    Report {
-        event: Event::Ran { line, result, exit },
+    MoveReport {
+        event: MoveEvent::Ran { line, result, exit },
         call,
     }
 }
@@ -71,7 +76,7 @@ impl Operator<'_> {
         Some(match statement {
             Statement::Get(reader) => self.get(reader),
             Statement::Find(reader) => self.find(reader)?,
-            Statement::If(condition) | Statement::ExitIf(condition, _) => done_if(self.test(condition)?),
+            Statement::If(condition) | Statement::ExitIf(condition, _) => done_if(self.evaluate(condition)?),
             Statement::Exit(_) => LineResult::Done,
             Statement::AddFinalizer(write) => self.set_finalizer(write, true)?,
             Statement::RemoveFinalizer(write) => self.set_finalizer(write, false)?,
@@ -133,11 +138,11 @@ impl Operator<'_> {
         };
         self.variables.child = candidates
             .into_iter()
-            .find(|one| self.cluster.is_child(&one.object));
+            .find(|candidate| self.cluster.is_child(&candidate.object));
         Some(done_if(self.variables.child.is_some()))
     }
 
-    fn test(&self, condition: Condition) -> Option<bool> {
+    fn evaluate(&self, condition: Condition) -> Option<bool> {
         let object = self.variables.object.as_ref();
         Some(match condition {
             Condition::Missing => object.is_none(),
@@ -152,22 +157,27 @@ impl Operator<'_> {
     }
 
     fn set_finalizer(&mut self, write: Write, present: bool) -> Option<LineResult> {
-        let (key, own) = (self.cluster.object, self.cluster.finalizer);
+        let (key, own_finalizer) = (self.cluster.object, self.cluster.finalizer);
         let mut object = Object::clone(&self.variables.object.as_ref()?.object);
-        if object.meta.has_finalizer(own) == present {
+        if object.meta.has_finalizer(own_finalizer) == present {
             return Some(LineResult::Nothing);
         }
-        let others = object.meta.finalizers.iter().copied().filter(|&name| name != own);
-        object.meta.finalizers = others.chain(present.then_some(own)).collect();
+        let others = object
+            .meta
+            .finalizers
+            .iter()
+            .copied()
+            .filter(|&name| name != own_finalizer);
+        object.meta.finalizers = others.chain(present.then_some(own_finalizer)).collect();
         let stored = self
             .state
             .api
             .get(&key)
             .into_iter()
             .flat_map(|stored| stored.meta.finalizers.iter());
-        let drops_another = stored
+        let drops_other_finalizer = stored
             .copied()
-            .any(|name| name != own && !object.meta.has_finalizer(name));
+            .any(|name| name != own_finalizer && !object.meta.has_finalizer(name));
         let verb = match write {
             Write::Update => Verb::Update(object.into()),
             Write::Patch | Write::PatchWithLock => Verb::Patch(Box::new(Patch {
@@ -177,12 +187,15 @@ impl Operator<'_> {
             })),
         };
         let response = self.send(key, verb);
-        self.fail_if(response.is_success() && drops_another, Failure::DroppedFinalizer);
-        Some(self.keep_object(&response))
+        self.fail_if(
+            response.is_success() && drops_other_finalizer,
+            Failure::DroppedFinalizer,
+        );
+        Some(self.store_response(&response))
     }
 
     /// A successful write replaces the variable with the response.
-    fn keep_object(&mut self, response: &Response) -> LineResult {
+    fn store_response(&mut self, response: &Response) -> LineResult {
         let Some(resource) = self.resource_in(response) else {
             return LineResult::Error;
         };
@@ -210,7 +223,7 @@ impl Operator<'_> {
             response = self.state.send(self.cluster, Actor::Client, &request);
             self.call.as_mut()?.response = response.clone();
         }
-        Some(self.keep_object(&response))
+        Some(self.store_response(&response))
     }
 
     fn create_child(&mut self, generate_name: bool, owned: bool) -> Option<LineResult> {
@@ -225,7 +238,7 @@ impl Operator<'_> {
             Verb::Create(self.cluster.new_child(key, owner, generate_name).into()),
         );
         if !response.is_success() {
-            return Some(ignore(&response, Reason::AlreadyExists));
+            return Some(result_ignoring(&response, Reason::AlreadyExists));
         }
         self.variables.child = self.resource_in(&response);
         self.state.late_children += u8::from(self.is_terminating() == Some(true));
@@ -236,7 +249,8 @@ impl Operator<'_> {
             .filter(|object| self.cluster.is_child(object))
             .count();
         self.fail_if(children > 1, Failure::DuplicateChildren);
-        // One late child is allowed, because the deletion can always start just before the request.
+        // Creating one child while the object is Terminating is allowed, because the deletion can always start just
+        // before the request.
         self.fail_if(self.state.late_children > 1, Failure::RecreatedChild);
         Some(LineResult::Done)
     }
@@ -260,7 +274,7 @@ impl Operator<'_> {
             }),
         );
         if !response.is_success() {
-            return Some(ignore(&response, Reason::NotFound));
+            return Some(result_ignoring(&response, Reason::NotFound));
         }
         self.fail_if(is_foreign, Failure::ForeignDeletion);
         self.fail_if(self.is_terminating() == Some(false), Failure::EarlyCleanup);
@@ -294,8 +308,8 @@ impl Operator<'_> {
     }
 }
 
-/// The result of a refused request, for a line that ignores one reason.
-fn ignore(response: &Response, reason: Reason) -> LineResult {
+/// The result of a failed request, for a line that ignores errors with this reason.
+fn result_ignoring(response: &Response, reason: Reason) -> LineResult {
     if response.reason() == Some(reason) {
         LineResult::Nothing
     } else {

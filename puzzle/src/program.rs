@@ -1,4 +1,4 @@
-//! The reconciler's language. `syntax` has its text form, and `operator` runs it.
+//! The reconciler's language. The `syntax` module has its text form, and the `operator` module runs it.
 
 pub(crate) const MAX_LINES: usize = 16;
 
@@ -89,13 +89,13 @@ impl Statement {
         let exits = [self::Exit::Return, self::Exit::Requeue];
         let writes = [Write::Update, Write::Patch, Write::PatchWithLock];
         let mut conditions = vec![Condition::Missing];
-        for test in [
+        for constructor in [
             Condition::Terminating,
             Condition::HasFinalizer,
             Condition::StatusSet,
             Condition::ChildExists,
         ] {
-            conditions.extend([test(true), test(false)]);
+            conditions.extend([constructor(true), constructor(false)]);
         }
         conditions.push(Condition::ExpectationsPending);
 

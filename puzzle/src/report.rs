@@ -1,4 +1,4 @@
-//! What a move did, for its caption, its motion and its trace.
+//! The description of what a move did, from which its caption, animation and trace are built.
 
 use crate::format::Action;
 use crate::program::Exit;
@@ -6,12 +6,12 @@ use crate::state::Resource;
 use kubeloupe_core::apiserver::{Request, Response};
 use kubeloupe_core::sim::Change;
 
-pub(crate) struct Report {
-    pub event: Event,
+pub(crate) struct MoveReport {
+    pub event: MoveEvent,
     pub call: Option<Call>,
 }
 
-pub(crate) enum Event {
+pub(crate) enum MoveEvent {
     /// `exit` is set if the line ended the reconcile.
     Ran {
         line: usize,
@@ -42,11 +42,11 @@ pub(crate) enum LineResult {
     NoObject,
 }
 
-impl Report {
+impl MoveReport {
     /// The index of the line that the move ran.
     pub(crate) fn line(&self) -> Option<usize> {
         match self.event {
-            Event::Ran { line, .. } => Some(line),
+            MoveEvent::Ran { line, .. } => Some(line),
             _ => None,
         }
     }

@@ -1,11 +1,11 @@
-//! Checks a puzzle for its author: the level can be broken, its fixes hold, and its wrong fixes fail.
+//! Checks a puzzle for its author: its program can fail, its fixes never fail, and its wrong fixes do.
 
 use crate::captions;
 use crate::failure::Failure;
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Program, Statement};
-use crate::report::Event;
+use crate::report::MoveEvent;
 use crate::search::{Search, SearchResult, Verdict};
 use crate::syntax::is_same_form;
 use crate::trace::trace;
@@ -16,10 +16,11 @@ use kubeloupe_formats::text::Lang;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// The player has room for this many buttons.
-const MAX_OFFERS: usize = 4;
+/// The player UI has space for this many move buttons.
+const MAX_MOVE_BUTTONS: usize = 4;
 
-/// Checks a puzzle file, and returns its title and the results. `with_runs` adds the requests of each checked order.
+/// Checks a puzzle file, and returns its title and the results. `with_runs` adds the requests of each checked
+/// sequence of moves.
 pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, LessonError> {
     let level = Rc::new(Level::read(source)?);
     let mut reviewer = Reviewer {
@@ -27,45 +28,45 @@ pub fn review(source: Source<'_>, lang: Lang, with_runs: bool) -> Result<Value, 
         source,
         lang,
         checks: Vec::new(),
-        most_moves: 0,
+        max_branching: 0,
     };
-    let order = reviewer.check_breaks("puzzle.program", &level.program, level.spec.goal);
-    let mut runs = vec![("puzzle.program".to_owned(), &level.program, order.clone())];
+    let moves = reviewer.check_fails("puzzle.program", &level.program, level.spec.goal);
+    let mut runs = vec![("puzzle.program".to_owned(), &level.program, moves.clone())];
     for (index, (failure, program)) in level.wrong_fixes.iter().enumerate() {
         let field = format!("puzzle.wrongFixes[{index}]");
-        let order = reviewer.check_breaks(&field, program, Some(*failure));
-        runs.push((field, program, order));
+        let moves = reviewer.check_fails(&field, program, Some(*failure));
+        runs.push((field, program, moves));
     }
     for (index, program) in level.fixes.iter().enumerate() {
         let field = format!("puzzle.fixes[{index}]");
-        reviewer.check_holds(&field, program);
-        // In the level's failing order, a fix may never reach its cleanup.
+        reviewer.check_never_fails(&field, program);
+        // With the moves that make the level's program fail, a fix may never reach its cleanup, so run it without them too.
         runs.push((format!("{field} (fair order)"), program, Vec::new()));
-        runs.push((field, program, order.clone()));
+        runs.push((field, program, moves.clone()));
     }
     if level.fixes.is_empty() {
         reviewer.add(false, "puzzle.fixes", tr!(lang, check_no_fix).to_owned());
     }
-    if reviewer.most_moves > MAX_OFFERS {
+    if reviewer.max_branching > MAX_MOVE_BUTTONS {
         let message = tr!(
             lang,
             check_too_many_moves,
-            count = reviewer.most_moves,
-            max = MAX_OFFERS
+            count = reviewer.max_branching,
+            max = MAX_MOVE_BUTTONS
         );
         reviewer.add(false, "puzzle.actions", message);
     }
     let mut report =
         json!({ "title": level.spec.title.plain(lang), "checks": reviewer.checks, "warnings": [] });
     if with_runs {
-        let traces = runs.iter().map(|(field, program, order)| {
+        let traces = runs.iter().map(|(field, program, moves)| {
             trace(
                 Game {
                     level: &level,
                     program,
                 },
                 field,
-                order,
+                moves,
             )
         });
         report["runs"] = traces.collect();
@@ -78,8 +79,8 @@ struct Reviewer<'a> {
     source: Source<'a>,
     lang: Lang,
     checks: Vec<Check>,
-    /// The largest number of moves that any searched state offered.
-    most_moves: usize,
+    /// The largest number of possible moves in any searched state.
+    max_branching: usize,
 }
 
 impl Reviewer<'_> {
@@ -93,33 +94,36 @@ impl Reviewer<'_> {
         });
     }
 
-    fn search(&mut self, program: &Program, wanted: Option<Failure>) -> Verdict {
+    fn search(&mut self, program: &Program, goal: Option<Failure>) -> Verdict {
         let level = self.level;
         let mut search = Search::new(
             level.clone(),
             program.clone(),
             level.start.clone(),
-            wanted,
+            goal,
             self.lang,
         );
         let verdict = search.finish();
-        self.most_moves = self.most_moves.max(search.most_moves);
+        self.max_branching = self.max_branching.max(search.max_branching);
         verdict
     }
 
-    /// Returns the shortest order that causes the failure.
-    fn check_breaks(&mut self, field: &str, program: &Program, wanted: Option<Failure>) -> Vec<Move> {
-        let (verdict, lang) = (self.search(program, wanted), self.lang);
-        let message = match wanted.filter(|_| verdict.result == SearchResult::Holds) {
-            Some(wanted) => {
-                let other = self.search(program, None);
-                let instead = match other.result {
+    /// Checks that `program` can fail, and returns the shortest sequence of moves that causes the failure.
+    fn check_fails(&mut self, field: &str, program: &Program, goal: Option<Failure>) -> Vec<Move> {
+        let (verdict, lang) = (self.search(program, goal), self.lang);
+        let message = match goal.filter(|_| verdict.result == SearchResult::Holds) {
+            Some(goal) => {
+                let any_failure = self.search(program, None);
+                let actual_message = match any_failure.result {
                     SearchResult::Holds => tr!(lang, check_no_failure).to_owned(),
-                    _ => tr!(lang, check_other_failure, failure = other.message),
+                    _ => tr!(lang, check_other_failure, failure = any_failure.message),
                 };
-                let wanted = captions::failure(self.level, wanted, lang);
+                let goal_message = captions::failure_message(self.level, goal, lang);
                 captions::join(
-                    &[tr!(lang, check_does_not_break, failure = wanted), instead],
+                    &[
+                        tr!(lang, check_does_not_break, failure = goal_message),
+                        actual_message,
+                    ],
                     lang,
                 )
             }
@@ -129,7 +133,7 @@ impl Reviewer<'_> {
         verdict.moves
     }
 
-    fn check_holds(&mut self, field: &str, program: &Program) {
+    fn check_never_fails(&mut self, field: &str, program: &Program) {
         let verdict = self.search(program, None);
         let holds = verdict.result == SearchResult::Holds;
         match self.unavailable_line(program).filter(|_| holds) {
@@ -144,13 +148,19 @@ impl Reviewer<'_> {
     /// A line of a fix that the learner gets neither from the level's program nor from the palette.
     fn unavailable_line(&self, fix: &Program) -> Option<Statement> {
         fix.0.iter().map(|line| line.statement).find(|&statement| {
-            let is_alike = |other: &Statement| is_same_form(*other, statement);
-            let count = |program: &Program| program.0.iter().filter(|line| is_alike(&line.statement)).count();
-            count(fix) > count(&self.level.program) && !self.level.palette.iter().any(is_alike)
+            let has_same_form = |other: &Statement| is_same_form(*other, statement);
+            let count = |program: &Program| {
+                program
+                    .0
+                    .iter()
+                    .filter(|line| has_same_form(&line.statement))
+                    .count()
+            };
+            count(fix) > count(&self.level.program) && !self.level.palette.iter().any(has_same_form)
         })
     }
 
-    /// The verdict's message, followed by its order.
+    /// The verdict's message, followed by its moves.
     fn describe(&self, program: &Program, verdict: &Verdict) -> String {
         if verdict.moves.is_empty() {
             return verdict.message.clone();
@@ -163,15 +173,15 @@ impl Reviewer<'_> {
             self.lang,
         );
         let (mut state, mut steps, mut lines) = (self.level.start.clone(), Vec::new(), Vec::new());
-        for (index, &one) in verdict.moves.iter().enumerate() {
-            let label = captions::label(game, &state, one, lang);
-            let Some(report) = game.apply(&mut state, one) else {
+        for (index, &next_move) in verdict.moves.iter().enumerate() {
+            let label = captions::move_label(game, &state, next_move, lang);
+            let Some(report) = game.apply(&mut state, next_move) else {
                 break;
             };
             match report.event {
-                Event::Ran { line, .. } if one == Move::Run => {
+                MoveEvent::Ran { line, .. } if next_move == Move::Run => {
                     lines.push(match report.call.filter(|call| !call.response.is_success()) {
-                        Some(call) => format!("{} ({})", line + 1, captions::status(&call.response)),
+                        Some(call) => format!("{} ({})", line + 1, captions::status_text(&call.response)),
                         None => (line + 1).to_string(),
                     });
                     // Consecutive lines are one entry.
@@ -183,10 +193,10 @@ impl Reviewer<'_> {
                         ));
                     }
                 }
-                Event::Delivered(change, resource) => {
+                MoveEvent::Delivered(change, resource) => {
                     let (kind, change) = (
                         self.level.cluster.kind(resource.object.key()),
-                        captions::change(change),
+                        captions::event_type(change),
                     );
                     steps.push(tr!(lang, check_delivery, kind = kind, change = change));
                 }

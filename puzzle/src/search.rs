@@ -1,8 +1,8 @@
-//! A breadth-first search over all orders of moves.
+//! A breadth-first search over all sequences of moves.
 
 use crate::captions;
 use crate::failure::Failure;
-use crate::judge::Judge;
+use crate::failure_detector::FailureDetector;
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::Program;
@@ -15,24 +15,24 @@ use std::rc::Rc;
 
 pub(crate) const MAX_STATES: usize = 100_000;
 /// The number of states that one call of [`Search::advance`] examines.
-const SLICE: usize = 24;
+const STATES_PER_CALL: usize = 24;
 
-/// Finds the shortest order that fails. Dropping it cancels it.
+/// Finds the shortest sequence of moves that fails. To cancel a search, drop it.
 pub struct Search {
     level: Rc<Level>,
     program: Program,
     /// If set, only this failure is reported. A state with another failure is not explored further.
-    wanted: Option<Failure>,
+    goal: Option<Failure>,
     lang: Lang,
-    judge: Judge,
+    detector: FailureDetector,
     seen: Set<Vec<u8>>,
     /// For each state but the first, the index of its predecessor and the move from there.
-    steps: Vec<(usize, Move)>,
+    predecessors: Vec<(usize, Move)>,
     /// The states to examine, with their indexes.
     frontier: VecDeque<(usize, State)>,
     pub(crate) max_states: usize,
-    /// The most moves that one state offered.
-    pub(crate) most_moves: usize,
+    /// The largest number of possible moves in any examined state.
+    pub(crate) max_branching: usize,
 }
 
 /// The result of a search.
@@ -41,7 +41,7 @@ pub struct Search {
 pub struct Verdict {
     pub(crate) result: SearchResult,
     pub(crate) states: usize,
-    /// The shortest failing order, after the moves that the search started from.
+    /// The shortest failing sequence of moves, after the moves that the search started from.
     pub(crate) moves: Vec<Move>,
     /// The failure, or the result with the number of states, as sentences.
     pub(crate) message: String,
@@ -51,7 +51,7 @@ pub struct Verdict {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) enum SearchResult {
-    /// No order fails.
+    /// No sequence of moves fails.
     Holds,
     Fails,
     /// The search reached its limit without a result.
@@ -63,19 +63,19 @@ impl Search {
         level: Rc<Level>,
         program: Program,
         start: State,
-        wanted: Option<Failure>,
+        goal: Option<Failure>,
         lang: Lang,
     ) -> Self {
         Search {
             seen: Set::from_iter([start.key(&level.cluster)]),
             frontier: [(0, start)].into(),
-            judge: Judge::default(),
-            steps: Vec::new(),
+            detector: FailureDetector::default(),
+            predecessors: Vec::new(),
             max_states: MAX_STATES,
-            most_moves: 0,
+            max_branching: 0,
             level,
             program,
-            wanted,
+            goal,
             lang,
         }
     }
@@ -91,7 +91,7 @@ impl Search {
             level: &self.level,
             program: &self.program,
         };
-        for _ in 0..SLICE {
+        for _ in 0..STATES_PER_CALL {
             let (lang, states) = (self.lang, self.states());
             let verdict = |result, moves, message| {
                 Some(Verdict {
@@ -108,25 +108,25 @@ impl Search {
                     tr!(lang, puzzle_holds, states = states),
                 );
             };
-            if let Some(failure) = self.judge.failure(game, &state) {
-                if self.wanted.is_some_and(|wanted| wanted != failure) {
+            if let Some(failure) = self.detector.failure(game, &state) {
+                if self.goal.is_some_and(|goal| goal != failure) {
                     continue;
                 }
-                let message = captions::failure(game.level, failure, lang);
-                return verdict(SearchResult::Fails, self.order_to(index), message);
+                let message = captions::failure_message(game.level, failure, lang);
+                return verdict(SearchResult::Fails, self.moves_to(index), message);
             }
             if states > self.max_states {
                 let message = tr!(lang, puzzle_too_many_states, max = self.max_states);
                 return verdict(SearchResult::TooLarge, Vec::new(), message);
             }
             let moves = game.moves(&state);
-            self.most_moves = self.most_moves.max(moves.len());
-            for one in moves {
+            self.max_branching = self.max_branching.max(moves.len());
+            for next_move in moves {
                 let mut next = state.clone();
-                game.apply(&mut next, one);
+                game.apply(&mut next, next_move);
                 if self.seen.insert(next.key(&game.level.cluster)) {
-                    self.steps.push((index, one));
-                    self.frontier.push_back((self.steps.len(), next));
+                    self.predecessors.push((index, next_move));
+                    self.frontier.push_back((self.predecessors.len(), next));
                 }
             }
         }
@@ -141,11 +141,11 @@ impl Search {
         }
     }
 
-    fn order_to(&self, mut index: usize) -> Vec<Move> {
+    fn moves_to(&self, mut index: usize) -> Vec<Move> {
         let mut moves = Vec::new();
         while index > 0 {
-            let (previous, one) = self.steps[index - 1];
-            moves.push(one);
+            let (previous, last_move) = self.predecessors[index - 1];
+            moves.push(last_move);
             index = previous;
         }
         moves.reverse();

@@ -84,14 +84,14 @@ impl State {
                 Actor::Client,
                 &cluster.request(key, Verb::Create(body.into())),
             );
-            let refused = || {
+            let rejection_error = || {
                 let cause = response.as_status().and_then(|status| status.causes.first());
                 let field = cause.map_or("metadata".into(), |cause| wire::field(cause.field));
                 LessonError::new(format!("objects[0].{field}"), |lang| {
                     tr!(lang, puzzle_object_refused).to_owned()
                 })
             };
-            response.as_object().cloned().ok_or_else(refused)
+            response.as_object().cloned().ok_or_else(rejection_error)
         };
         let owner = create(cluster.object, Create::new(object.clone()))?;
         if let (Some(key), Some(child)) = (cluster.child, spec.child)
@@ -120,9 +120,9 @@ impl State {
     }
 
     /// Sends a request. Its writes become watch events.
-    pub(crate) fn send(&mut self, cluster: &Cluster, by: Actor, request: &Request) -> Response {
+    pub(crate) fn send(&mut self, cluster: &Cluster, actor: Actor, request: &Request) -> Response {
         let mut api = ApiServer::clone(&self.api);
-        let response = cluster.send(&mut api, by, request);
+        let response = cluster.send(&mut api, actor, request);
         let log = api.take_log();
         if !log.is_empty() {
             (self.api, self.collector_write) = (api.into(), Rc::default());
@@ -142,14 +142,14 @@ impl State {
         }
     }
 
-    /// The stored objects, in the order of [`sort`].
+    /// The stored objects, in the order of [`sort_by_creation`].
     pub(crate) fn stored(&self, cluster: &Cluster) -> Vec<Resource> {
         let mut all: Vec<_> = self
             .api
             .objects()
             .map(|object| self.resource(cluster, object))
             .collect();
-        sort(cluster, &mut all);
+        sort_by_creation(cluster, &mut all);
         all
     }
 
@@ -171,7 +171,8 @@ impl State {
             .position(|(_, other)| other.object.kind != oldest.object.kind)
     }
 
-    /// Whether the owner is gone, but the garbage collector cannot tell: the child is cluster-scoped, and its owner was not.
+    /// Whether the owner is gone, but the garbage collector cannot detect that, because the child is cluster-scoped and
+    /// its owner was namespaced.
     pub(crate) fn has_unresolvable_owner(&self, cluster: &Cluster, child: &Object) -> bool {
         let is_cluster_scoped = child.meta.namespace == Name::EMPTY;
         is_cluster_scoped
@@ -186,15 +187,15 @@ impl State {
         .as_ref()
     }
 
-    /// States with equal keys have the same possible futures.
+    /// Encodes the state so that states with equal keys behave identically from here on.
     ///
-    /// Only the equality of resourceVersions, UIDs and bucket IDs affects those futures. The key
-    /// therefore numbers them by first appearance, which also keeps the number of keys finite.
+    /// Only the equality of resourceVersions, UIDs and bucket IDs affects that behaviour. The key therefore numbers
+    /// them by first appearance, which also keeps the number of keys finite.
     pub(crate) fn key(&self, cluster: &Cluster) -> Vec<u8> {
-        let mut key = Key {
+        let mut key = KeyEncoder {
             cluster,
             bytes: Vec::with_capacity(96),
-            numbered: Vec::with_capacity(16),
+            seen_ids: Vec::with_capacity(16),
         };
         let flags = [
             self.queued,
@@ -206,18 +207,18 @@ impl State {
         let failure = self.failure.map_or(0, |failure| failure as u8 + 1);
         key.bytes
             .extend([self.actions_done as u8, self.late_children, failure]);
-        key.list(self.stored(cluster).iter(), Key::resource);
-        key.list(self.cache.iter(), Key::resource);
-        key.list(self.buckets.iter(), Key::bucket);
-        key.list(self.events.iter(), |key, (change, resource)| {
+        key.write_list(self.stored(cluster).iter(), KeyEncoder::write_resource);
+        key.write_list(self.cache.iter(), KeyEncoder::write_resource);
+        key.write_list(self.buckets.iter(), KeyEncoder::write_bucket);
+        key.write_list(self.events.iter(), |key, (change, resource)| {
             key.bytes.push(*change as u8);
-            key.resource(resource);
+            key.write_resource(resource);
         });
         if let Some(reconcile) = &self.reconcile {
             key.bytes.push(reconcile.line as u8);
-            key.list(reconcile.object.iter(), Key::resource);
-            key.list(reconcile.child.iter(), Key::resource);
-            key.list(reconcile.bucket.iter(), Key::bucket);
+            key.write_list(reconcile.object.iter(), KeyEncoder::write_resource);
+            key.write_list(reconcile.child.iter(), KeyEncoder::write_resource);
+            key.write_list(reconcile.bucket.iter(), KeyEncoder::write_bucket);
         }
         key.bytes
     }
@@ -229,16 +230,16 @@ pub(crate) fn is_watched(cluster: &Cluster, object: &Object) -> bool {
 }
 
 /// Puts the reconciled object first, and the others in the order of their creation.
-pub(crate) fn sort(cluster: &Cluster, resources: &mut [Resource]) {
+pub(crate) fn sort_by_creation(cluster: &Cluster, resources: &mut [Resource]) {
     let names = &cluster.names().names;
     // The simulated API server's UIDs ascend.
     resources.sort_by(|first, second| names.compare(first.object.meta.uid, second.object.meta.uid));
 }
 
-struct Key<'a> {
+struct KeyEncoder<'a> {
     cluster: &'a Cluster,
     bytes: Vec<u8>,
-    numbered: Vec<Identifier>,
+    seen_ids: Vec<Identifier>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -248,26 +249,26 @@ enum Identifier {
     Bucket(Bucket),
 }
 
-impl Key<'_> {
-    fn list<T>(&mut self, items: impl ExactSizeIterator<Item = T>, write: impl Fn(&mut Self, T)) {
+impl KeyEncoder<'_> {
+    fn write_list<T>(&mut self, items: impl ExactSizeIterator<Item = T>, write: impl Fn(&mut Self, T)) {
         self.bytes.push(items.len() as u8);
         items.for_each(|item| write(self, item));
     }
 
-    fn number(&mut self, id: Identifier) {
-        let known = self.numbered.iter().position(|&other| other == id);
-        self.bytes.push(known.unwrap_or(self.numbered.len()) as u8);
-        if known.is_none() {
-            self.numbered.push(id);
+    fn write_id(&mut self, id: Identifier) {
+        let position = self.seen_ids.iter().position(|&other| other == id);
+        self.bytes.push(position.unwrap_or(self.seen_ids.len()) as u8);
+        if position.is_none() {
+            self.seen_ids.push(id);
         }
     }
 
-    fn bucket(&mut self, &bucket: &Bucket) {
+    fn write_bucket(&mut self, &bucket: &Bucket) {
         self.bytes.push((bucket == Bucket::FIXED).into());
-        self.number(Identifier::Bucket(bucket));
+        self.write_id(Identifier::Bucket(bucket));
     }
 
-    fn resource(&mut self, Resource { object, status }: &Resource) {
+    fn write_resource(&mut self, Resource { object, status }: &Resource) {
         let (cluster, meta) = (self.cluster, &object.meta);
         let flags = [
             object.key() == cluster.object,
@@ -278,11 +279,11 @@ impl Key<'_> {
         ];
         self.bytes
             .push(flags.iter().fold(0, |bits, &flag| bits << 1 | u8::from(flag)));
-        self.number(Identifier::Version(meta.resource_version));
-        self.number(Identifier::Uid(meta.uid));
-        self.list(meta.finalizers.iter(), |key, name| {
+        self.write_id(Identifier::Version(meta.resource_version));
+        self.write_id(Identifier::Uid(meta.uid));
+        self.write_list(meta.finalizers.iter(), |key, name| {
             key.bytes.extend((name.index() as u32).to_le_bytes())
         });
-        self.list(status.iter(), Key::bucket);
+        self.write_list(status.iter(), KeyEncoder::write_bucket);
     }
 }

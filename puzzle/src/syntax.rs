@@ -3,7 +3,7 @@
 use crate::format::ChildKind;
 use crate::program::{Condition, Exit, Line, MAX_LINES, Program, Reader, Statement, Write};
 use kubeloupe_engine::lesson::LessonError;
-use kubeloupe_formats::error::nearest;
+use kubeloupe_formats::error::closest_match;
 use kubeloupe_formats::text::Lang;
 use std::mem::discriminant;
 
@@ -23,14 +23,15 @@ impl Vocabulary {
     /// The statements that the level can use.
     pub(crate) fn statements(&self) -> Vec<Statement> {
         let mut all = Statement::all();
-        all.retain(|one| {
-            (self.has_bucket || !one.needs_bucket()) && (self.child.is_some() || !one.needs_child())
+        all.retain(|statement| {
+            (self.has_bucket || !statement.needs_bucket())
+                && (self.child.is_some() || !statement.needs_child())
         });
         all
     }
 
     /// One statement for each group that differs only in arguments.
-    pub(crate) fn whole_palette(&self) -> Vec<Statement> {
+    pub(crate) fn full_palette(&self) -> Vec<Statement> {
         let mut palette: Vec<Statement> = Vec::new();
         for statement in self.statements() {
             if !palette.iter().any(|&known| is_same_form(known, statement)) {
@@ -48,13 +49,13 @@ impl Vocabulary {
         let exit = |exit| choose(exit == Exit::Return, "return", "requeue");
         let finalizer = |write: Write, change| format!("api.|{write:?}|({variable}, {change} finalizer)");
         let text = match statement {
-            Statement::Get(from) => format!("{variable} = |{}|.Get({})", reader(from), self.name),
-            Statement::Find(from) => format!("child = |{}|.Find({child})", reader(from)),
+            Statement::Get(source) => format!("{variable} = |{}|.Get({})", reader(source), self.name),
+            Statement::Find(source) => format!("child = |{}|.Find({child})", reader(source)),
             Statement::If(condition) => format!("if |{}|:", self.condition(condition)),
-            Statement::ExitIf(condition, how) => {
-                format!("if |{}|: |{}", self.condition(condition), exit(how))
+            Statement::ExitIf(condition, exit_kind) => {
+                format!("if |{}|: |{}", self.condition(condition), exit(exit_kind))
             }
-            Statement::Exit(how) => exit(how).to_owned(),
+            Statement::Exit(exit_kind) => exit(exit_kind).to_owned(),
             Statement::AddFinalizer(write) => finalizer(write, "add"),
             Statement::RemoveFinalizer(write) => finalizer(write, "remove"),
             Statement::CreateChild { generate_name, owned } => format!(
@@ -112,7 +113,7 @@ impl Vocabulary {
         all
     }
 
-    /// `field` is the place of the text, for errors.
+    /// `field` is the path that errors report for the text.
     pub(crate) fn parse_statement(&self, text: &str, field: &str) -> Result<Statement, LessonError> {
         (self.look_up(text))
             .ok_or_else(|| LessonError::new(field, |lang| self.explain_unknown(text.trim(), lang)))
@@ -120,15 +121,19 @@ impl Vocabulary {
 
     fn look_up(&self, text: &str) -> Option<Statement> {
         let without_spaces = |text: &str| text.split_whitespace().collect::<String>();
-        let wanted = without_spaces(text);
+        let normalized = without_spaces(text);
         self.statements()
             .into_iter()
-            .find(|&one| without_spaces(&self.text(one)) == wanted)
+            .find(|&statement| without_spaces(&self.text(statement)) == normalized)
     }
 
     fn explain_unknown(&self, line: &str, lang: Lang) -> String {
         let mentions = |words: &[&str]| words.iter().any(|word| line.contains(word));
-        let texts: Vec<String> = self.statements().into_iter().map(|one| self.text(one)).collect();
+        let texts: Vec<String> = self
+            .statements()
+            .into_iter()
+            .map(|statement| self.text(statement))
+            .collect();
         let known: Vec<&str> = texts.iter().map(String::as_str).collect();
         let (start, rest) = line.split_once(':').unwrap_or_default();
         let remedy = if !self.has_bucket && mentions(&["bucket"]) {
@@ -137,7 +142,7 @@ impl Vocabulary {
             tr!(lang, puzzle_needs_field, other = "puzzle.child")
         } else if self.look_up(&format!("{start}:")).is_some() && self.look_up(rest).is_some() {
             tr!(lang, puzzle_needs_block).to_owned()
-        } else if let Some(nearest) = nearest(line, &known) {
+        } else if let Some(nearest) = closest_match(line, &known) {
             tr!(
                 lang,
                 puzzle_did_you_mean,
@@ -146,16 +151,16 @@ impl Vocabulary {
             )
         } else {
             let forms: Vec<String> = self
-                .whole_palette()
+                .full_palette()
                 .into_iter()
-                .map(|one| self.text(one))
+                .map(|statement| self.text(statement))
                 .collect();
             tr!(lang, puzzle_examples, examples = forms.join("; "))
         };
         tr!(lang, puzzle_unknown_line, line = line, remedy = remedy)
     }
 
-    /// Parses a program from the player, whose blocks can be empty. `field` is its place, for errors.
+    /// Parses a program from the player UI, whose blocks can be empty. `field` is the path that errors report.
     pub(crate) fn parse(&self, lines: &[String], field: &str) -> Result<Program, LessonError> {
         self.parse_lines(
             &Vec::from_iter(lines.iter().map(String::as_str).enumerate()),

@@ -1,9 +1,9 @@
-//! Converts an order to API requests, which `cargo xtask conformance puzzles` sends to a real API server.
+//! Converts a sequence of moves to API requests, which `cargo xtask conformance puzzles` sends to a real API server.
 
 use crate::cluster::Cluster;
 use crate::go;
 use crate::moves::{Game, Move};
-use crate::report::{Call, Event};
+use crate::report::{Call, MoveEvent};
 use crate::state::{Resource, State};
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Body, Verb};
@@ -11,49 +11,57 @@ use kubeloupe_core::sim::Actor;
 use kubeloupe_formats::wire;
 use serde_json::{Value, json};
 
-/// Plays `order` without its impossible moves, and then fair moves and the remaining actions until a state repeats.
-pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
+/// Plays `planned_moves`, skipping the impossible ones. Then plays [`Game::fair_move`] and the remaining actions until
+/// a state repeats.
+pub(crate) fn trace(game: Game<'_>, field: &str, planned_moves: &[Move]) -> Value {
     let (level, mut state) = (game.level, game.level.start.clone());
-    let stored =
-        |state: &State| Vec::from_iter(state.stored(&level.cluster).iter().map(|one| object(game, one)));
+    let stored = |state: &State| {
+        Vec::from_iter(
+            state
+                .stored(&level.cluster)
+                .iter()
+                .map(|resource| object_json(game, resource)),
+        )
+    };
     let objects = stored(&state);
     let (mut moves, mut requests, mut seen) = (Vec::new(), Vec::new(), Set::default());
-    let mut order = order.iter().copied();
-    while let Some(one) = order.next().or_else(|| {
-        let next = game
-            .fair_move(&state)
-            .or(game.moves(&state).into_iter().find(|&one| one == Move::Act));
+    let mut planned_moves = planned_moves.iter().copied();
+    while let Some(next_move) = planned_moves.next().or_else(|| {
+        let next = game.fair_move(&state).or(game
+            .moves(&state)
+            .into_iter()
+            .find(|&candidate| candidate == Move::Act));
         next.filter(|_| seen.insert(state.key(&level.cluster)))
     }) {
         let bucket = state.reconcile.as_ref().and_then(|variables| variables.bucket);
         let previous_status = state.status;
-        let Some(report) = game.apply(&mut state, one) else {
+        let Some(report) = game.apply(&mut state, next_move) else {
             continue;
         };
-        moves.push(one);
+        moves.push(next_move);
         let Some(call) = &report.call else { continue };
-        let mut request = request(game, &state, call);
+        let mut request = request_json(game, &state, call);
         request["by"] = match report.event {
-            Event::Ran { .. } => "operator",
-            Event::Collected => "collector",
+            MoveEvent::Ran { .. } => "operator",
+            MoveEvent::Collected => "collector",
             _ => "user",
         }
         .into();
         match &call.request.verb {
-            Verb::Update(sent) => {
-                request["body"] = object(
+            Verb::Update(body) => {
+                request["body"] = object_json(
                     game,
                     &Resource {
-                        object: sent.clone().into(),
+                        object: body.clone().into(),
                         status: previous_status,
                     },
                 )
             }
-            Verb::UpdateStatus(sent) => {
-                request["body"] = object(
+            Verb::UpdateStatus(body) => {
+                request["body"] = object_json(
                     game,
                     &Resource {
-                        object: sent.clone().into(),
+                        object: body.clone().into(),
                         status: bucket,
                     },
                 )
@@ -79,14 +87,14 @@ pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
             response: state.send(&level.cluster, Actor::GarbageCollector, &write),
             request: write,
         };
-        let mut request = request(game, &state, &call);
+        let mut request = request_json(game, &state, &call);
         request["by"] = "collector".into();
         requests.push(request);
     }
     json!({
         "field": field,
         "program": level.vocabulary.lines(game.program),
-        "go": go::source(level, game.program),
+        "go": go::generate_source(level, game.program),
         "moves": moves,
         "objects": objects,
         "requests": requests,
@@ -94,9 +102,9 @@ pub(crate) fn trace(game: Game<'_>, field: &str, order: &[Move]) -> Value {
     })
 }
 
-fn request(game: Game<'_>, state: &State, Call { request, response }: &Call) -> Value {
+fn request_json(game: Game<'_>, state: &State, Call { request, response }: &Call) -> Value {
     let (cluster, target): (&Cluster, _) = (&game.level.cluster, request.target);
-    let to_json = |one| object(game, &state.resource(cluster, one));
+    let to_json = |object| object_json(game, &state.resource(cluster, object));
     let mut output = json!({
         "verb": if matches!(request.verb, Verb::UpdateStatus(_)) { "updateStatus" } else { wire::verb(&request.verb) },
         "apiVersion": cluster.text(target.api_version),
@@ -111,14 +119,14 @@ fn request(game: Game<'_>, state: &State, Call { request, response }: &Call) -> 
     if let Body::List(items) = &response.body {
         output["items"] = items
             .iter()
-            .filter(|one| cluster.is_child(one))
+            .filter(|item| cluster.is_child(item))
             .map(to_json)
             .collect();
     }
     output
 }
 
-fn object(game: Game<'_>, Resource { object, status }: &Resource) -> Value {
+fn object_json(game: Game<'_>, Resource { object, status }: &Resource) -> Value {
     let cluster = &game.level.cluster;
     let mut output = wire::object_metadata_json(&cluster.names(), Default::default(), object);
     if let Some(bucket) = status {

@@ -1,12 +1,12 @@
-//! What the player receives. `web/npm/src/puzzle-types.ts` is generated from these types.
+//! The data that the player UI receives. `web/npm/src/puzzle-types.ts` is generated from these types.
 
 use crate::failure::Failure;
-use crate::judge::{Judge, unfinished_work};
+use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, MAX_LAG, Move};
 use crate::picture::{Painter, Stage};
 use crate::program::{self, MAX_LINES, Program, Statement};
-use crate::report::Report;
+use crate::report::MoveReport;
 use crate::search::Search;
 use crate::state::State;
 use crate::{captions, go};
@@ -85,7 +85,7 @@ struct Part {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Turn {
-    /// The motion of the last move. Its last drawing is the state.
+    /// The animation of the last move. Its last drawing is the state.
     #[cfg_attr(test, ts(type = "Clip"))]
     pub(crate) clip: Clip,
     /// What the last move did, and what follows from it.
@@ -112,8 +112,8 @@ pub(crate) enum Outcome {
     Ended,
 }
 
-/// The state after an order of moves, and the state before the last move with that move's report.
-type Replay = (State, Option<(State, Report)>);
+/// The state after a sequence of moves, and the state before the last move with that move's report.
+type Replay = (State, Option<(State, MoveReport)>);
 
 /// An `Err(String)` is a message to show to the learner.
 impl Puzzle {
@@ -146,7 +146,7 @@ impl Puzzle {
             palette: self.level.palette.iter().map(line).collect(),
             max_lines: MAX_LINES,
             max_moves: MAX_MOVES,
-            bounds: captions::bounds(&self.level, self.lang()),
+            bounds: captions::search_bounds(&self.level, self.lang()),
         }
     }
 
@@ -170,22 +170,25 @@ impl Puzzle {
         let painter = Painter::new(game, stage, &[before, &state], lang);
         let (clip, mut sentences) = match &last {
             Some((_, report)) => (
-                painter.motion(before, &state, report, moves.len()),
+                painter.move_clip(before, &state, report, moves.len()),
                 captions::caption(game, &state, report, lang),
             ),
             None => (
-                painter.still(&state),
+                painter.still_clip(&state),
                 vec![tr!(lang, turn_start, name = level.vocabulary.name)],
             ),
         };
-        let (goal, mut offers) = (level.goal(&program), game.moves(&state));
-        let (outcome, remark) = match Judge::default().failure(game, &state) {
+        let (goal, mut possible_moves) = (level.goal(&program), game.moves(&state));
+        let (outcome, note) = match FailureDetector::default().failure(game, &state) {
             Some(failure) if goal.is_none_or(|goal| goal == failure) => (
                 Outcome::Broken,
-                Some(captions::explanation(level, &state, failure, lang)),
+                Some(captions::failure_explanation(level, &state, failure, lang)),
             ),
-            Some(failure) => (Outcome::Other, Some(captions::failure(level, failure, lang))),
-            None if offers.is_empty() => (Outcome::Ended, Some(tr!(lang, turn_ended).to_owned())),
+            Some(failure) => (
+                Outcome::Other,
+                Some(captions::failure_message(level, failure, lang)),
+            ),
+            None if possible_moves.is_empty() => (Outcome::Ended, Some(tr!(lang, turn_ended).to_owned())),
             None if moves.len() == MAX_MOVES => {
                 (Outcome::Ended, Some(tr!(lang, turn_too_long, max = MAX_MOVES)))
             }
@@ -197,17 +200,17 @@ impl Puzzle {
             }
             None => (Outcome::Open, None),
         };
-        sentences.extend(remark);
-        offers.retain(|_| outcome == Outcome::Open);
+        sentences.extend(note);
+        possible_moves.retain(|_| outcome == Outcome::Open);
         Ok(Turn {
             clip,
             caption: captions::join(&sentences, lang),
-            goal: captions::goal(level, goal, lang),
+            goal: captions::goal_message(level, goal, lang),
             next: game.next_line(&state).filter(|_| outcome == Outcome::Open),
             last: last.and_then(|(_, report)| report.line()),
-            offers: offers
+            offers: possible_moves
                 .into_iter()
-                .map(|one| (one, captions::label(game, &state, one, lang)))
+                .map(|next_move| (next_move, captions::move_label(game, &state, next_move, lang)))
                 .collect(),
             outcome,
         })
@@ -223,22 +226,16 @@ impl Puzzle {
             },
             moves,
         )?;
-        let wanted = self.level.goal(&program).filter(|_| for_goal);
-        Ok(Search::new(
-            self.level.clone(),
-            program,
-            state,
-            wanted,
-            self.lang(),
-        ))
+        let goal = self.level.goal(&program).filter(|_| for_goal);
+        Ok(Search::new(self.level.clone(), program, state, goal, self.lang()))
     }
 
-    pub fn go(&self, lines: &[String]) -> Result<String, String> {
-        Ok(go::source(&self.level, &self.parse(lines)?))
+    pub fn go_source(&self, lines: &[String]) -> Result<String, String> {
+        Ok(go::generate_source(&self.level, &self.parse(lines)?))
     }
 
     fn lang(&self) -> Lang {
-        self.language.labels
+        self.language.label_lang
     }
 
     fn parse(&self, lines: &[String]) -> Result<Program, String> {
@@ -253,10 +250,13 @@ impl Puzzle {
             return Err(tr!(self.lang(), turn_too_long, max = MAX_MOVES));
         }
         let (mut state, mut last) = (self.level.start.clone(), None);
-        for (index, &one) in moves.iter().enumerate() {
+        for (index, &next_move) in moves.iter().enumerate() {
             let before = state.clone();
-            let impossible = || tr!(self.lang(), turn_impossible, number = index + 1);
-            last = Some((before, game.apply(&mut state, one).ok_or_else(impossible)?));
+            let impossible_error = || tr!(self.lang(), turn_impossible, number = index + 1);
+            last = Some((
+                before,
+                game.apply(&mut state, next_move).ok_or_else(impossible_error)?,
+            ));
         }
         Ok((state, last))
     }
@@ -279,7 +279,7 @@ impl Puzzle {
             text: vocabulary.text(statement),
             nested,
             opens_block: matches!(statement, Statement::If(_)),
-            about: captions::about(&self.level, statement, self.lang()),
+            about: captions::describe_statement(&self.level, statement, self.lang()),
             parts: vocabulary
                 .parts(statement)
                 .into_iter()

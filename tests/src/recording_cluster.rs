@@ -34,7 +34,7 @@ pub fn recording_cluster(minor: u32) -> Cluster {
         kinds.get_mut(id).monitored = monitored;
     }
     for (kind, resource, scope) in CUSTOM {
-        kinds.add(custom(&mut names, kind, resource, scope));
+        kinds.add(custom_kind(&mut names, kind, resource, scope));
     }
     Cluster {
         names: Arc::new(names),
@@ -44,7 +44,7 @@ pub fn recording_cluster(minor: u32) -> Cluster {
     }
 }
 
-fn custom(names: &mut Names, kind: &str, resource: &str, scope: Scope) -> Kind {
+fn custom_kind(names: &mut Names, kind: &str, resource: &str, scope: Scope) -> Kind {
     Kind {
         group: names.intern("example.com"),
         kind: names.intern(kind),

@@ -64,7 +64,7 @@ fn scale_is_an_extended_action_that_bind_action_turns_into_a_basic_one() {
 /// A fault that loses one type of event is encoded as `Fault::LoseEvents` with a reserved `count`.
 #[test]
 fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
-    for (fault, expected, reserved, text) in [
+    for (fault, expected, reserved_count, text) in [
         (
             "loseNextAdd",
             EventLoss::Add,
@@ -83,7 +83,7 @@ fn loss_of_one_event_type_is_encoded_as_a_reserved_count() {
         assert!(
             matches!(action.kind(&scenario.cluster.names), ActionKind::LoseNext { loss, .. } if loss == expected)
         );
-        assert!(matches!(action, Action::Fault(Fault::LoseEvents { count, .. }) if *count == reserved));
+        assert!(matches!(action, Action::Fault(Fault::LoseEvents { count, .. }) if *count == reserved_count));
         assert_eq!(describe(&scenario, action), text);
     }
 }

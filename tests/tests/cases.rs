@@ -7,7 +7,7 @@
 //! - `events`: all Events.
 //! - `calls`: a subsequence of the controllers' calls. An empty list means that they made none.
 //! - `namespaces`: the final `phase`, `specFinalizers` and `conditions` (type to `status reason`) of some namespaces.
-//! - `refused`: all refused actions, as `verb ref code reason rule`.
+//! - `refused`: all actions that the API server rejected, as `verb ref code reason rule`.
 //! - `order: fair`: the result depends on the order of steps, so random schedules are not run.
 //! - `known_failure`: the reason why the case must fail.
 //!
@@ -33,7 +33,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 /// How many random schedules each case runs under, in addition to the deterministic [`Schedule::Fair`].
-const RANDOM_ORDERS: u64 = 8;
+const RANDOM_SCHEDULES: u64 = 8;
 
 #[test]
 fn all_cases_meet_their_expectations() {
@@ -56,10 +56,10 @@ fn all_cases_meet_their_expectations() {
             failures.push(format!("{name}:\n  {difference}"));
         }
     }
-    let (failed, all) = (failures.len(), scenarios.len());
+    let (failed_count, total) = (failures.len(), scenarios.len());
     assert!(
         failures.is_empty(),
-        "{failed} of {all} cases failed\n\n{}",
+        "{failed_count} of {total} cases failed\n\n{}",
         failures.join("\n\n")
     );
 }
@@ -79,16 +79,16 @@ fn check_case(path: &Path) -> Result<(), String> {
 }
 
 fn run(path: &Path, expected: &Value) -> Result<(), String> {
-    let scenario = read(path)?;
-    let mut fair = ScenarioRun::new(&scenario, RunOptions::default());
-    while !fair.advance(u64::MAX) {}
-    let result = fair.finish();
+    let scenario = read_scenario_file(path)?;
+    let mut fair_run = ScenarioRun::new(&scenario, RunOptions::default());
+    while !fair_run.advance(u64::MAX) {}
+    let result = fair_run.finish();
     compare(&scenario, &result, expected, true)?;
-    compare_nodes(fair.world(), &result, expected)?;
+    compare_nodes(fair_run.world(), &result, expected)?;
     if expected["order"] == "fair" {
         return Ok(());
     }
-    for seed in 1..=RANDOM_ORDERS {
+    for seed in 1..=RANDOM_SCHEDULES {
         let options = RunOptions {
             schedule: Some(Schedule::Random),
             seed: Some(seed),
@@ -101,7 +101,7 @@ fn run(path: &Path, expected: &Value) -> Result<(), String> {
     Ok(())
 }
 
-fn read(path: &Path) -> Result<Scenario, String> {
+fn read_scenario_file(path: &Path) -> Result<Scenario, String> {
     let bytes = std::fs::read(path).map_err(|error| error.to_string())?;
     let directory = path.parent().unwrap_or(Path::new(""));
     let mut load = |name: &str| std::fs::read(directory.join(name)).map_err(|error| error.to_string());
@@ -124,8 +124,8 @@ fn compare(
     if !result.quiescent {
         mismatches.push(format!("not quiescent after {} steps", result.steps));
     }
-    for (expectation, declared) in result.expectations.iter().zip(&scenario.expectations) {
-        if !expectation.ok && (check_timing || declared.at.is_none()) {
+    for (expectation, declaration) in result.expectations.iter().zip(&scenario.expectations) {
+        if !expectation.ok && (check_timing || declaration.at.is_none()) {
             let (reference, expected, actual) =
                 (&expectation.reference, &expectation.expected, &expectation.actual);
             mismatches.push(format!("{reference}: expected {expected}; actual {actual}"));
@@ -143,20 +143,26 @@ fn compare(
     for (reference, expected_state) in expected["namespaces"].as_object().into_iter().flatten() {
         compare_namespace(result, reference, expected_state, &mut mismatches);
     }
-    if let Some(refused) = expected["refused"].as_array() {
+    if let Some(expected_rejections) = expected["refused"].as_array() {
         let actual: Vec<String> = result
             .refused
             .iter()
-            .map(|refusal| {
-                let reason = refusal.reason.unwrap_or_default();
+            .map(|rejection| {
+                let reason = rejection.reason.unwrap_or_default();
                 format!(
                     "{} {} {} {reason} {}",
-                    refusal.verb, refusal.reference, refusal.code, refusal.rule
+                    rejection.verb, rejection.reference, rejection.code, rejection.rule
                 )
             })
             .collect();
-        if refused.iter().filter_map(Value::as_str).ne(actual.iter()) {
-            mismatches.push(format!("refused: actual {actual:?}, expected {refused:?}"));
+        if expected_rejections
+            .iter()
+            .filter_map(Value::as_str)
+            .ne(actual.iter())
+        {
+            mismatches.push(format!(
+                "refused: actual {actual:?}, expected {expected_rejections:?}"
+            ));
         }
     }
     if let (Some(events), true) = (expected["events"].as_array(), check_timing) {
@@ -193,9 +199,9 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
         }
     }
     let mut mismatches = Vec::new();
-    let mut check_equal = |what: &str, actual: Value, expected: &Value| {
+    let mut check_equal = |label: &str, actual: Value, expected: &Value| {
         if !expected.is_null() && actual != *expected {
-            mismatches.push(format!("{what}: actual {actual}, expected {expected}"));
+            mismatches.push(format!("{label}: actual {actual}, expected {expected}"));
         }
     };
     let taints = nodes.iter().filter(|(_, facts)| !facts.taints.is_empty());
@@ -217,9 +223,9 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
     check_equal("ready", json!(ready), &expected["ready"]);
     let mut zones = BTreeMap::new();
     for zone in result.zones.iter().filter(|zone| zone.size.is_some()) {
-        let last =
+        let last_evaluation =
             json!({ "state": zone.state, "qps": zone.qps, "notReady": zone.not_ready, "size": zone.size });
-        zones.insert(zone.zone.as_str(), last);
+        zones.insert(zone.zone.as_str(), last_evaluation);
     }
     check_equal("zones", json!(zones), &expected["zones"]);
     if let Some(evictions) = expected["evictions"].as_array() {
@@ -233,7 +239,7 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
                     .as_deref()
                     .is_some_and(|taint| taint.ends_with(":NoExecute"))
             })
-            .map(|change| (change.node.as_str(), seconds(&change.at)))
+            .map(|change| (change.node.as_str(), parse_seconds(&change.at)))
             .collect();
         let is_match = |((node, at), entry): (&(&str, f64), &Value)| {
             let bound = |index: usize| entry[index].as_f64().unwrap_or(f64::NAN);
@@ -265,14 +271,16 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
         }
     }
     for (node, bounds) in expected["unknownTransitions"].as_object().into_iter().flatten() {
-        let turns = result
+        let transitions = result
             .nodes
             .iter()
             .filter(|change| change.node == *node && change.status == Some("Unknown"));
-        let turns = turns.count() as u64;
+        let transition_count = transitions.count() as u64;
         let bound = |index: usize| bounds[index].as_u64().unwrap_or(0);
-        if !(bound(0)..=bound(1)).contains(&turns) {
-            mismatches.push(format!("{node} became Unknown {turns} times, expected {bounds}"));
+        if !(bound(0)..=bound(1)).contains(&transition_count) {
+            mismatches.push(format!(
+                "{node} became Unknown {transition_count} times, expected {bounds}"
+            ));
         }
     }
     if mismatches.is_empty() {
@@ -282,7 +290,7 @@ fn compare_nodes(world: &World, result: &ScenarioResult, expected: &Value) -> Re
     }
 }
 
-fn seconds(text: &str) -> f64 {
+fn parse_seconds(text: &str) -> f64 {
     let number = text.strip_suffix('s').unwrap_or(text);
     number.parse().unwrap_or(f64::NAN)
 }
@@ -320,7 +328,9 @@ fn compare_namespace(
         })
         .collect();
     for (condition, expected_condition) in expected_state["conditions"].as_object().into_iter().flatten() {
-        let found = conditions.iter().find(|(known, _)| known == condition);
+        let found = conditions
+            .iter()
+            .find(|(condition_type, _)| condition_type == condition);
         if found.map(|(_, state)| state.as_str()) != expected_condition.as_str() {
             mismatches.push(format!(
                 "{reference}: {condition} is {found:?}, expected {expected_condition}"
@@ -336,10 +346,10 @@ fn compare_objects(
     absent: &[String],
     mismatches: &mut Vec<String>,
 ) {
-    let mut named: BTreeSet<String> = absent.iter().cloned().collect();
+    let mut listed_references: BTreeSet<String> = absent.iter().cloned().collect();
     for entry in expected {
         let reference = entry["ref"].as_str().unwrap_or_default();
-        named.insert(reference.to_owned());
+        listed_references.insert(reference.to_owned());
         let Some(stored) = result
             .stored
             .iter()
@@ -353,7 +363,7 @@ fn compare_objects(
             "ref": reference,
             "finalizers": strings(&metadata["finalizers"]),
             "deleting": !metadata["deletionTimestamp"].is_null(),
-            "owners": metadata["ownerReferences"].as_array().into_iter().flatten().map(owner).collect::<Vec<_>>(),
+            "owners": metadata["ownerReferences"].as_array().into_iter().flatten().map(format_owner).collect::<Vec<_>>(),
         });
         for (field, value) in entry.as_object().into_iter().flatten() {
             if actual[field] != *value {
@@ -367,8 +377,8 @@ fn compare_objects(
     for stored in &result.stored {
         let reference = reference_of(stored);
         if absent.contains(&reference) {
-            mismatches.push(format!("{reference} is still there"));
-        } else if !named.contains(&reference) {
+            mismatches.push(format!("{reference} still exists"));
+        } else if !listed_references.contains(&reference) {
             mismatches.push(format!(
                 "{reference} exists, but is in neither `final` nor `absent`"
             ));
@@ -376,7 +386,7 @@ fn compare_objects(
     }
     for object in &scenario.objects {
         let reference = kubeloupe_formats::reference::ObjectRef::of(&scenario.cluster, object).to_string();
-        if !named.contains(&reference) {
+        if !listed_references.contains(&reference) {
             mismatches.push(format!("{reference} is in neither `final` nor `absent`"));
         }
     }
@@ -419,7 +429,7 @@ fn reference_of(object: &Value) -> String {
     }
 }
 
-fn owner(reference: &Value) -> String {
+fn format_owner(reference: &Value) -> String {
     format!(
         "{} {}",
         reference["kind"].as_str().unwrap_or_default(),

@@ -7,7 +7,7 @@ use kubeloupe_tests::replay::{
 };
 
 /// Recordings whose final state the simulator reaches only in an order of steps other than [`Order::Serial`].
-const NEED_ANOTHER_ORDER: [&str; 12] = [
+const NON_SERIAL_RECORDINGS: [&str; 12] = [
     "real-0022",
     "real-0041",
     "real-0044",
@@ -26,18 +26,18 @@ const NEED_ANOTHER_ORDER: [&str; 12] = [
 fn final_states_match_recordings() {
     let path = data_path("recordings/real.jsonl.gz");
     let recordings = read_recordings(&path).expect("the recordings are readable");
-    let mut other_order = Vec::new();
-    let mut compared = 0;
+    let mut non_serial_ids = Vec::new();
+    let mut compared_count = 0;
     for recording in &recordings {
         let id = recording["id"].as_str().unwrap_or_default();
         if replay_controller_manager_in_order(recording, Order::Serial).is_err() {
-            other_order.push(id);
+            non_serial_ids.push(id);
         }
         match replay_controller_manager(recording) {
-            Ok(count) => compared += count,
+            Ok(count) => compared_count += count,
             Err(difference) => panic!("{id}: {difference}"),
         }
     }
-    assert_eq!((recordings.len(), compared), (192, 4086));
-    assert_eq!(other_order, NEED_ANOTHER_ORDER);
+    assert_eq!((recordings.len(), compared_count), (192, 4086));
+    assert_eq!(non_serial_ids, NON_SERIAL_RECORDINGS);
 }

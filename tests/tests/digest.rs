@@ -51,9 +51,9 @@ fn digests_match_expected_file() {
         };
         let forecaster = Forecaster::read(&[source], config.clone(), &Options::default())
             .unwrap_or_else(|error| panic!("{dump}: {error}"));
-        let answer = DeletionAnalysis::new(&forecaster, &[(*target).to_owned()], None, &Cascade::ALL)
+        let analysis = DeletionAnalysis::new(&forecaster, &[(*target).to_owned()], None, &Cascade::ALL)
             .unwrap_or_else(|error| panic!("{dump}: {error:?}"));
-        for forecast in answer.report().forecasts {
+        for forecast in analysis.report().forecasts {
             writeln!(
                 lines,
                 "{label} {dump} {target} {} {}",

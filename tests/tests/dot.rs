@@ -6,7 +6,7 @@ use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{Difference, DotGraph, SimulatedGraph, diff, read};
 use kubeloupe_formats::dump::{Note, Options, read_dump};
-use kubeloupe_formats::forecast::{Forecaster, built_in};
+use kubeloupe_formats::forecast::{Forecaster, built_in_cluster};
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::{LoadError, Problem, Source};
@@ -51,11 +51,11 @@ const DUMP: &str = r#"strict digraph full {
 }
 "#;
 
-fn graph(text: &str) -> DotGraph {
+fn parse_graph(text: &str) -> DotGraph {
     read("graph.dot", text, &Limits::default()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn error(text: &str) -> LoadError {
+fn parse_error(text: &str) -> LoadError {
     match read("graph.dot", text, &Limits::default()) {
         Ok(graph) => panic!("expected an error, but read: {graph:?}"),
         Err(error) => error,
@@ -64,7 +64,7 @@ fn error(text: &str) -> LoadError {
 
 #[test]
 fn upstream_graph_with_repeated_nodes_is_parsed() {
-    let graph = graph(DUMP);
+    let graph = parse_graph(DUMP);
     assert_eq!(
         (graph.vertices.len(), graph.edges.len(), graph.repeated),
         (3, 3, 1)
@@ -74,28 +74,32 @@ fn upstream_graph_with_repeated_nodes_is_parsed() {
     assert_eq!(replica_set.api_version, "apps/v1");
     assert!(replica_set.being_deleted && replica_set.deleting_dependents && !replica_set.is_missing);
     assert!(graph.vertices["d"].is_missing);
-    let doubtful: Vec<&str> = graph
+    let doubtful_dependents: Vec<&str> = graph
         .edges
         .iter()
         .filter(|edge| edge.is_doubtful)
         .map(|edge| edge.dependent.as_str())
         .collect();
-    assert_eq!(doubtful, ["p", "r"], "either edge may have been misdirected");
+    assert_eq!(
+        doubtful_dependents,
+        ["p", "r"],
+        "either edge may have been misdirected"
+    );
 }
 
 #[test]
 fn misdirected_upstream_edge_is_not_a_difference() {
-    let simulated = graph(&DUMP.replace("  \"p\" -> \"d\";\n", ""));
-    let real = graph(&DUMP.replace("  \"p\" -> \"r\";\n", ""));
-    let found = diff(&real, &simulated);
-    assert!(found.is_empty(), "{}", found.text(Lang::En));
-    assert_eq!(found.edges_put_right, 1);
-    assert!(found.text(Lang::Zh).contains("两图相同"));
+    let simulated = parse_graph(&DUMP.replace("  \"p\" -> \"d\";\n", ""));
+    let real = parse_graph(&DUMP.replace("  \"p\" -> \"r\";\n", ""));
+    let comparison = diff(&real, &simulated);
+    assert!(comparison.is_empty(), "{}", comparison.text(Lang::En));
+    assert_eq!(comparison.edges_put_right, 1);
+    assert!(comparison.text(Lang::Zh).contains("两图相同"));
 }
 
 #[test]
 fn diff_reports_each_difference() {
-    let real = graph(DUMP);
+    let real = parse_graph(DUMP);
     let other = DUMP
         .replace("beingDeleted=\"true\"", "beingDeleted=\"false\"")
         .replace("name=\"web-1-a\"", "name=\"web-1-b\"")
@@ -104,9 +108,9 @@ fn diff_reports_each_difference() {
             "  \"p\" [",
             "  \"x\" [ version=\"v1\" kind=\"Secret\" name=\"s\" namespace=\"shop\" ];\n  \"p\" [",
         );
-    let found = diff(&real, &graph(&other));
+    let comparison = diff(&real, &parse_graph(&other));
     assert_eq!(
-        found.text(Lang::En).lines().collect::<Vec<_>>(),
+        comparison.text(Lang::En).lines().collect::<Vec<_>>(),
         [
             "The uid p belongs to v1 Pod shop/web-1-a in the cluster's graph, but to v1 Pod shop/web-1-b in the simulated graph.",
             "ReplicaSet shop/web-1 is marked beingDeleted only in the cluster's graph.",
@@ -115,10 +119,10 @@ fn diff_reports_each_difference() {
             "Differences: 4. The cluster's graph has 3 nodes and 3 edges.",
         ]
     );
-    let json: serde_json::Value = serde_json::from_str(&found.to_json()).expect("JSON");
+    let json: serde_json::Value = serde_json::from_str(&comparison.to_json()).expect("JSON");
     assert_eq!(json["differences"][1]["type"], "flag");
     assert_eq!(json["differences"][3]["owner"], "r");
-    let reversed = diff(&graph(&other), &real);
+    let reversed = diff(&parse_graph(&other), &real);
     // With the two graphs swapped, the absent edge is not a difference, because it may be the one that upstream
     // misdirected to the missing owner.
     assert_eq!((reversed.differences.len(), reversed.edges_put_right), (3, 1));
@@ -132,22 +136,22 @@ fn simulated_graph_matches_its_own_dot_output() {
         bytes: &bytes,
     };
     let config = Config::default();
-    let mut cluster = built_in(config.minor);
+    let mut cluster = built_in_cluster(config.minor);
     let dump =
         read_dump(&[source], &mut cluster, &Options::default()).unwrap_or_else(|error| panic!("{error}"));
     let simulated = SimulatedGraph::of_dump(cluster, dump, config);
     for form in [DotForm::Corrected, DotForm::Upstream] {
-        let real = graph(&simulated.text(form));
+        let real = parse_graph(&simulated.text(form));
         assert!(real.vertices.len() > 40, "{}", real.vertices.len());
-        let found = simulated.compare(&real);
-        assert!(found.is_empty(), "{}", found.text(Lang::En));
+        let comparison = simulated.compare(&real);
+        assert!(comparison.is_empty(), "{}", comparison.text(Lang::En));
     }
-    let mut without_edges = graph(&simulated.text(DotForm::Corrected));
-    let lost = without_edges.edges.pop().expect("there are edges");
-    let found = simulated.compare(&without_edges);
+    let mut without_edges = parse_graph(&simulated.text(DotForm::Corrected));
+    let removed_edge = without_edges.edges.pop().expect("there are edges");
+    let comparison = simulated.compare(&without_edges);
     assert!(matches!(
-        found.differences.as_slice(),
-        [Difference::MissingEdge { dependent, owner }] if (dependent, owner) == (&lost.dependent, &lost.owner)
+        comparison.differences.as_slice(),
+        [Difference::MissingEdge { dependent, owner }] if (dependent, owner) == (&removed_edge.dependent, &removed_edge.owner)
     ));
 }
 
@@ -179,7 +183,7 @@ fn forecast_accepts_a_dot_graph_as_input() {
 #[test]
 fn hand_written_digraph_is_parsed() {
     let text = "/* by hand */ digraph g { rankdir=LR; node [shape=box]; 1 [uid=a, version=v1; kind=Pod name=x]\n # so\n 2 [uid=b] 3 -> 1 -> 2 [color=red] }";
-    let graph = graph(text);
+    let graph = parse_graph(text);
     let edges: Vec<(&str, &str)> = graph
         .edges
         .iter()
@@ -199,7 +203,7 @@ fn syntax_errors_report_line_and_column() {
         "digraph g { a [ b",
         "digraph g { a -> ",
     ] {
-        assert!(matches!(error(text).problem, Problem::Truncated), "{text}");
+        assert!(matches!(parse_error(text).problem, Problem::Truncated), "{text}");
     }
     for (text, line, column) in [
         ("graph g { a -- b }", 1, 1),
@@ -212,7 +216,7 @@ fn syntax_errors_report_line_and_column() {
         ("digraph g { $ }", 1, 13),
         ("digraph g { a -> ; }", 1, 18),
     ] {
-        let error = error(text);
+        let error = parse_error(text);
         assert!(matches!(error.problem, Problem::Syntax(_)), "{text}: {error}");
         assert_eq!((error.place.line, error.place.column), (line, column), "{text}");
         assert_eq!(error.place.source, "graph.dot");
@@ -221,41 +225,41 @@ fn syntax_errors_report_line_and_column() {
 
 #[test]
 fn size_limits_are_enforced() {
-    let few = Limits::default().with(Limit::Objects, 2);
-    let many = "digraph g { a [uid=a] b [uid=b] c [uid=c] }";
-    let rejected = read("graph.dot", many, &few).expect_err("three nodes");
+    let object_limits = Limits::default().with(Limit::Objects, 2);
+    let three_nodes = "digraph g { a [uid=a] b [uid=b] c [uid=c] }";
+    let error = read("graph.dot", three_nodes, &object_limits).expect_err("three nodes");
     assert!(matches!(
-        rejected.problem,
+        error.problem,
         Problem::Limit {
             limit: Limit::Objects,
             value: 2
         }
     ));
-    assert!(read("graph.dot", "digraph g { a [uid=a] b [uid=b] }", &few).is_ok());
+    assert!(read("graph.dot", "digraph g { a [uid=a] b [uid=b] }", &object_limits).is_ok());
     let edges = format!("digraph g {{ a{} }}", " -> a".repeat(17));
-    assert!(read("graph.dot", &edges, &few).is_err());
-    let short = Limits::default().with(Limit::MessageBytes, 8);
-    for long in ["digraph g { \"123456789\" [] }", "digraph g { a123456789 }"] {
-        let rejected = read("graph.dot", long, &short).expect_err("nine bytes");
+    assert!(read("graph.dot", &edges, &object_limits).is_err());
+    let length_limits = Limits::default().with(Limit::MessageBytes, 8);
+    for long_input in ["digraph g { \"123456789\" [] }", "digraph g { a123456789 }"] {
+        let error = read("graph.dot", long_input, &length_limits).expect_err("nine bytes");
         assert!(
             matches!(
-                rejected.problem,
+                error.problem,
                 Problem::Limit {
                     limit: Limit::MessageBytes,
                     value: 8
                 }
             ),
-            "{rejected}"
+            "{error}"
         );
     }
 }
 
 #[test]
 fn truncated_or_corrupted_input_does_not_panic() {
-    for cut in 0..DUMP.len() {
-        let _ = read("graph.dot", &DUMP[..cut], &Limits::default());
+    for offset in 0..DUMP.len() {
+        let _ = read("graph.dot", &DUMP[..offset], &Limits::default());
         let mut bytes = DUMP.as_bytes().to_vec();
-        bytes[cut] = b"{}[]=;\"\\->x"[cut % 11];
+        bytes[offset] = b"{}[]=;\"\\->x"[offset % 11];
         let text = String::from_utf8_lossy(&bytes);
         let _ = read("graph.dot", &text, &Limits::default());
     }

@@ -5,7 +5,7 @@ use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dump::{DumpReader, Epoch, Options};
-use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster, built_in};
+use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster, built_in_cluster};
 use kubeloupe_formats::text::Lang;
 use kubeloupe_formats::wire::object_json;
 use serde_json::{Value, json};
@@ -16,17 +16,27 @@ fn forecaster(bytes: Vec<u8>, epoch: Option<Epoch>) -> (Forecaster, Vec<Name>) {
         epoch,
         ..Options::default()
     };
-    let mut reader = DumpReader::new(built_in(37), options);
+    let mut reader = DumpReader::new(built_in_cluster(37), options);
     reader.add("dump.json", bytes);
     let (cluster, dump) = reader.finish();
     let dump = dump.unwrap_or_else(|error| panic!("{error}"));
-    let silent = dump.silent_nodes.clone();
-    (Forecaster::of_dump(cluster, dump, Config::default()), silent)
+    let unresponsive_nodes = dump.silent_nodes.clone();
+    (
+        Forecaster::of_dump(cluster, dump, Config::default()),
+        unresponsive_nodes,
+    )
 }
 
-fn list((forecaster, silent): &(Forecaster, Vec<Name>)) -> Value {
+fn export_list((forecaster, unresponsive_nodes): &(Forecaster, Vec<Name>)) -> Value {
     let items = forecaster.objects();
-    let items = items.map(|object| object_json(forecaster.cluster(), forecaster.epoch(), silent, object));
+    let items = items.map(|object| {
+        object_json(
+            forecaster.cluster(),
+            forecaster.epoch(),
+            unresponsive_nodes,
+            object,
+        )
+    });
     json!({ "apiVersion": "v1", "kind": "List", "items": items.collect::<Vec<Value>>() })
 }
 
@@ -39,26 +49,26 @@ fn exported_objects_round_trip_and_give_the_same_forecast() {
         let path = data_path("dumps").join(dump);
         let bytes = std::fs::read(&path).unwrap_or_else(|error| panic!("{dump}: {error}"));
         let first = forecaster(bytes, None);
-        let exported = list(&first);
+        let exported = export_list(&first);
         let second = forecaster(exported.to_string().into_bytes(), Some(first.0.epoch()));
-        assert_eq!(list(&second), exported, "{dump}");
-        let answer = |forecaster: &Forecaster| {
+        assert_eq!(export_list(&second), exported, "{dump}");
+        let analyse = |forecaster: &Forecaster| {
             DeletionAnalysis::new(forecaster, &[target.to_owned()], None, &Cascade::ALL)
                 .unwrap_or_else(|error| panic!("{dump}: {error:?}"))
         };
-        let (original, reloaded) = (answer(&first.0), answer(&second.0));
+        let (original, reloaded) = (analyse(&first.0), analyse(&second.0));
         assert!(!original.forecasts()[0].verdicts.is_empty(), "{dump}");
-        assert_eq!(original.table(Lang::En), reloaded.table(Lang::En), "{dump}");
+        assert_eq!(original.text(Lang::En), reloaded.text(Lang::En), "{dump}");
     }
 }
 
 #[test]
 fn markdown_report_covers_all_policies_and_escapes_names() {
     let path = data_path("dumps/shop-cluster/everything.json");
-    let (shop, _) = forecaster(std::fs::read(path).expect("the dump is there"), None);
-    let answer = DeletionAnalysis::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL)
+    let (shop, _) = forecaster(std::fs::read(path).expect("the dump is readable"), None);
+    let analysis = DeletionAnalysis::new(&shop, &["deploy/shop/web".to_owned()], None, &Cascade::ALL)
         .expect("the object exists");
-    let report = answer.markdown(Lang::En);
+    let report = analysis.markdown(Lang::En);
     for expected in [
         "## Deleting Deployment shop/web (Kubernetes 1.37, --cascade=background)\n",
         "| --cascade | background | foreground | orphan | default |",
@@ -68,5 +78,9 @@ fn markdown_report_covers_all_policies_and_escapes_names() {
     ] {
         assert!(report.contains(expected), "{expected}\n{report}");
     }
-    assert!(answer.markdown(Lang::Zh).contains("## 删除 Deployment shop/web"));
+    assert!(
+        analysis
+            .markdown(Lang::Zh)
+            .contains("## 删除 Deployment shop/web")
+    );
 }

@@ -1,7 +1,7 @@
 //! Edge cases of forecasts: shared uids, deletions without effect, the time limit and guessed owners.
 
-use crate::support::notation::dump;
-use kubeloupe_core::analyse::{Cascade, Fate, Forecast, WaitsFor};
+use crate::support::notation::build_dump;
+use kubeloupe_core::analyse::{Cascade, Forecast, ObjectOutcome, WaitsFor};
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::dump::Options;
@@ -10,7 +10,7 @@ use kubeloupe_formats::text::Lang;
 use std::collections::BTreeMap;
 
 fn forecaster(objects: &str) -> Forecaster {
-    let bytes = dump(objects);
+    let bytes = build_dump(objects);
     let source = Source {
         name: "input",
         bytes: &bytes,
@@ -18,7 +18,7 @@ fn forecaster(objects: &str) -> Forecaster {
     Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid")
 }
 
-fn fates(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, Fate> {
+fn outcomes_by_name(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, ObjectOutcome> {
     let names = &forecaster.cluster().names;
     let verdicts = forecast.verdicts.iter();
     verdicts
@@ -28,7 +28,7 @@ fn fates(forecaster: &Forecaster, forecast: &Forecast) -> BTreeMap<String, Fate>
 
 /// Objects that share a uid are one node in the garbage collector's graph.
 #[test]
-fn objects_sharing_a_uid_have_separate_fates() {
+fn objects_sharing_a_uid_have_separate_outcomes() {
     let forecaster = forecaster(
         "v1 ConfigMap a/one#same
          v1 ConfigMap a/two#same
@@ -42,20 +42,24 @@ fn objects_sharing_a_uid_have_separate_fates() {
     ] {
         let key = forecaster.object(target, None).expect(target);
         let forecast = forecaster.forecast(&[key], Cascade::Background);
-        let fates = fates(&forecaster, &forecast);
+        let outcomes = outcomes_by_name(&forecaster, &forecast);
         for name in ["one", "two", "three"] {
             let expected = if name == deleted {
-                Some(Fate::Deleted)
+                Some(ObjectOutcome::Deleted)
             } else if Some(name) == stuck {
-                Some(Fate::Stuck)
+                Some(ObjectOutcome::Stuck)
             } else {
                 None
             };
-            assert_eq!(fates.get(name).copied(), expected, "{target}: {name}: {fates:?}");
+            assert_eq!(
+                outcomes.get(name).copied(),
+                expected,
+                "{target}: {name}: {outcomes:?}"
+            );
         }
         // Deleting any of the three requeues the dependent, but its owner reference only names `one`.
-        let is_gone = fates.get("child") == Some(&Fate::Deleted);
-        assert_eq!(is_gone, target == "cm/a/one", "{target}: {fates:?}");
+        let is_deleted = outcomes.get("child") == Some(&ObjectOutcome::Deleted);
+        assert_eq!(is_deleted, target == "cm/a/one", "{target}: {outcomes:?}");
     }
 }
 
@@ -67,7 +71,7 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
          v1 ConfigMap a/child#c del=60/0 fin=example.com/hold own=v1|ConfigMap|waits|w|b
          v1 ConfigMap a/free#f",
     );
-    let unchanged = |target: &str, cascade: Cascade| {
+    let is_unchanged = |target: &str, cascade: Cascade| {
         let key = forecaster.object(target, None).expect(target);
         forecaster.forecast(&[key], cascade).unchanged.contains(&key)
     };
@@ -81,19 +85,19 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
         ("cm/a/waits", Cascade::Background, false),
         ("cm/a/free", Cascade::Background, false),
     ] {
-        assert_eq!(unchanged(target, cascade), expected, "{target} {cascade:?}");
+        assert_eq!(is_unchanged(target, cascade), expected, "{target} {cascade:?}");
     }
-    let answer = DeletionAnalysis::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL)
+    let analysis = DeletionAnalysis::new(&forecaster, &["cm/a/held".to_owned()], None, &Cascade::ALL)
         .expect("the object exists");
-    let json = answer.report().to_json();
+    let json = analysis.report().to_json();
     assert!(json.contains(r#""unchanged":["ConfigMap a/held"]"#), "{json}");
-    let table = answer.table(Lang::En);
+    let table = analysis.text(Lang::En);
     assert!(
         table.contains("deleting it again with --cascade=background changes nothing")
             && table.contains("Objects stuck: 1"),
         "{table}"
     );
-    assert!(answer.table(Lang::Zh).contains("不起作用"));
+    assert!(analysis.text(Lang::Zh).contains("不起作用"));
 }
 
 /// The pod's grace period is longer than the time that a forecast simulates.
@@ -101,13 +105,13 @@ fn repeated_deletion_is_reported_as_having_no_effect() {
 fn deletion_beyond_the_time_limit_is_reported_as_still_in_progress() {
     let year_s = 365 * 86_400;
     let forecaster = forecaster(&format!("v1 Pod a/p#p node=n1 del=10/{year_s}"));
-    let answer = DeletionAnalysis::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background])
+    let analysis = DeletionAnalysis::new(&forecaster, &["pod/a/p".to_owned()], None, &[Cascade::Background])
         .expect("the object exists");
-    let forecast = &answer.forecasts()[0];
+    let forecast = &analysis.forecasts()[0];
     let verdict = &forecast.verdicts[0];
-    assert_eq!(verdict.fate, Fate::Deleting);
+    assert_eq!(verdict.fate, ObjectOutcome::Deleting);
     assert_eq!(verdict.at.map(|at| at.0 / 1_000_000_000), Some(year_s - 10));
-    let table = answer.table(Lang::En);
+    let table = analysis.text(Lang::En);
     assert!(
         table.contains("still changing when the simulation stopped") && !table.contains("never"),
         "{table}"
@@ -129,12 +133,12 @@ fn rejected_orphaning_patch_blocks_the_owner() {
         .iter()
         .find(|verdict| verdict.object.key() == key)
         .expect("the object has a verdict");
-    assert_eq!(verdict.fate, Fate::Stuck);
-    let refused = verdict
+    assert_eq!(verdict.fate, ObjectOutcome::Stuck);
+    let is_blocked_by_rejection = verdict
         .waits_for
         .iter()
-        .any(|waits| matches!(waits, WaitsFor::Refusal(_)));
-    assert!(refused, "{:?}", verdict.waits_for);
+        .any(|blocker| matches!(blocker, WaitsFor::Refusal(_)));
+    assert!(is_blocked_by_rejection, "{:?}", verdict.waits_for);
 }
 
 #[test]
@@ -163,23 +167,23 @@ fn guessed_owner_is_listed_as_an_assumption() {
     };
     let forecaster =
         Forecaster::read(&[source], Config::default(), &Options::default()).expect("the dump is valid");
-    let answer = DeletionAnalysis::new(
+    let analysis = DeletionAnalysis::new(
         &forecaster,
         &["cm/a/owner".to_owned()],
         None,
         &[Cascade::Background],
     )
-    .expect("the owner is there");
-    let forecast = &answer.report().forecasts[0];
-    let assumed = |name: &str| {
+    .expect("the owner exists");
+    let forecast = &analysis.report().forecasts[0];
+    let assumptions_of = |name: &str| {
         let object = forecast.objects.iter().find(|object| object.reference == name);
         object.expect(name).assumes.join("\n")
     };
     let assumption = "An owner reference without a uid refers to ConfigMap owner";
     assert!(
-        assumed("ConfigMap a/guessed").contains(assumption),
+        assumptions_of("ConfigMap a/guessed").contains(assumption),
         "{}",
-        assumed("ConfigMap a/guessed")
+        assumptions_of("ConfigMap a/guessed")
     );
-    assert!(!assumed("ConfigMap a/sure").contains("uid"));
+    assert!(!assumptions_of("ConfigMap a/sure").contains("uid"));
 }

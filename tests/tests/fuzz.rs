@@ -2,7 +2,7 @@
 
 use crate::support::{gzip, read_data};
 use kubeloupe_formats::dump::{DumpReader, Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::scenario::{RunOptions, Until, parse_duration, read_scenario, run_scenario};
@@ -72,29 +72,29 @@ const TOKENS: &[&[u8]] = &[
 fn mutated(input: &[u8], random: &mut Random) -> Vec<u8> {
     let mut bytes = input.to_vec();
     for _ in 0..=random.below(6) {
-        let at = random.below(bytes.len() + 1);
-        let end = (at + random.below(40)).min(bytes.len());
+        let start = random.below(bytes.len() + 1);
+        let end = (start + random.below(40)).min(bytes.len());
         match random.below(5) {
-            0 => drop(bytes.drain(at..end)),
+            0 => drop(bytes.drain(start..end)),
             1 => {
-                let piece = bytes[at..end].to_vec();
-                bytes.splice(at..at, piece);
+                let piece = bytes[start..end].to_vec();
+                bytes.splice(start..start, piece);
             }
             2 => {
                 let byte = random.next().to_le_bytes()[0];
-                if let Some(slot) = bytes.get_mut(at) {
+                if let Some(slot) = bytes.get_mut(start) {
                     *slot = byte;
                 }
             }
-            3 => bytes.truncate(at),
-            _ => drop(bytes.splice(at..at, TOKENS[random.below(TOKENS.len())].iter().copied())),
+            3 => bytes.truncate(start),
+            _ => drop(bytes.splice(start..start, TOKENS[random.below(TOKENS.len())].iter().copied())),
         }
     }
     bytes
 }
 
 fn read(bytes: &[u8]) {
-    let mut cluster = built_in(37);
+    let mut cluster = built_in_cluster(37);
     match read_dump(
         &[Source { name: "input", bytes }],
         &mut cluster,
@@ -118,7 +118,7 @@ fn read(bytes: &[u8]) {
 #[test]
 fn mutated_dumps_are_read_or_rejected() {
     let mut random = Random(1);
-    let stuck = read_data("dumps/stuck-cluster/short.yaml");
+    let stuck_dump = read_data("dumps/stuck-cluster/short.yaml");
     let inputs = [
         read_data("cases/62-cluster-info-dump-stream.json"),
         read_data("cases/64-warnings-mixed-in.yaml.txt"),
@@ -126,7 +126,7 @@ fn mutated_dumps_are_read_or_rejected() {
         read_data("cases/67-anchors-and-aliases.yaml"),
         read_data("cases/69-missing-uid-and-nulls.yaml"),
         read_data("cases/22-crd-waits-for-instance-finalizer.yaml"),
-        stuck[..6_000].to_vec(),
+        stuck_dump[..6_000].to_vec(),
     ];
     for round in 0..2_000 {
         let input = &inputs[round % inputs.len()];
@@ -144,9 +144,9 @@ fn random_token_sequences_are_read_or_rejected() {
         }
         read(&bytes);
     }
-    for piece in TOKENS {
-        read(&piece.repeat(3_000));
-        let nested = [b"{\"items\":[".repeat(5_000), piece.to_vec()].concat();
+    for token in TOKENS {
+        read(&token.repeat(3_000));
+        let nested = [b"{\"items\":[".repeat(5_000), token.to_vec()].concat();
         read(&nested);
     }
 }
@@ -160,7 +160,7 @@ fn mutated_scenarios_are_read_or_rejected() {
         "fixtures/definition.yaml",
     ]
     .map(|name| read_data(&format!("tests/{name}")));
-    let mut readable = 0;
+    let mut readable_count = 0;
     for round in 0..1_500 {
         let bytes = mutated(&inputs[round % inputs.len()], &mut random);
         let mut loader = |_: &str| Err("there are no files".to_owned());
@@ -174,7 +174,7 @@ fn mutated_scenarios_are_read_or_rejected() {
         ) {
             Err(error) => assert!(describe_error(&error, Lang::En).contains("input")),
             Ok(mut scenario) => {
-                readable += 1;
+                readable_count += 1;
                 scenario.max_steps = scenario.max_steps.min(20_000);
                 if scenario.until == Until::Quiescent {
                     let result = run_scenario(&scenario, RunOptions::default());
@@ -183,31 +183,31 @@ fn mutated_scenarios_are_read_or_rejected() {
             }
         }
     }
-    assert!(readable > 100, "{readable}");
+    assert!(readable_count > 100, "{readable_count}");
 }
 
 #[test]
 fn random_durations_do_not_panic() {
     let mut random = Random(4);
     for _ in 0..20_000 {
-        let letters = ["1", "9", ".", "s", "m", "h", "µ", "n", "-", "+", " ", "00"];
+        let tokens = ["1", "9", ".", "s", "m", "h", "µ", "n", "-", "+", " ", "00"];
         let text: String = (0..random.below(12))
-            .map(|_| letters[random.below(letters.len())])
+            .map(|_| tokens[random.below(tokens.len())])
             .collect();
         let _ = parse_duration(&text);
     }
 }
 
-/// Reads `bytes` in slices of `slice` bytes, and describes the result or the error.
-fn read_in_slices(bytes: &[u8], slice: usize) -> String {
+/// Reads `bytes` in slices of `slice_size` bytes, and describes the result or the error.
+fn read_in_slices(bytes: &[u8], slice_size: usize) -> String {
     let options = Options {
         limits: Limits::default().with(Limit::UnpackedBytes, 4 << 20),
         ..Options::default()
     };
-    let mut reader = DumpReader::new(built_in(37), options);
+    let mut reader = DumpReader::new(built_in_cluster(37), options);
     reader.add_from_folder("found", bytes);
     reader.add("given", bytes);
-    while reader.advance(slice).is_ok_and(|progress| !progress.done) {}
+    while reader.advance(slice_size).is_ok_and(|progress| !progress.done) {}
     let (_, dump) = reader.finish();
     match dump {
         Ok(dump) => format!("{:?} {:?}", dump.objects, dump.notes),
@@ -240,11 +240,11 @@ fn mutated_archives_give_the_same_result_for_any_slice_size() {
     for round in 0..400 {
         let bytes = mutated(&inputs[round % inputs.len()], &mut random);
         let whole = read_in_slices(&bytes, usize::MAX);
-        for slice in [7, 1_000] {
+        for slice_size in [7, 1_000] {
             assert_eq!(
-                read_in_slices(&bytes, slice),
+                read_in_slices(&bytes, slice_size),
                 whole,
-                "round {round}, slices of {slice}"
+                "round {round}, slices of {slice_size}"
             );
         }
     }
@@ -265,8 +265,8 @@ fn json_syntax_errors_agree_with_serde_json() {
         let actual = read_in_slices(&bytes, usize::MAX);
         if parsed.is_ok() {
             valid += 1;
-            let allowed = !actual.contains("syntax error") && !actual.contains("unexpected end of input");
-            assert!(allowed, "{}: {actual}", String::from_utf8_lossy(&bytes));
+            let is_parsed = !actual.contains("syntax error") && !actual.contains("unexpected end of input");
+            assert!(is_parsed, "{}: {actual}", String::from_utf8_lossy(&bytes));
         } else if parsed.is_err_and(|error| error.is_eof()) {
             truncated += 1;
             assert!(

@@ -5,7 +5,7 @@ use kubeloupe_core::apiserver::{
     Create, DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb,
 };
 use kubeloupe_core::object::{Facts, KindId, List, Name, Object, ObjectMeta, OwnerReference};
-use kubeloupe_core::sim::{Action, Config, InformerId, Injected, Random, Schedule, World};
+use kubeloupe_core::sim::{Action, Config, InformerId, InjectedError, Random, Schedule, World};
 use kubeloupe_tests::recording_cluster;
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ impl Fuzzer {
         for namespace in ["a", "b"] {
             let cluster = world.cluster_mut();
             let meta = ObjectMeta {
-                name: name(cluster, namespace),
+                name: intern(cluster, namespace),
                 ..ObjectMeta::default()
             };
             let kind = cluster
@@ -61,11 +61,11 @@ impl Fuzzer {
         let namespace = self.pick(&["a", "a", "b"]);
         let cluster = self.world.cluster_mut();
         let [api_version, kind_name, object, namespace] =
-            [api_version, kind, object, namespace].map(|text| name(cluster, text));
+            [api_version, kind, object, namespace].map(|text| intern(cluster, text));
         let kind = cluster
             .kinds
             .known(api_version, kind_name)
-            .expect("the oracle cluster has this kind");
+            .expect("the recording cluster has this kind");
         let namespaced = cluster.kinds.get(kind).is_namespaced();
         Target {
             kind,
@@ -93,15 +93,15 @@ impl Fuzzer {
                 block_owner_deletion: [None, Some(false), Some(true), Some(true)][self.random.below(4)],
             };
             match self.random.below(12) {
-                0 => reference.name = name(self.world.cluster_mut(), "other"),
-                1 => reference.kind = name(self.world.cluster_mut(), "Secret"),
+                0 => reference.name = intern(self.world.cluster_mut(), "other"),
+                1 => reference.kind = intern(self.world.cluster_mut(), "Secret"),
                 2 => {
-                    reference.uid = name(
+                    reference.uid = intern(
                         self.world.cluster_mut(),
                         self.random.below(3).to_string().as_str(),
                     )
                 }
-                3 => reference.api_version = name(self.world.cluster_mut(), "extensions/v1beta1"),
+                3 => reference.api_version = intern(self.world.cluster_mut(), "extensions/v1beta1"),
                 4 => owners.push(OwnerReference {
                     name: Name::V1,
                     ..reference
@@ -114,15 +114,15 @@ impl Fuzzer {
     }
 
     fn finalizers(&mut self) -> List<Name> {
-        let custom = name(self.world.cluster_mut(), "example.com/x");
-        let all = [
+        let custom = intern(self.world.cluster_mut(), "example.com/x");
+        let choices = [
             vec![],
             vec![],
             vec![custom],
             vec![Name::FOREGROUND_DELETION],
             vec![Name::ORPHAN],
         ];
-        List::from(all[self.random.below(all.len())].clone())
+        List::from(choices[self.random.below(choices.len())].clone())
     }
 
     fn request(&mut self) -> Action {
@@ -179,7 +179,7 @@ impl Fuzzer {
                 let reason = self.pick(&[Reason::Conflict, Reason::InternalError, Reason::NotFound]);
                 Action::Call {
                     worker,
-                    answer: Some(Injected { reason }),
+                    answer: Some(InjectedError { reason }),
                 }
             }
             other => other,
@@ -191,13 +191,13 @@ impl Fuzzer {
         informer.is_some_and(|informer| informer.undelivered().len() > 0)
     }
 
-    fn check(&self, when: &str) {
-        let broken = self.world.gc().check();
-        assert!(broken.is_empty(), "{when}: {broken:?}");
+    fn check(&self, context: &str) {
+        let violations = self.world.gc().check();
+        assert!(violations.is_empty(), "{context}: {violations:?}");
     }
 }
 
-fn name(cluster: &mut kubeloupe_core::apiserver::Cluster, text: &str) -> Name {
+fn intern(cluster: &mut kubeloupe_core::apiserver::Cluster, text: &str) -> Name {
     Arc::make_mut(&mut cluster.names).intern(text)
 }
 

@@ -12,10 +12,10 @@ fn garbage_collector_vectors_pass() {
             failures.push(format!("{name}: {difference}"));
         }
     }
-    let (failed, all) = (failures.len(), vectors.len());
+    let (failed, total) = (failures.len(), vectors.len());
     assert!(
         failures.is_empty(),
-        "{failed} of {all} vectors failed\n\n{}",
+        "{failed} of {total} vectors failed\n\n{}",
         failures.join("\n\n")
     );
 }

@@ -68,7 +68,7 @@ fn deliver(world: &mut World, watcher: Watcher) -> (String, usize, usize) {
     });
     let store = world.informers().get(id).map_or(0, |informer| informer.len());
     let cached = world.workloads().cache().replica_sets.iter().len();
-    (event.expect("something was delivered"), store, cached)
+    (event.expect("an event was delivered"), store, cached)
 }
 
 /// Applies all actions at once, then returns the result of [`deliver`] for each of the four events.
@@ -87,10 +87,10 @@ fn events(deliveries: &[(String, usize, usize)]) -> Vec<&str> {
 
 #[test]
 fn events_are_grouped_by_object_up_to_1_32() {
-    let together = ["Modified a", "Modified a", "Deleted b", "Deleted c"];
+    let grouped = ["Modified a", "Modified a", "Deleted b", "Deleted c"];
     let in_order = ["Modified a", "Deleted b", "Modified a", "Deleted c"];
     for watcher in [Watcher::GarbageCollector, Watcher::Workloads] {
-        assert_eq!(events(&run("1.32", watcher)), together);
+        assert_eq!(events(&run("1.32", watcher)), grouped);
         for kubernetes in ["1.33", "1.34", "1.35", "1.37"] {
             assert_eq!(events(&run(kubernetes, watcher)), in_order, "{kubernetes}");
         }
@@ -107,9 +107,9 @@ fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
     let id = informer(&world, Watcher::GarbageCollector);
     assert_eq!(deliver(&mut world, id.watcher).0, "Modified a");
     // The second change of `a` has already left the queue, so `Drop` discards the next event, the deletion of `b`.
-    let lost = apply(&mut world, &Action::Drop(id));
+    let effects = apply(&mut world, &Action::Drop(id));
     assert!(
-        matches!(&lost[..], [Effect::Dropped { object, .. }] if world.cluster().names.text(object.meta.name) == "b")
+        matches!(&effects[..], [Effect::Dropped { object, .. }] if world.cluster().names.text(object.meta.name) == "b")
     );
     assert_eq!(deliver(&mut world, id.watcher).0, "Modified a");
     assert_eq!(deliver(&mut world, id.watcher).0, "Deleted c");
@@ -117,7 +117,7 @@ fn grouped_events_of_one_object_cannot_be_dropped_separately_up_to_1_32() {
 
 #[test]
 fn stores_receive_a_whole_batch_before_its_handlers_run_since_1_35() {
-    let stores = |kubernetes| -> Vec<usize> {
+    let store_sizes = |kubernetes| -> Vec<usize> {
         let deliveries = run(kubernetes, Watcher::Workloads);
         for (event, store, cached) in &deliveries {
             assert_eq!(
@@ -127,12 +127,16 @@ fn stores_receive_a_whole_batch_before_its_handlers_run_since_1_35() {
         }
         deliveries.into_iter().map(|(_, store, _)| store).collect()
     };
-    for one_by_one in ["1.33", "1.34"] {
-        assert_eq!(stores(one_by_one), [3, 2, 2, 1], "{one_by_one}");
+    for unbatched_version in ["1.33", "1.34"] {
+        assert_eq!(
+            store_sizes(unbatched_version),
+            [3, 2, 2, 1],
+            "{unbatched_version}"
+        );
     }
     // A batch has at most one event per object, so the second change of `a` starts a new batch.
-    for in_batches in ["1.35", "1.36", "1.37"] {
-        assert_eq!(stores(in_batches), [2, 2, 1, 1], "{in_batches}");
+    for batched_version in ["1.35", "1.36", "1.37"] {
+        assert_eq!(store_sizes(batched_version), [2, 2, 1, 1], "{batched_version}");
     }
 }
 
@@ -157,9 +161,9 @@ fn event_already_in_the_store_cannot_be_dropped() {
         }),
     );
     assert_eq!(deliver(&mut world, id.watcher).0, "Deleted b");
-    let lost = apply(&mut world, &Action::Deliver(id));
+    let drop_effects = apply(&mut world, &Action::Deliver(id));
     assert!(
-        matches!(lost[..], [Effect::Dropped { .. }]),
+        matches!(drop_effects[..], [Effect::Dropped { .. }]),
         "the second change of `a` is lost"
     );
     assert_eq!(deliver(&mut world, id.watcher).0, "Deleted c");
@@ -167,7 +171,7 @@ fn event_already_in_the_store_cannot_be_dropped() {
 }
 
 /// Returns the events that a relist delivers, each with the size of the store afterwards.
-fn relisted(kubernetes: &str) -> Vec<(String, usize)> {
+fn relist_deliveries(kubernetes: &str) -> Vec<(String, usize)> {
     let (mut world, actions) = world(kubernetes);
     let id = informer(&world, Watcher::Workloads);
     apply(
@@ -190,24 +194,28 @@ fn relisted(kubernetes: &str) -> Vec<(String, usize)> {
 }
 
 #[test]
-fn a_relist_replaces_the_store_at_once_since_1_36() {
-    let expected = |events: [&str; 3], stores: [usize; 3]| -> Vec<(String, usize)> {
-        events.into_iter().map(str::to_owned).zip(stores).collect()
+fn a_relist_replaces_the_store_atomically_since_1_36() {
+    let expected = |events: [&str; 3], store_sizes: [usize; 3]| -> Vec<(String, usize)> {
+        events.into_iter().map(str::to_owned).zip(store_sizes).collect()
     };
     let deleted_first = ["Deleted b", "Deleted c", "Modified a"];
     assert_eq!(
-        relisted("1.32"),
+        relist_deliveries("1.32"),
         expected(["Modified a", "Deleted b", "Deleted c"], [3, 2, 1])
     );
-    assert_eq!(relisted("1.34"), expected(deleted_first, [2, 1, 1]));
-    for at_once in ["1.36", "1.37"] {
-        assert_eq!(relisted(at_once), expected(deleted_first, [1, 1, 1]), "{at_once}");
+    assert_eq!(relist_deliveries("1.34"), expected(deleted_first, [2, 1, 1]));
+    for version in ["1.36", "1.37"] {
+        assert_eq!(
+            relist_deliveries(version),
+            expected(deleted_first, [1, 1, 1]),
+            "{version}"
+        );
     }
 }
 
 #[test]
-fn a_relist_of_more_than_a_batch_replaces_the_store_at_once() {
-    for (kubernetes, left) in [("1.35", 500), ("1.36", 0)] {
+fn a_relist_of_more_than_a_batch_replaces_the_store_atomically() {
+    for (kubernetes, store_size) in [("1.35", 500), ("1.36", 0)] {
         let choice = VersionChoice::from_args(Some(kubernetes), &[], &[]).expect("a known version");
         let mut text = String::from("kubeloupe: v1\ncontrollers: [garbagecollector, replicaset]\nobjects:\n");
         for number in 0..1_500 {
@@ -237,6 +245,6 @@ fn a_relist_of_more_than_a_batch_replaces_the_store_at_once() {
         }
         let id = informer(&world, Watcher::Workloads);
         apply(&mut world, &Action::Fault(Fault::Relist(id.kind)));
-        assert_eq!(deliver(&mut world, id.watcher).1, left, "{kubernetes}");
+        assert_eq!(deliver(&mut world, id.watcher).1, store_size, "{kubernetes}");
     }
 }

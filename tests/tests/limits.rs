@@ -3,7 +3,7 @@
 
 use crate::support::gzip;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::scenario::{RunOptions, read_scenario, run_scenario};
 use kubeloupe_formats::template::read_templates;
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 const OBJECT: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: shop}\n";
 
 #[test]
-fn every_limit_holds_at_its_boundary() {
+fn every_limit_is_enforced_at_its_boundary() {
     for limit in Limit::ALL {
         for (size, input) in inputs(limit) {
             let read = |value| input.read(Limits::default().with(limit, value));
@@ -69,7 +69,7 @@ impl Input {
                 let sources: Vec<_> = files.iter().map(|bytes| source(bytes)).collect();
                 read_dump(
                     &sources,
-                    &mut built_in(37),
+                    &mut built_in_cluster(37),
                     &Options {
                         limits,
                         ..Options::default()

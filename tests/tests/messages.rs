@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 #[test]
 fn api_error_messages_match_recordings() {
     let recordings = read_recordings(&data_path("recordings/api.jsonl.gz")).expect("the input is readable");
-    let (mut same, mut mismatches) = (0, Vec::new());
+    let (mut match_count, mut mismatches) = (0, Vec::new());
     for recording in &recordings {
         let (mut cluster, mut api) = (recording_cluster(37), ApiServer::default());
         for name in ["a", "b"] {
@@ -40,7 +40,7 @@ fn api_error_messages_match_recordings() {
                 continue;
             };
             if message == strip_stored_details(recorded) {
-                same += 1;
+                match_count += 1;
             } else {
                 mismatches.push(format!(
                     "{}\n  recorded {recorded}\n  actual   {message}\n",
@@ -51,11 +51,11 @@ fn api_error_messages_match_recordings() {
     }
     assert!(
         mismatches.is_empty(),
-        "{same} are the same, {} not:\n{}",
+        "{match_count} messages match, {} differ:\n{}",
         mismatches.len(),
         mismatches.concat()
     );
-    assert!(same > 900, "{same}");
+    assert!(match_count > 900, "{match_count}");
 }
 
 /// Converts a Status's `reason` or `causes` to comparable strings, without messages.
@@ -87,12 +87,12 @@ fn send(api: &mut ApiServer, cluster: &mut Cluster, request: &Value) -> Option<(
 fn strip_stored_details(message: &str) -> String {
     let message = message.replace("\"2020-01-01T00:00:00Z\": ", "");
     let mut rest = message.as_str();
-    let mut kept = String::new();
+    let mut stripped = String::new();
     while let Some((before, after)) = rest.split_once(", found new finalizers []string{") {
-        kept.push_str(before);
+        stripped.push_str(before);
         rest = after.split_once('}').map_or("", |(_, after)| after);
     }
-    kept + rest
+    stripped + rest
 }
 
 /// The effects of three scenarios that together cover many effect types.

@@ -7,10 +7,10 @@ use kubeloupe_core::object::{
     ConditionMessage, Facts, KindId, Name, NamespaceFacts, Object, ObjectKey, Time,
 };
 use kubeloupe_core::sim::{
-    Action, Actor, Config, Effect, Fault, Injected, QueueName, Schedule, WorkerId, World,
+    Action, Actor, Config, Effect, Fault, InjectedError, QueueName, Schedule, WorkerId, World,
 };
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::{Source, condition, wire};
 use kubeloupe_tests::replay::check_recordings;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ struct Harness {
 impl Harness {
     fn new(config: Config, dump: &str) -> Self {
         let minor = config.minor;
-        let mut cluster = built_in(minor);
+        let mut cluster = built_in_cluster(minor);
         let source = Source {
             name: "dump",
             bytes: dump.as_bytes(),
@@ -110,12 +110,12 @@ impl Harness {
         self.apply(Action::Take(WORKER));
     }
 
-    /// Makes the worker's next API call. If `answer` is set, the call fails with that reason.
-    fn call(&mut self, answer: Option<Reason>) {
-        let answer = answer.map(|reason| Injected { reason });
+    /// Makes the worker's next API call. If `injected_error` is set, the call fails with that reason.
+    fn call(&mut self, injected_error: Option<Reason>) {
+        let injected_error = injected_error.map(|reason| InjectedError { reason });
         self.apply(Action::Call {
             worker: WORKER,
-            answer,
+            answer: injected_error,
         });
     }
 
@@ -160,7 +160,7 @@ impl Harness {
     /// The reason and message of each condition whose status is True.
     fn true_conditions(&self, namespace: &str) -> Vec<String> {
         let names = &self.world.cluster().names;
-        let facts = self.facts(namespace).expect("the namespace is there");
+        let facts = self.facts(namespace).expect("the namespace exists");
         let true_conditions = facts.conditions.iter().filter(|entry| entry.status == Name::TRUE);
         true_conditions
             .map(|entry| {
@@ -255,15 +255,18 @@ fn every_namespaced_resource_is_listed() {
         ["list pods 200", "list pods 200", "list configmaps 200"]
     );
     assert!(lists.len() > 25);
-    for known in [
+    for expected_call in [
         "list events 200",
         "list endpointslices 200",
         "list rolebindings 200",
     ] {
-        assert!(lists.iter().any(|list| *list == known), "{known}");
+        assert!(lists.iter().any(|list| *list == expected_call), "{expected_call}");
     }
-    for other in ["list nodes 200", "list namespaces 200", "list bindings 200"] {
-        assert!(!lists.iter().any(|list| *list == other), "{other}");
+    for unexpected_call in ["list nodes 200", "list namespaces 200", "list bindings 200"] {
+        assert!(
+            !lists.iter().any(|list| *list == unexpected_call),
+            "{unexpected_call}"
+        );
     }
 }
 
@@ -272,8 +275,8 @@ fn phase_update_comes_first_and_is_retried_on_conflict() {
     let active = TERMINATING.replace("phase: Terminating", "phase: Active");
     let mut harness = Harness::new(empty_discovery(), &active);
     harness.dequeue();
-    for answer in [None, Some(Reason::Conflict), None, None] {
-        harness.call(answer);
+    for injected_error in [None, Some(Reason::Conflict), None, None] {
+        harness.call(injected_error);
     }
     harness.call(None);
     assert_eq!(
@@ -293,15 +296,15 @@ fn phase_update_comes_first_and_is_retried_on_conflict() {
 
 #[test]
 fn not_found_ends_the_sync_and_other_errors_requeue() {
-    for (answer, requeued) in [(Reason::NotFound, false), (Reason::InternalError, true)] {
+    for (reason, requeued) in [(Reason::NotFound, false), (Reason::InternalError, true)] {
         let mut harness = Harness::new(empty_discovery(), TERMINATING);
         harness.dequeue();
-        harness.call(Some(answer));
+        harness.call(Some(reason));
         assert!(harness.world.namespaces().request(WORKER).is_none());
         assert_eq!(
             harness.world.namespaces().delayed_items().count(),
             usize::from(requeued),
-            "{answer:?}"
+            "{reason:?}"
         );
     }
 }
@@ -313,12 +316,12 @@ fn remaining_spec_finalizers_are_sorted() {
     harness.settle();
     let facts = harness.facts("a").expect("a namespace");
     let names = &harness.world.cluster().names;
-    let left: Vec<&str> = facts
+    let remaining_finalizers: Vec<&str> = facts
         .spec_finalizers
         .iter()
         .map(|&finalizer| names.text(finalizer))
         .collect();
-    assert_eq!(left, ["a.example.com/a", "z.example.com/z"]);
+    assert_eq!(remaining_finalizers, ["a.example.com/a", "z.example.com/z"]);
 }
 
 #[test]
@@ -394,7 +397,7 @@ fn pods_that_outlast_their_grace_period_set_an_error_condition() {
 
 #[test]
 fn pods_are_deleted_first_since_1_33() {
-    for (minor, stays) in [(32, false), (33, true)] {
+    for (minor, keeps_config_map) in [(32, false), (33, true)] {
         let config = Config {
             minor,
             ..Config::default()
@@ -405,13 +408,17 @@ fn pods_are_deleted_first_since_1_33() {
         harness.call(None);
         harness.run_content_calls();
         harness.call(None);
-        assert_eq!(harness.get("configmaps", "a", "c1").is_some(), stays, "1.{minor}");
+        assert_eq!(
+            harness.get("configmaps", "a", "c1").is_some(),
+            keeps_config_map,
+            "1.{minor}"
+        );
         assert!(
             harness
                 .get("pods", "a", "p")
                 .is_some_and(|pod| pod.meta.is_deleting())
         );
-        let conditions: Vec<String> = if stays {
+        let conditions: Vec<String> = if keeps_config_map {
             Vec::new()
         } else {
             vec![
@@ -438,21 +445,26 @@ fn restarted_controller_finishes_the_deletion() {
 
 /// The real controller had nothing left to write when the dump was taken, so the simulated one must write nothing.
 #[test]
-fn stuck_namespaces_of_a_real_cluster_stay_as_they_are_until_discovery_works() {
+fn stuck_namespaces_of_a_real_cluster_are_unchanged_until_discovery_recovers() {
     let dump = std::fs::read_to_string(data_path("dumps/stuck-cluster/everything.json"))
         .expect("the dump is readable");
     let mut harness = Harness::new(Config::default(), &dump);
-    let before = harness.world.api().last_version();
+    let initial_version = harness.world.api().last_version();
     for namespace in ["legacy", "team-x"] {
         let facts = harness.facts(namespace).expect("a namespace");
-        let parsed = facts
+        let all_parsed = facts
             .conditions
             .iter()
             .all(|entry| !matches!(entry.message, ConditionMessage::Text(_)));
-        assert!(parsed && facts.conditions.len() == 5, "{facts:?}");
+        assert!(all_parsed && facts.conditions.len() == 5, "{facts:?}");
     }
     harness.settle();
-    assert_eq!(harness.world.api().last_version(), before, "{:?}", harness.calls);
+    assert_eq!(
+        harness.world.api().last_version(),
+        initial_version,
+        "{:?}",
+        harness.calls
+    );
     assert!(
         harness
             .calls

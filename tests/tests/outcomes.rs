@@ -1,8 +1,8 @@
-//! Compares forecasts with deletions recorded on a real cluster. Every object must get its recorded outcome
-//! ([`Fate`]), and no other object may be affected.
+//! Compares forecasts with deletions recorded on a real cluster. Every object must get its recorded outcome, and no
+//! other object may be affected.
 
 use crate::support::read_data;
-use kubeloupe_core::analyse::{Cascade, Fate, Forecast, ForecastRun, Verdict};
+use kubeloupe_core::analyse::{Cascade, Forecast, ForecastRun, ObjectOutcome, Verdict};
 use kubeloupe_core::object::Object;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
@@ -17,31 +17,31 @@ const OUTCOMES: &str = include_str!("../dumps/shop-cluster/outcomes.json");
 /// How many deletions are recorded, not counting the run in which nothing is deleted.
 const DELETIONS: usize = 31;
 
-/// Fates by object, in the recording's notation: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
-type Fates = BTreeMap<String, String>;
+/// Outcomes by object, in the recording's notation: `deleted`, `stuck finalizers=…`, `orphaned owners=…`.
+type Outcomes = BTreeMap<String, String>;
 
 #[derive(Clone)]
-struct Recorded {
+struct RecordedDeletion {
     /// The deleted object as `KIND/[NAMESPACE/]NAME`, or `None` if nothing was deleted.
     target: Option<String>,
     cascade: Cascade,
-    fates: Fates,
+    outcomes: Outcomes,
 }
 
-fn recorded() -> BTreeMap<String, Recorded> {
-    let outcomes: BTreeMap<String, Value> = serde_json::from_str(OUTCOMES).expect("the recording is JSON");
-    outcomes
+fn recorded_deletions() -> BTreeMap<String, RecordedDeletion> {
+    let recording: BTreeMap<String, Value> = serde_json::from_str(OUTCOMES).expect("the recording is JSON");
+    recording
         .into_iter()
         .map(|(key, entries)| {
             let (target, cascade) = parse_key(&key);
-            let entries = entries.as_array().expect("a list of fates");
-            let fates = entries.iter().map(recorded_fate).collect();
+            let entries = entries.as_array().expect("a list of outcomes");
+            let outcomes = entries.iter().map(recorded_outcome).collect();
             (
                 key,
-                Recorded {
+                RecordedDeletion {
                     target,
                     cascade,
-                    fates,
+                    outcomes,
                 },
             )
         })
@@ -77,21 +77,21 @@ fn policy_of(name: &str) -> Cascade {
     }
 }
 
-fn recorded_fate(entry: &Value) -> (String, String) {
+fn recorded_outcome(entry: &Value) -> (String, String) {
     let text = |field: &str| entry[field].as_str().expect("a string").to_owned();
     let list = |field: &str| {
         let items = entry[field].as_array().into_iter().flatten();
-        sorted(items.map(|item| item.as_str().expect("a string").to_owned()))
+        join_sorted(items.map(|item| item.as_str().expect("a string").to_owned()))
     };
-    let fate = match text("fate").as_str() {
+    let outcome = match text("fate").as_str() {
         "stuck" => format!("stuck finalizers={}", list("finalizers")),
         "orphaned" => format!("orphaned owners={}", list("ownerUids")),
-        fate => fate.to_owned(),
+        outcome => outcome.to_owned(),
     };
-    (format!("{}#{}", text("ref"), text("uid")), fate)
+    (format!("{}#{}", text("ref"), text("uid")), outcome)
 }
 
-fn sorted(texts: impl Iterator<Item = String>) -> String {
+fn join_sorted(texts: impl Iterator<Item = String>) -> String {
     let mut texts: Vec<String> = texts.collect();
     texts.sort();
     texts.join(",")
@@ -125,75 +125,78 @@ fn reference(forecaster: &Forecaster, object: &Object) -> String {
     }
 }
 
-/// The forecast's fates in the recording's notation. Kept, uncollectable and untouched objects are omitted.
-fn forecast_fates(forecaster: &Forecaster, run: &ForecastRun, forecast: &Forecast) -> Fates {
-    let mut fates = Fates::new();
+/// The forecast's outcomes in the recording's notation. Kept, uncollectable and untouched objects are omitted.
+fn forecast_outcomes(forecaster: &Forecaster, run: &ForecastRun, forecast: &Forecast) -> Outcomes {
+    let mut outcomes = Outcomes::new();
     for verdict in &forecast.verdicts {
-        if let Some(fate) = recorded_notation(run, verdict) {
-            fates.insert(reference(forecaster, &verdict.object), fate);
+        if let Some(outcome) = recorded_notation(run, verdict) {
+            outcomes.insert(reference(forecaster, &verdict.object), outcome);
         }
     }
-    fates
+    outcomes
 }
 
 fn recorded_notation(run: &ForecastRun, verdict: &Verdict) -> Option<String> {
-    let now = || {
+    let final_object = || {
         run.world()
             .api()
             .get(&verdict.object.key())
-            .expect("an object that is there at the end")
+            .expect("the object exists at the end of the run")
     };
     let names = &run.world().cluster().names;
     match verdict.fate {
-        Fate::Deleted => Some("deleted".to_owned()),
-        Fate::Stuck => {
-            let finalizers = now()
+        ObjectOutcome::Deleted => Some("deleted".to_owned()),
+        ObjectOutcome::Stuck => {
+            let finalizers = final_object()
                 .meta
                 .finalizers
                 .iter()
                 .map(|&finalizer| names.text(finalizer).to_owned());
-            Some(format!("stuck finalizers={}", sorted(finalizers)))
+            Some(format!("stuck finalizers={}", join_sorted(finalizers)))
         }
-        Fate::Orphaned => {
-            let owners = now()
+        ObjectOutcome::Orphaned => {
+            let owners = final_object()
                 .meta
                 .owner_references
                 .iter()
                 .map(|owner| names.text(owner.uid).to_owned());
-            Some(format!("orphaned owners={}", sorted(owners)))
+            Some(format!("orphaned owners={}", join_sorted(owners)))
         }
-        Fate::Changed => Some("changed".to_owned()),
-        Fate::Deleting => Some("deleting".to_owned()),
-        Fate::Created => Some("created".to_owned()),
-        Fate::Kept | Fate::Uncollectable | Fate::Untouched => None,
+        ObjectOutcome::Changed => Some("changed".to_owned()),
+        ObjectOutcome::Deleting => Some("deleting".to_owned()),
+        ObjectOutcome::Created => Some("created".to_owned()),
+        ObjectOutcome::Kept | ObjectOutcome::Uncollectable | ObjectOutcome::Untouched => None,
     }
 }
 
 /// One line for each difference between the recording and the forecast.
-fn differences(actual: &Fates, forecast: &Fates) -> String {
+fn differences(actual: &Outcomes, forecast: &Outcomes) -> String {
     let mut lines = String::new();
-    for (object, fate) in actual {
-        if forecast.get(object) != Some(fate) {
-            let instead = forecast.get(object).map_or("untouched", String::as_str);
-            writeln!(lines, "  {object}: really {fate}, forecast {instead}")
+    for (object, outcome) in actual {
+        if forecast.get(object) != Some(outcome) {
+            let predicted = forecast.get(object).map_or("untouched", String::as_str);
+            writeln!(lines, "  {object}: recorded {outcome}, forecast {predicted}")
                 .expect("writing to memory cannot fail");
         }
     }
-    for (object, fate) in forecast {
+    for (object, outcome) in forecast {
         if !actual.contains_key(object) {
-            writeln!(lines, "  {object}: really untouched, forecast {fate}")
+            writeln!(lines, "  {object}: recorded untouched, forecast {outcome}")
                 .expect("writing to memory cannot fail");
         }
     }
     lines
 }
 
-fn forecast_of(forecaster: &Forecaster, deletion: &Recorded) -> Result<(ForecastRun, Forecast), TargetError> {
-    let delete = match &deletion.target {
+fn forecast_of(
+    forecaster: &Forecaster,
+    deletion: &RecordedDeletion,
+) -> Result<(ForecastRun, Forecast), TargetError> {
+    let targets = match &deletion.target {
         None => Vec::new(),
         Some(target) => vec![forecaster.object(target, None)?],
     };
-    let run = forecaster.run(&delete, deletion.cascade);
+    let run = forecaster.run(&targets, deletion.cascade);
     let forecast = forecaster.finish(&run);
     Ok((run, forecast))
 }
@@ -201,14 +204,17 @@ fn forecast_of(forecaster: &Forecaster, deletion: &Recorded) -> Result<(Forecast
 #[test]
 fn a_full_dump_gives_every_object_its_recorded_outcome() {
     let forecaster = forecaster("everything.json");
-    let recorded = recorded();
+    let recorded = recorded_deletions();
     assert_eq!(recorded.len(), DELETIONS + 1);
     let mut report = String::new();
     for (key, deletion) in &recorded {
         let (run, forecast) =
             forecast_of(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
         assert!(forecast.quiescent, "{key}: the cluster never settles");
-        let lines = differences(&deletion.fates, &forecast_fates(&forecaster, &run, &forecast));
+        let lines = differences(
+            &deletion.outcomes,
+            &forecast_outcomes(&forecaster, &run, &forecast),
+        );
         if !lines.is_empty() {
             write!(report, "{key}\n{lines}").expect("writing to memory cannot fail");
         }
@@ -222,41 +228,45 @@ fn a_full_dump_gives_every_object_its_recorded_outcome() {
 #[test]
 fn deletions_that_happen_regardless_of_the_target_are_marked() {
     let forecaster = forecaster("everything.json");
-    let recorded = recorded();
-    let anyway = &recorded["none"].fates;
+    let recorded = recorded_deletions();
+    let baseline_outcomes = &recorded["none"].outcomes;
     for (key, deletion) in &recorded {
         let (_, forecast) =
             forecast_of(&forecaster, deletion).unwrap_or_else(|error| panic!("{key}: {error:?}"));
         for verdict in forecast
             .verdicts
             .iter()
-            .filter(|verdict| verdict.fate == Fate::Deleted)
+            .filter(|verdict| verdict.fate == ObjectOutcome::Deleted)
         {
             let object = reference(&forecaster, &verdict.object);
-            assert_eq!(verdict.anyway, anyway.contains_key(&object), "{key}: {object}");
+            assert_eq!(
+                verdict.anyway,
+                baseline_outcomes.contains_key(&object),
+                "{key}: {object}"
+            );
         }
     }
 }
 
-/// Each object in a partial dump must get its recorded fate, unless its [`Verdict`] lists an assumption.
+/// Each object in a partial dump must get its recorded outcome, unless its [`Verdict`] lists an assumption.
 fn check_partial_dump(file: &str) {
     let forecaster = forecaster(file);
-    let in_dump: Vec<String> = forecaster
+    let dumped_objects: Vec<String> = forecaster
         .objects()
         .map(|object| reference(&forecaster, object))
         .collect();
     let mut report = String::new();
-    for (key, deletion) in recorded() {
+    for (key, deletion) in recorded_deletions() {
         let (run, forecast) = match forecast_of(&forecaster, &deletion) {
             Ok(result) => result,
             Err(TargetError::NotFound { .. } | TargetError::UnknownKind { .. }) => continue,
             Err(error) => panic!("{key}: {error:?}"),
         };
-        let mut actual = deletion.fates.clone();
-        actual.retain(|object, _| in_dump.contains(object));
-        let mut predicted = forecast_fates(&forecaster, &run, &forecast);
+        let mut actual = deletion.outcomes.clone();
+        actual.retain(|object, _| dumped_objects.contains(object));
+        let mut predicted = forecast_outcomes(&forecaster, &run, &forecast);
         // Ignore a target that is not in the dump but is implied by it, such as the namespace of its objects.
-        predicted.retain(|object, _| in_dump.contains(object));
+        predicted.retain(|object, _| dumped_objects.contains(object));
         for verdict in forecast
             .verdicts
             .iter()

@@ -55,6 +55,6 @@ fn node_lifecycle_passes_match_recordings() {
 }
 
 #[test]
-fn zone_circuit_breaker_matches_recordings() {
+fn lease_circuit_breaker_matches_recordings() {
     check_recordings("nodes/breaker.jsonl.gz", 178, 3878);
 }

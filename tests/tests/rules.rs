@@ -146,7 +146,7 @@ fn rule_pages_are_current() {
             rules.len()
         );
     }
-    expect_file![directory.join("README.md")].assert_eq(&index(version, &rows));
+    expect_file![directory.join("README.md")].assert_eq(&index_page(version, &rows));
     assert_eq!(
         text_files(&directory).len(),
         topics.len() + 1,
@@ -154,7 +154,7 @@ fn rule_pages_are_current() {
     );
 }
 
-fn index(version: &str, rows: &str) -> String {
+fn index_page(version: &str, rows: &str) -> String {
     format!(
         "{GENERATED}
 

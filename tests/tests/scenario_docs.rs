@@ -12,8 +12,8 @@ fn scenario_docs_mention_every_keyword() {
         fs::read_to_string(path).expect("the page is readable") + include_str!("../../docs/forecast.md");
     let missing: Vec<&str> = keywords()
         .filter(|word| {
-            let named = [format!("`{word}`"), format!("{word}:"), format!("expect.{word}`")];
-            !named.iter().any(|form| page.contains(form))
+            let notations = [format!("`{word}`"), format!("{word}:"), format!("expect.{word}`")];
+            !notations.iter().any(|form| page.contains(form))
         })
         .collect();
     assert!(missing.is_empty(), "docs/scenario.md does not name {missing:?}");

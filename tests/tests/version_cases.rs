@@ -26,7 +26,7 @@ use serde_json::{Map, Value, json};
 use std::fs;
 use std::path::PathBuf;
 
-fn folder() -> PathBuf {
+fn cases_folder() -> PathBuf {
     data_path("versions")
 }
 
@@ -35,9 +35,11 @@ fn every_switch_that_affects_outcomes_has_a_passing_case() {
     let mut failures = Vec::new();
     for &switch in Switch::ALL {
         // Nodes and workloads need no case here, because their own recordings and tests cover the versions.
-        let elsewhere = matches!(switch.part(), Part::Nodes | Part::TaintEviction | Part::Workloads);
-        let needs_case = switch.priority() == Priority::Outcome && switch.is_simulated() && !elsewhere;
-        let scenario = folder().join(format!("{}.scenario.yaml", switch.name()));
+        let is_covered_elsewhere =
+            matches!(switch.part(), Part::Nodes | Part::TaintEviction | Part::Workloads);
+        let needs_case =
+            switch.priority() == Priority::Outcome && switch.is_simulated() && !is_covered_elsewhere;
+        let scenario = cases_folder().join(format!("{}.scenario.yaml", switch.name()));
         if !needs_case && !scenario.exists() {
             continue;
         }
@@ -50,7 +52,7 @@ fn every_switch_that_affects_outcomes_has_a_passing_case() {
 
 #[test]
 fn every_case_is_named_after_a_switch() {
-    for entry in fs::read_dir(folder()).expect("the folder of cases") {
+    for entry in fs::read_dir(cases_folder()).expect("the folder of cases") {
         let name = entry
             .expect("an entry")
             .file_name()
@@ -63,9 +65,9 @@ fn every_case_is_named_after_a_switch() {
 
 fn check_case(switch: Switch) -> Result<(), String> {
     let name = switch.name();
-    let text = read(&format!("{name}.scenario.yaml"))?;
-    let expected: Value =
-        serde_json::from_str(&read(&format!("{name}.expect.json"))?).map_err(|error| error.to_string())?;
+    let text = read_case_file(&format!("{name}.scenario.yaml"))?;
+    let expected: Value = serde_json::from_str(&read_case_file(&format!("{name}.expect.json"))?)
+        .map_err(|error| error.to_string())?;
     if without_version(&expected["off"]) == without_version(&expected["on"]) {
         return Err("the expectations for off and on must differ".to_owned());
     }
@@ -81,7 +83,7 @@ fn check_case(switch: Switch) -> Result<(), String> {
             ..VersionChoice::default()
         };
         for choice in [by_version, by_override] {
-            let scenario = scenario(&text, &choice)?;
+            let scenario = parse_scenario(&text, &choice)?;
             let result = if expected["before"] == "delete" {
                 run_with_actions_before_delete(&scenario)
             } else {
@@ -96,8 +98,8 @@ fn check_case(switch: Switch) -> Result<(), String> {
     Ok(())
 }
 
-fn read(name: &str) -> Result<String, String> {
-    fs::read_to_string(folder().join(name)).map_err(|error| format!("{name}: {error}"))
+fn read_case_file(name: &str) -> Result<String, String> {
+    fs::read_to_string(cases_folder().join(name)).map_err(|error| format!("{name}: {error}"))
 }
 
 fn without_version(expected: &Value) -> Value {
@@ -108,7 +110,7 @@ fn without_version(expected: &Value) -> Value {
     rest
 }
 
-fn scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String> {
+fn parse_scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String> {
     let source = Source {
         name: "case.yaml",
         bytes: text.as_bytes(),
@@ -120,13 +122,13 @@ fn scenario(text: &str, choice: &VersionChoice) -> Result<Scenario, String> {
 fn compare(result: &Value, expected: &Value) -> Result<(), String> {
     let objects = result["objects"].as_array().ok_or("no objects")?;
     let object = |reference: &str| objects.iter().find(|entry| entry["ref"] == reference);
-    for (reference, fate) in fields(&expected["fates"]) {
+    for (reference, expected_outcome) in fields(&expected["fates"]) {
         let found = object(reference).map_or(json!("untouched"), |entry| entry["fate"].clone());
-        check_equal(&format!("fate of {reference}"), &found, fate)?;
+        check_equal(&format!("fate of {reference}"), &found, expected_outcome)?;
     }
-    for (reference, at) in fields(&expected["at"]) {
+    for (reference, expected_time) in fields(&expected["at"]) {
         let found = object(reference).map_or(Value::Null, |entry| entry["at"].clone());
-        check_equal(&format!("time of {reference}"), &found, at)?;
+        check_equal(&format!("time of {reference}"), &found, expected_time)?;
     }
     for (reference, metadata) in fields(&expected["final"]) {
         let stored = result["final"].as_array().into_iter().flatten();
@@ -154,11 +156,11 @@ fn fields(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
 }
 
-fn check_equal(what: &str, found: &Value, expected: &Value) -> Result<(), String> {
+fn check_equal(label: &str, found: &Value, expected: &Value) -> Result<(), String> {
     if found == expected {
         Ok(())
     } else {
-        Err(format!("{what}: expected {expected}, found {found}"))
+        Err(format!("{label}: expected {expected}, found {found}"))
     }
 }
 
@@ -179,12 +181,12 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
     }
     world.load(scenario.objects.iter().cloned());
     let mut observer = Observer::new(&world);
-    let mut acted = false;
+    let mut actions_applied = false;
     for _ in 0..1000 {
         let Some(next) = world.next(Schedule::Fair) else {
             break;
         };
-        let deletes = match next {
+        let is_gc_delete = match next {
             Action::Call { worker, .. } => world
                 .gc()
                 .request(worker)
@@ -192,12 +194,12 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
             _ => false,
         };
         let actions: Vec<Action> = match next {
-            _ if deletes && !acted => {
-                acted = true;
+            _ if is_gc_delete && !actions_applied => {
+                actions_applied = true;
                 scenario
                     .actions
                     .iter()
-                    .map(|timed| timed.action.clone())
+                    .map(|timed_action| timed_action.action.clone())
                     .collect()
             }
             Action::Attempt(worker) => vec![Action::Take(worker)],
@@ -212,7 +214,7 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
             observer.record(&world, &effects);
         }
     }
-    assert!(acted && world.is_quiescent());
+    assert!(actions_applied && world.is_quiescent());
     let names = &world.cluster().names;
     let objects: Vec<Value> = observer
         .verdicts(&world, true, None)
@@ -226,10 +228,10 @@ fn run_with_actions_before_delete(scenario: &Scenario) -> Value {
                 names.text(meta.namespace),
                 names.text(meta.name)
             );
-            let fate = format!("{:?}", verdict.fate).to_lowercase();
+            let outcome = format!("{:?}", verdict.fate).to_lowercase();
             Value::Object(Map::from_iter([
                 ("ref".to_owned(), reference.into()),
-                ("fate".to_owned(), fate.into()),
+                ("fate".to_owned(), outcome.into()),
             ]))
         })
         .collect();

@@ -11,8 +11,8 @@ use kubeloupe_formats::{LoadError, Source};
 use std::fs;
 
 /// The path and content of every source file in core and formats, except the switch table and its descriptions.
-fn sources() -> Vec<(String, String)> {
-    let mut found = Vec::new();
+fn read_sources() -> Vec<(String, String)> {
+    let mut sources = Vec::new();
     let mut folders = vec!["core/src".to_owned(), "formats/src".to_owned()];
     while let Some(folder) = folders.pop() {
         if ["core/src/versions", "formats/src/versions"].contains(&folder.as_str()) {
@@ -28,23 +28,24 @@ fn sources() -> Vec<(String, String)> {
                 && path.ends_with(".rs")
             {
                 let text = fs::read_to_string(entry.path()).expect("the source is UTF-8");
-                found.push((path, text));
+                sources.push((path, text));
             }
         }
     }
-    found
+    sources
 }
 
 /// Whether the source names this switch. A longer name with the same prefix does not count.
 fn mentions_switch(text: &str, switch: Switch) -> bool {
     let mention = format!("Switch::{switch:?}");
-    text.match_indices(&mention)
-        .any(|(at, _)| !text[at + mention.len()..].starts_with(|next: char| next.is_ascii_alphanumeric()))
+    text.match_indices(&mention).any(|(offset, _)| {
+        !text[offset + mention.len()..].starts_with(|next: char| next.is_ascii_alphanumeric())
+    })
 }
 
 #[test]
 fn switch_table_names_the_file_that_reads_each_switch() {
-    let sources = sources();
+    let sources = read_sources();
     for &switch in Switch::ALL {
         let name = switch.name();
         match switch.read_in() {
@@ -72,12 +73,12 @@ fn switch_table_names_the_file_that_reads_each_switch() {
 /// is exempt.
 #[test]
 fn core_does_not_compare_minor_versions_outside_the_tables() {
-    for (path, text) in sources() {
+    for (path, text) in read_sources() {
         if !path.starts_with("core/src") || path.starts_with("core/src/hash") {
             continue;
         }
         for (number, line) in text.lines().enumerate() {
-            let compares = [
+            let comparison_patterns = [
                 "minor >",
                 "minor <",
                 "minor ==",
@@ -87,7 +88,7 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
             ];
             let is_table = path == "core/src/object/builtin.rs";
             assert!(
-                is_table || !compares.iter().any(|pattern| line.contains(pattern)),
+                is_table || !comparison_patterns.iter().any(|pattern| line.contains(pattern)),
                 "{path}:{}: {line}",
                 number + 1
             );
@@ -97,19 +98,23 @@ fn core_does_not_compare_minor_versions_outside_the_tables() {
 
 #[test]
 fn the_rules_of_a_switch_exist() {
-    let known: Vec<&str> = kubeloupe_formats::text::RULES.iter().map(|(id, _)| *id).collect();
+    let rule_ids: Vec<&str> = kubeloupe_formats::text::RULES.iter().map(|(id, _)| *id).collect();
     for &switch in Switch::ALL {
         for rule in switch.rules() {
-            assert!(known.contains(rule), "{}: there is no rule {rule}", switch.name());
+            assert!(
+                rule_ids.contains(rule),
+                "{}: there is no rule {rule}",
+                switch.name()
+            );
         }
     }
 }
 
-fn scenario(text: &str) -> Scenario {
-    try_scenario(text, &VersionChoice::default()).unwrap_or_else(|error| panic!("{error}"))
+fn parse_scenario(text: &str) -> Scenario {
+    try_parse_scenario(text, &VersionChoice::default()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn try_scenario(text: &str, version: &VersionChoice) -> Result<Scenario, LoadError> {
+fn try_parse_scenario(text: &str, version: &VersionChoice) -> Result<Scenario, LoadError> {
     let source = Source {
         name: "test.yaml",
         bytes: text.as_bytes(),
@@ -120,7 +125,7 @@ fn try_scenario(text: &str, version: &VersionChoice) -> Result<Scenario, LoadErr
 
 #[test]
 fn switches_and_gates_apply_in_any_field_order() {
-    let scenario = scenario(
+    let scenario = parse_scenario(
         "
 kubeloupe: v1
 featureGates: {OrderedNamespaceDeletion: true}
@@ -196,7 +201,7 @@ fn invalid_version_settings_get_an_error_with_a_remedy() {
         ),
     ] {
         let text = format!("kubeloupe: v1\n{text}\n");
-        let error = try_scenario(&text, &VersionChoice::default()).expect_err(&text);
+        let error = try_parse_scenario(&text, &VersionChoice::default()).expect_err(&text);
         assert_eq!(error.field, field, "{error}");
         for substring in substrings {
             assert!(
@@ -213,7 +218,7 @@ fn command_line_overrides_the_scenario_file() {
     let gates = ["OrderedNamespaceDeletion=true".to_owned()];
     let switches = ["gc_start_gate_timeout=off".to_owned()];
     let choice = VersionChoice::from_args(Some("1.32"), &switches, &gates).expect("the input is valid");
-    let scenario = try_scenario(text, &choice).expect("the input is valid");
+    let scenario = try_parse_scenario(text, &choice).expect("the input is valid");
     let config = &scenario.config;
     assert_eq!(config.minor, 32);
     assert!(
@@ -224,7 +229,7 @@ fn command_line_overrides_the_scenario_file() {
     assert_eq!(scenario.cluster.minor, 32);
     let locked = VersionChoice::from_args(None, &[], &gates).expect("the input is valid");
     assert!(
-        try_scenario(text, &locked).is_err(),
+        try_parse_scenario(text, &locked).is_err(),
         "the file's 1.37 has no such gate"
     );
 }
@@ -232,7 +237,7 @@ fn command_line_overrides_the_scenario_file() {
 #[test]
 fn older_versions_and_unsimulated_settings_get_notes() {
     let result = run_scenario(
-        &scenario("kubeloupe: v1\nkubernetes: '1.24'\n"),
+        &parse_scenario("kubeloupe: v1\nkubernetes: '1.24'\n"),
         RunOptions::default(),
     );
     assert_eq!(result.kubernetes, "1.24");
@@ -241,7 +246,7 @@ fn older_versions_and_unsimulated_settings_get_notes() {
         result.notes[0].contains("1.24 is older") && result.notes[0].ends_with("built-in kinds of 1.29.")
     );
     let result = run_scenario(
-        &scenario(
+        &parse_scenario(
             "kubeloupe: v1\nfeatureGates: {PodDeletionCost: false}\nswitches: {job_consistency_store: false}\n",
         ),
         RunOptions::default(),
@@ -256,8 +261,8 @@ fn older_versions_and_unsimulated_settings_get_notes() {
 fn versions_page_tables_are_current() {
     let path = repo_root().join("docs/versions.md");
     let page = fs::read_to_string(&path).expect("the page is readable");
-    let generated = with_section(&page, "switches", &switches_page());
-    let generated = with_section(&generated, "gates", &gates_page());
+    let generated = replace_section(&page, "switches", &switches_markdown_table());
+    let generated = replace_section(&generated, "gates", &gates_markdown_table());
     if std::env::var_os("UPDATE_EXPECT").is_some() {
         fs::write(&path, &generated).expect("the page is written");
         return;
@@ -273,34 +278,36 @@ fn versions_page_tables_are_current() {
     );
 }
 
-fn with_section(page: &str, section: &str, content: &str) -> String {
-    let begin = format!("<!-- {section} -->\n");
-    let (before, rest) = page.split_once(&begin).unwrap_or_else(|| panic!("no {section}"));
+fn replace_section(page: &str, section: &str, content: &str) -> String {
+    let start_marker = format!("<!-- {section} -->\n");
+    let (before, rest) = page
+        .split_once(&start_marker)
+        .unwrap_or_else(|| panic!("no {section}"));
     let (_, after) = rest
         .split_once("<!-- end -->")
         .unwrap_or_else(|| panic!("{section} does not end"));
-    format!("{before}{begin}{content}<!-- end -->{after}")
+    format!("{before}{start_marker}{content}<!-- end -->{after}")
 }
 
-fn switches_page() -> String {
-    let mut page = String::from("| switch | on in | P | rules | off | on |\n|---|---|---|---|---|---|\n");
+fn switches_markdown_table() -> String {
+    let mut table = String::from("| switch | on in | P | rules | off | on |\n|---|---|---|---|---|---|\n");
     for row in switch_table(Lang::En) {
-        let mut on = match (&row.since, &row.until) {
+        let mut enabled_versions = match (&row.since, &row.until) {
             (Some(since), _) => format!("{since} and later"),
             (_, Some(until)) => format!("up to {until}"),
             (None, None) => "none by default".to_owned(),
         };
         if let Some(patch) = row.patch {
-            on.push_str(&format!(" (from {patch})"));
+            enabled_versions.push_str(&format!(" (from {patch})"));
         }
         if row.older {
-            on.push_str(" (*older*)");
+            enabled_versions.push_str(" (*older*)");
         }
         if let Some(gate) = row.gate {
-            on.push_str(&format!("; gate {gate}"));
+            enabled_versions.push_str(&format!("; gate {gate}"));
         }
-        page.push_str(&format!(
-            "| `{}` | {on} | {} | {} | {} | {} |\n",
+        table.push_str(&format!(
+            "| `{}` | {enabled_versions} | {} | {} | {} | {} |\n",
             row.switch,
             row.priority,
             row.rules.join(", "),
@@ -308,20 +315,20 @@ fn switches_page() -> String {
             row.on,
         ));
     }
-    page
+    table
 }
 
-fn gates_page() -> String {
-    let mut page = String::from("| gate |");
+fn gates_markdown_table() -> String {
+    let mut table = String::from("| gate |");
     for minor in COMPARED_MINORS {
-        page.push_str(&format!(" 1.{minor} |"));
+        table.push_str(&format!(" 1.{minor} |"));
     }
-    page.push_str(&format!(
+    table.push_str(&format!(
         " switches | needs |\n|---|{}---|---|\n",
         "---|".repeat(COMPARED_MINORS.count())
     ));
     for &gate in Gate::ALL {
-        page.push_str(&format!("| {} |", gate.name()));
+        table.push_str(&format!("| {} |", gate.name()));
         for minor in COMPARED_MINORS {
             let cell = match gate.state(minor) {
                 None => "–",
@@ -333,14 +340,14 @@ fn gates_page() -> String {
                 Some(GateState::GoneOn) => "gone, on",
                 Some(GateState::GoneOff) => "gone, off",
             };
-            page.push_str(&format!(" {cell} |"));
+            table.push_str(&format!(" {cell} |"));
         }
         let switches: Vec<String> = gate
             .switches()
             .map(|switch| format!("`{}`", switch.name()))
             .collect();
-        let needs = gate.needs().map_or("", Gate::name);
-        page.push_str(&format!(" {} | {needs} |\n", switches.join(", ")));
+        let required_gate = gate.needs().map_or("", Gate::name);
+        table.push_str(&format!(" {} | {required_gate} |\n", switches.join(", ")));
     }
-    page
+    table
 }

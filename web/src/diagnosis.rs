@@ -17,8 +17,10 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct DiagnosisHandle {
     pub(crate) run: DiagnosisRun,
+    /// The loaded dump that is being diagnosed.
     pub(crate) input: Rc<Forecaster>,
     pub(crate) findings: Option<Findings>,
+    /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     pub(crate) provenance: Provenance,
 }
 
@@ -62,7 +64,7 @@ impl DiagnosisHandle {
 
     /// Whether the diagnosis found a problem. A finding that cannot be verified does not count.
     #[wasm_bindgen(js_name = isAnythingWrong)]
-    pub fn is_anything_wrong(&self) -> Result<bool, JsValue> {
+    pub fn has_problems(&self) -> Result<bool, JsValue> {
         Ok(self.findings()?.is_anything_wrong())
     }
 }
@@ -74,8 +76,14 @@ impl DiagnosisHandle {
         Ok(report)
     }
 
-    fn annotate(&self, report: String, lang: Lang, markdown: bool) -> String {
-        let report = with_skipped_input(report, self.input.notes(), self.input.cluster(), lang, markdown);
+    fn annotate(&self, report: String, lang: Lang, is_markdown: bool) -> String {
+        let report = with_skipped_input(
+            report,
+            self.input.notes(),
+            self.input.cluster(),
+            lang,
+            is_markdown,
+        );
         self.provenance.annotate_text(report, lang)
     }
 

@@ -5,7 +5,7 @@ use crate::diagnosis::DiagnosisHandle;
 use crate::error::{input_error, internal_error, invalid_option, js_error, selection_error};
 use crate::forecast::ForecastHandle;
 use crate::memory::reserve_headroom;
-use crate::question::Question;
+use crate::options::CommandOptions;
 use crate::sources::budget_bytes;
 use crate::value::to_js;
 use kubeloupe_core::analyse::diagnosis::Coverage;
@@ -16,7 +16,7 @@ use kubeloupe_formats::LoadError;
 use kubeloupe_formats::diagnosis::{DiagnosisOptions, DiagnosisRun};
 use kubeloupe_formats::dump::{Dump, DumpReader, Note};
 use kubeloupe_formats::forecast::{
-    DeletionAnalysisRun, Forecaster, Preparation, Selection, built_in, parse_cascade,
+    DeletionAnalysisRun, Forecaster, Preparation, Selection, built_in_cluster, parse_cascade,
 };
 use kubeloupe_formats::live::{Access, LiveSnapshot};
 use kubeloupe_formats::provenance::Provenance;
@@ -30,7 +30,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen]
 pub struct DumpHandle {
     stage: Stage,
-    question: Question,
+    options: CommandOptions,
+    /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     provenance: Provenance,
     /// The numbers of bytes read, objects read and controller steps taken.
     progress: (u64, usize, u64),
@@ -51,15 +52,15 @@ enum Stage {
 impl DumpHandle {
     /// Starts reading `dumps`, and takes ownership of them.
     #[wasm_bindgen(constructor)]
-    pub fn new(dumps: Sources, question: &Question) -> Result<Self, JsValue> {
-        if let Some(minor) = question.version.minor {
-            config(question, minor)?;
+    pub fn new(dumps: Sources, options: &CommandOptions) -> Result<Self, JsValue> {
+        if let Some(minor) = options.version.minor {
+            snapshot_config(options, minor)?;
         }
         Ok(DumpHandle {
             stage: Stage::Reading(Box::new(
-                dumps.into_reader(built_in(question.version.minor()), question.now),
+                dumps.into_reader(built_in_cluster(options.version.minor()), options.now),
             )),
-            question: question.clone(),
+            options: options.clone(),
             provenance: Provenance::default(),
             progress: (0, 0, 0),
         })
@@ -72,16 +73,16 @@ impl DumpHandle {
     pub fn advance(&mut self, budget: u32) -> Result<bool, JsValue> {
         reserve_headroom();
         if let Stage::Reading(reader) = &mut self.stage {
-            let read = reader.advance(budget_bytes(budget));
-            let read = read.map_err(|error| input_error(&error, self.question.lang))?;
-            self.progress = (read.read, read.objects, 0);
-            if !read.done {
+            let progress = reader.advance(budget_bytes(budget));
+            let progress = progress.map_err(|error| input_error(&error, self.options.lang))?;
+            self.progress = (progress.read, progress.objects, 0);
+            if !progress.done {
                 return Ok(false);
             }
         }
         self.stage = match std::mem::replace(&mut self.stage, Stage::Failed) {
             Stage::Reading(mut reader) => {
-                if self.question.version.minor.is_none() {
+                if self.options.version.minor.is_none() {
                     self.provenance.inferred_version = reader.infer_version();
                 }
                 Stage::Assembling(Job::new(async {
@@ -91,10 +92,10 @@ impl DumpHandle {
             Stage::Assembling(mut job) => match job.advance() {
                 None => Stage::Assembling(job),
                 Some((cluster, dump)) => {
-                    let dump = dump.map_err(|error| input_error(&error, self.question.lang))?;
+                    let dump = dump.map_err(|error| input_error(&error, self.options.lang))?;
                     self.progress.1 = dump.objects.len();
                     self.provenance.incomplete = dump.notes.iter().any(Note::is_missing_input);
-                    let config = config(&self.question, cluster.minor)?;
+                    let config = snapshot_config(&self.options, cluster.minor)?;
                     Stage::Preparing(Box::new(Preparation::new(cluster, dump, config)))
                 }
             },
@@ -113,14 +114,15 @@ impl DumpHandle {
     }
 
     /// The index of the streamed input whose next chunk is needed, if any.
-    pub fn wanted(&self) -> Option<usize> {
+    #[wasm_bindgen(js_name = wanted)]
+    pub fn awaited_source(&self) -> Option<usize> {
         match &self.stage {
             Stage::Reading(reader) => reader.awaited_source(),
             Stage::Assembling(_) | Stage::Preparing(_) | Stage::Ready(_) | Stage::Failed => None,
         }
     }
 
-    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
+    /// Supplies the next chunk of the input that `awaited_source` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         if let Stage::Reading(reader) = &mut self.stage {
             reader.supply(chunk);
@@ -128,12 +130,14 @@ impl DumpHandle {
     }
 
     /// The number of input bytes read so far, before decompression.
-    pub fn bytes(&self) -> f64 {
+    #[wasm_bindgen(js_name = bytes)]
+    pub fn bytes_read(&self) -> f64 {
         self.progress.0 as f64
     }
 
     /// The number of objects read so far.
-    pub fn objects(&self) -> usize {
+    #[wasm_bindgen(js_name = objects)]
+    pub fn object_count(&self) -> usize {
         self.progress.1
     }
 
@@ -143,10 +147,11 @@ impl DumpHandle {
     }
 
     /// Notes on what the reader assumed, synthesized or skipped, one per line.
-    pub fn remarks(&self, language: &str) -> Result<String, JsValue> {
-        let forecaster = self.ready()?;
+    #[wasm_bindgen(js_name = remarks)]
+    pub fn notes(&self, language: &str) -> Result<String, JsValue> {
+        let forecaster = self.forecaster()?;
         let lang = Lang::of_tag(language);
-        let mut notes = self.question.version.ineffective_settings();
+        let mut notes = self.options.version.ineffective_settings();
         // Omit the note for each resource that the user is forbidden to list, because `Provenance::describe` lists them
         // all in one sentence.
         let forbidden = self
@@ -154,8 +159,7 @@ impl DumpHandle {
             .access
             .as_ref()
             .map_or(&[][..], |access| &access.forbidden);
-        let is_in_provenance =
-            |note: &Note| matches!(note, Note::NotRead { what, .. } if forbidden.contains(what));
+        let is_in_provenance = |note: &Note| matches!(note, Note::NotRead { what: resource, .. } if forbidden.contains(resource));
         notes.extend(
             forecaster
                 .notes()
@@ -169,21 +173,22 @@ impl DumpHandle {
     }
 
     /// The simulated version, such as `1.37`.
-    pub fn kubernetes(&self) -> Result<String, JsValue> {
-        Ok(format!("1.{}", self.ready()?.cluster().minor))
+    #[wasm_bindgen(js_name = kubernetes)]
+    pub fn kubernetes_version(&self) -> Result<String, JsValue> {
+        Ok(format!("1.{}", self.forecaster()?.cluster().minor))
     }
 
     /// The parts of the input that were skipped.
     #[wasm_bindgen(js_name = leftOutValue)]
-    pub fn left_out_value(&self) -> Result<JsValue, JsValue> {
-        let forecaster = self.ready()?;
+    pub fn skipped_input_value(&self) -> Result<JsValue, JsValue> {
+        let forecaster = self.forecaster()?;
         to_js(&SkippedInput::of_notes(forecaster.notes(), forecaster.cluster()))
     }
 
     /// The parts of the input that were skipped, as JSON.
     #[wasm_bindgen(js_name = leftOut)]
-    pub fn left_out(&self) -> Result<String, JsValue> {
-        let forecaster = self.ready()?;
+    pub fn skipped_input_json(&self) -> Result<String, JsValue> {
+        let forecaster = self.forecaster()?;
         Ok(SkippedInput::list_json(&SkippedInput::of_notes(
             forecaster.notes(),
             forecaster.cluster(),
@@ -199,11 +204,12 @@ impl DumpHandle {
         namespace: Option<String>,
         cascade: Option<String>,
     ) -> Result<ForecastHandle, JsValue> {
-        self.select(targets, namespace, cascade, None, Sources::new(), false)
+        self.forecast_selection(targets, namespace, cascade, None, Sources::new(), false)
     }
 
     /// Like `forecast`, with the targets also selected by label or by manifest.
-    pub fn select(
+    #[wasm_bindgen(js_name = select)]
+    pub fn forecast_selection(
         &self,
         targets: Vec<String>,
         namespace: Option<String>,
@@ -223,7 +229,8 @@ impl DumpHandle {
     }
 
     /// Starts a forecast of `helm uninstall` for the release whose manifest is `manifests`.
-    pub fn uninstall(
+    #[wasm_bindgen(js_name = uninstall)]
+    pub fn forecast_uninstall(
         &self,
         namespace: Option<String>,
         cascade: Option<String>,
@@ -247,26 +254,26 @@ impl DumpHandle {
     /// Like `diagnose`, limited to one namespace. Fails if the input has no objects, or none in that namespace.
     #[wasm_bindgen(js_name = diagnoseIn)]
     pub fn diagnose_in(&self, namespace: Option<String>) -> Result<DiagnosisHandle, JsValue> {
-        let (forecaster, lang) = (self.ready()?, self.question.lang);
+        let (forecaster, lang) = (self.forecaster()?, self.options.lang);
         // `access` is set only for a live cluster, which counts as complete because discovery reports all its kinds.
         let coverage = if self.provenance.access.is_some() {
             Coverage::Cluster
         } else {
             Coverage::Dump
         };
-        let mut options = DiagnosisOptions::new(coverage, Some(forecaster.epoch()));
-        options.time_is_known |= self.question.now.is_some();
-        options.namespace = namespace;
-        if let Some(problem) = options.check(forecaster, lang) {
-            let remarks = self.remarks(if lang == Lang::Zh { "zh" } else { "en" })?;
-            let details = remarks.lines().take(if self.objects() == 0 { 3 } else { 0 });
+        let mut diagnosis_options = DiagnosisOptions::new(coverage, Some(forecaster.epoch()));
+        diagnosis_options.time_is_known |= self.options.now.is_some();
+        diagnosis_options.namespace = namespace;
+        if let Some(problem) = diagnosis_options.check(forecaster, lang) {
+            let notes = self.notes(if lang == Lang::Zh { "zh" } else { "en" })?;
+            let details = notes.lines().take(if self.object_count() == 0 { 3 } else { 0 });
             return Err(js_error(
-                &details.fold(problem, |all, line| format!("{all} {line}")),
+                &details.fold(problem, |message, line| format!("{message} {line}")),
                 "input",
             ));
         }
         Ok(DiagnosisHandle {
-            run: DiagnosisRun::new(forecaster.settled(), options),
+            run: DiagnosisRun::new(forecaster.start_baseline(), diagnosis_options),
             input: forecaster.clone(),
             findings: None,
             provenance: self.provenance.clone(),
@@ -275,35 +282,35 @@ impl DumpHandle {
 }
 
 /// The configuration for a snapshot of Kubernetes 1.`minor`.
-fn config(question: &Question, minor: u32) -> Result<Config, JsValue> {
-    let mut config = Config::for_snapshot(question.controllers);
-    let mut version = question.version.clone();
+fn snapshot_config(options: &CommandOptions, minor: u32) -> Result<Config, JsValue> {
+    let mut config = Config::for_snapshot(options.controllers);
+    let mut version = options.version.clone();
     version.minor = Some(minor);
     version
         .configure(&mut config)
-        .map_err(|error| input_error(&error, question.lang))?;
+        .map_err(|error| input_error(&error, options.lang))?;
     Ok(config)
 }
 
 impl DumpHandle {
     pub(crate) fn from_live(
-        read: LiveSnapshot,
+        snapshot: LiveSnapshot,
         access: Access,
-        question: &Question,
+        options: &CommandOptions,
     ) -> Result<Self, JsValue> {
-        let config = config(question, read.cluster.minor)?;
+        let config = snapshot_config(options, snapshot.cluster.minor)?;
         let mut provenance = Provenance::default();
         provenance.access = Some(access);
-        let listed = read.listed.into_iter().collect();
+        let listed_kinds = snapshot.listed.into_iter().collect();
         Ok(DumpHandle {
-            progress: (0, read.dump.objects.len(), 0),
+            progress: (0, snapshot.dump.objects.len(), 0),
             stage: Stage::Preparing(Box::new(Preparation::with_listed(
-                read.cluster,
-                read.dump,
-                &listed,
+                snapshot.cluster,
+                snapshot.dump,
+                &listed_kinds,
                 config,
             ))),
-            question: question.clone(),
+            options: options.clone(),
             provenance,
         })
     }
@@ -318,25 +325,25 @@ impl DumpHandle {
                 "cascade",
                 &cascade.unwrap_or_default(),
                 &["background", "foreground", "orphan", "default"],
-                self.question.lang,
+                self.options.lang,
             )
         })?;
-        let forecaster = self.ready()?;
+        let forecaster = self.forecaster()?;
         selection.access = self.provenance.access.as_ref();
         let (keys, caveats) = selection
             .resolve_with_caveats(forecaster)
-            .map_err(|error| selection_error(&error, forecaster.notes(), self.question.lang))?;
+            .map_err(|error| selection_error(&error, forecaster.notes(), self.options.lang))?;
         Ok(ForecastHandle {
             forecaster: forecaster.clone(),
             analysis_run: Some(DeletionAnalysisRun::of_keys(keys, &cascades)),
             analysis: None,
             caveats,
-            version_notes: self.question.version.ineffective_settings(),
+            version_notes: self.options.version.ineffective_settings(),
             provenance: self.provenance.clone(),
         })
     }
 
-    fn ready(&self) -> Result<&Rc<Forecaster>, JsValue> {
+    fn forecaster(&self) -> Result<&Rc<Forecaster>, JsValue> {
         match &self.stage {
             Stage::Ready(forecaster) => Ok(forecaster),
             _ => Err(internal_error("the dump has not finished loading")),

@@ -14,34 +14,38 @@ pub(crate) fn input_error(error: &LoadError, lang: Lang) -> JsValue {
         Problem::YamlNotBuiltIn => "yaml",
         _ => "input",
     };
-    let thrown = js_error(&describe_error(error, lang), code);
+    let exception = js_error(&describe_error(error, lang), code);
     let place = Object::new();
-    let LoadError { place: at, field, .. } = error;
-    for (name, text) in [("source", &at.source), ("field", field)] {
+    let LoadError {
+        place: location,
+        field,
+        ..
+    } = error;
+    for (name, text) in [("source", &location.source), ("field", field)] {
         if !text.is_empty() {
-            set(&place, name, JsString::from(text.as_str()).into());
+            set_property(&place, name, JsString::from(text.as_str()).into());
         }
     }
     // Lines and columns are below 2^53, so the casts are exact.
     let numbers = [
-        ("document", f64::from(at.document)),
-        ("line", at.line as f64),
-        ("column", at.column as f64),
+        ("document", f64::from(location.document)),
+        ("line", location.line as f64),
+        ("column", location.column as f64),
     ];
     for (name, number) in numbers {
         if number > 0.0 {
-            set(&place, name, JsValue::from_f64(number));
+            set_property(&place, name, JsValue::from_f64(number));
         }
     }
-    set(&thrown, "place", place.into());
-    thrown
+    set_property(&exception, "place", place.into());
+    exception
 }
 
 /// The error for a step that is not possible in the current state, with the code `rejected` and a `reason`.
 pub(crate) fn rejected_error(message: &str, reason: &str) -> JsValue {
-    let thrown = js_error(message, "rejected");
-    set(&thrown, "reason", JsString::from(reason).into());
-    thrown
+    let exception = js_error(message, "rejected");
+    set_property(&exception, "reason", JsString::from(reason).into());
+    exception
 }
 
 /// The error for an invalid selection. Its `code` is `input` for a manifest, `option` for a selector, and otherwise
@@ -80,11 +84,11 @@ pub(crate) fn internal_error(panic: &str) -> JsValue {
 
 pub(crate) fn js_error(message: &str, code: &str) -> JsValue {
     let error: JsValue = Error::new(message).into();
-    set(&error, "code", JsString::from(code).into());
+    set_property(&error, "code", JsString::from(code).into());
     error
 }
 
-fn set(object: &JsValue, name: &str, value: JsValue) {
+fn set_property(object: &JsValue, name: &str, value: JsValue) {
     // Setting a property on a new object cannot fail.
     let _ = Reflect::set(object, &JsString::from(name), &value);
 }

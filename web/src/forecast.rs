@@ -19,6 +19,7 @@ pub struct ForecastHandle {
     pub(crate) forecaster: Rc<Forecaster>,
     pub(crate) analysis_run: Option<DeletionAnalysisRun>,
     pub(crate) analysis: Option<DeletionAnalysis>,
+    /// Where the input came from, whether it is complete, and the Kubernetes version inferred from it.
     pub(crate) provenance: Provenance,
     /// Warnings about the selection of the targets.
     pub(crate) caveats: Vec<Caveat>,
@@ -54,16 +55,16 @@ impl ForecastHandle {
         Ok(self.provenance.annotate_json(self.analysis()?.json()))
     }
 
-    /// Like `json`, for reports of any size. Passes each chunk except the last to `receive`, and returns the last.
+    /// Like `json`, for reports of any size. Passes each chunk except the last to `on_chunk`, and returns the last.
     #[wasm_bindgen(js_name = jsonInPieces)]
-    pub fn json_in_pieces(&self, receive: &js_sys::Function) -> Result<String, JsValue> {
-        let mut received = Ok(JsValue::UNDEFINED);
-        let last = self.analysis()?.json_in_pieces(&mut |piece| {
-            if received.is_ok() {
-                received = receive.call1(&JsValue::UNDEFINED, &piece.into());
+    pub fn json_in_chunks(&self, on_chunk: &js_sys::Function) -> Result<String, JsValue> {
+        let mut callback_result = Ok(JsValue::UNDEFINED);
+        let last_chunk = self.analysis()?.json_chunks(&mut |chunk| {
+            if callback_result.is_ok() {
+                callback_result = on_chunk.call1(&JsValue::UNDEFINED, &chunk.into());
             }
         });
-        received.map(|_| self.provenance.annotate_json(last))
+        callback_result.map(|_| self.provenance.annotate_json(last_chunk))
     }
 
     /// The report as a plain object.
@@ -79,7 +80,7 @@ impl ForecastHandle {
 
     /// The policies under which a condition of `--fail-on` is met, separated by commas.
     #[wasm_bindgen(js_name = policiesMeeting)]
-    pub fn policies_meeting(&self, condition: &str) -> Result<String, JsValue> {
+    pub fn policies_meeting_condition(&self, condition: &str) -> Result<String, JsValue> {
         Ok(self.analysis()?.policies_meeting(condition).join(", "))
     }
 
@@ -94,14 +95,14 @@ impl ForecastHandle {
 
     /// Whether an object is left stuck under any of the policies.
     #[wasm_bindgen(js_name = leavesStuck)]
-    pub fn leaves_stuck(&self) -> Result<bool, JsValue> {
+    pub fn leaves_stuck_objects(&self) -> Result<bool, JsValue> {
         Ok(self.analysis()?.leaves_stuck())
     }
 
     /// The report as plain text. `language` is `en` or `zh`.
     pub fn text(&self, language: &str) -> Result<String, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(self.provenance.annotate_text(self.analysis()?.table(lang), lang))
+        Ok(self.provenance.annotate_text(self.analysis()?.text(lang), lang))
     }
 
     /// The report as Markdown. `language` is `en` or `zh`.

@@ -8,7 +8,7 @@ use kubeloupe_core::gc::DotForm;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::dot::{GraphDiff, SimulatedGraph, read};
 use kubeloupe_formats::dump::DumpReader;
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use wasm_bindgen::JsValue;
@@ -19,6 +19,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[derive(Debug)]
 pub struct GraphReport {
     graph: SimulatedGraph,
+    /// Whether the DOT output reproduces the debug endpoint's UIDs for missing owners, or corrects them.
     form: DotForm,
 }
 
@@ -30,16 +31,17 @@ impl GraphReport {
     }
 
     /// Compares the graph with the DOT text of a real one. `name` identifies that text in error messages.
-    pub fn compare(&self, name: &str, real: &str, language: &str) -> Result<GraphComparison, JsValue> {
-        let real = read(name, real, &Limits::default())
+    pub fn compare(&self, name: &str, real_dot: &str, language: &str) -> Result<GraphComparison, JsValue> {
+        let real_graph = read(name, real_dot, &Limits::default())
             .map_err(|error| input_error(&error, Lang::of_tag(language)))?;
         Ok(GraphComparison {
-            diff: self.graph.compare(&real),
+            diff: self.graph.compare(&real_graph),
         })
     }
 
     /// Notes on what the reader assumed, synthesized or skipped, one per line.
-    pub fn remarks(&self, language: &str) -> String {
+    #[wasm_bindgen(js_name = remarks)]
+    pub fn notes(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
         describe_notes(self.graph.notes(), self.graph.cluster(), lang).join("\n")
     }
@@ -55,7 +57,8 @@ pub struct GraphComparison {
 #[wasm_bindgen]
 impl GraphComparison {
     /// Whether the graphs are equal.
-    pub fn same(&self) -> bool {
+    #[wasm_bindgen(js_name = same)]
+    pub fn is_equal(&self) -> bool {
         self.diff.is_empty()
     }
 
@@ -82,7 +85,7 @@ pub struct GraphHandle {
 #[wasm_bindgen]
 impl GraphHandle {
     /// `form` is `upstream` to reproduce the debug endpoint, which lists a missing owner under its dependent's UID, or
-    /// `corrected` (the default) to list it once under its own UID. For the other options, see `Question::new`.
+    /// `corrected` (the default) to list it once under its own UID. For the other options, see `CommandOptions::new`.
     #[wasm_bindgen(constructor)]
     pub fn new(
         dumps: Sources,
@@ -102,7 +105,7 @@ impl GraphHandle {
         parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?
             .configure(&mut config)
             .map_err(|error| input_error(&error, lang))?;
-        let reader = dumps.into_reader(built_in(config.minor), None);
+        let reader = dumps.into_reader(built_in_cluster(config.minor), None);
         Ok(GraphHandle {
             reader,
             config,
@@ -118,11 +121,12 @@ impl GraphHandle {
     }
 
     /// The index of the streamed input whose next chunk is needed, if any.
-    pub fn wanted(&self) -> Option<usize> {
+    #[wasm_bindgen(js_name = wanted)]
+    pub fn awaited_source(&self) -> Option<usize> {
         self.reader.awaited_source()
     }
 
-    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
+    /// Supplies the next chunk of the input that `awaited_source` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }

@@ -12,7 +12,7 @@ use kubeloupe_formats::dump::Note;
 use kubeloupe_formats::forecast::with_skipped_input;
 use kubeloupe_formats::provenance::Provenance;
 use kubeloupe_formats::template::{
-    CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, minors_of,
+    CollisionReport, HashOptions, HashReport, TemplateReader, Templates, describe_hash_error, parse_minors,
 };
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_formats::tr;
@@ -45,11 +45,12 @@ impl TemplatesHandle {
     }
 
     /// The index of the streamed input whose next chunk is needed, if any.
-    pub fn wanted(&self) -> Option<usize> {
+    #[wasm_bindgen(js_name = wanted)]
+    pub fn awaited_source(&self) -> Option<usize> {
         self.reader.awaited_source()
     }
 
-    /// Supplies the next chunk of the input whose index `wanted` returned. An empty chunk marks the end of that input.
+    /// Supplies the next chunk of the input that `awaited_source` returned. An empty chunk marks the end of that input.
     pub fn supply(&mut self, chunk: &[u8]) {
         self.reader.supply(chunk);
     }
@@ -58,24 +59,24 @@ impl TemplatesHandle {
 impl TemplatesHandle {
     fn finish(self) -> Result<Templates, JsValue> {
         let mut templates = Templates::default();
-        let finished = self.reader.finish_into(&mut templates);
-        finished.map_err(|error| input_error(&error, self.lang))?;
+        let result = self.reader.finish_into(&mut templates);
+        result.map_err(|error| input_error(&error, self.lang))?;
         Ok(templates)
     }
 }
 
 /// The hashes of pod templates, with their explanations.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = HashAnswer)]
 #[derive(Debug)]
-pub struct HashAnswer {
+pub struct HashResult {
     report: HashReport,
     provenance: Provenance,
     /// The reader's notes about the input.
     notes: Vec<Note>,
 }
 
-#[wasm_bindgen]
-impl HashAnswer {
+#[wasm_bindgen(js_class = HashAnswer)]
+impl HashResult {
     /// The report as one line of JSON.
     pub fn json(&self) -> String {
         self.provenance.annotate_json(self.report.to_json())
@@ -107,12 +108,13 @@ impl HashAnswer {
     }
 
     /// Notes about the input and the report, one per line.
-    pub fn remarks(&self, language: &str) -> String {
+    #[wasm_bindgen(js_name = remarks)]
+    pub fn notes(&self, language: &str) -> String {
         let lang = Lang::of_tag(language);
-        let mut remarks = describe_notes(&self.notes, &Cluster::default(), lang);
-        remarks.extend(self.report.remarks(lang));
-        remarks.extend(self.provenance.describe(lang));
-        remarks.join("\n")
+        let mut lines = describe_notes(&self.notes, &Cluster::default(), lang);
+        lines.extend(self.report.warnings(lang));
+        lines.extend(self.provenance.describe(lang));
+        lines.join("\n")
     }
 
     /// Whether some template could not be hashed.
@@ -133,16 +135,16 @@ impl HashAnswer {
 /// produce its label.
 ///
 /// `kubernetes` is a version such as `1.37`, or `all`. `collision_count` overrides the count in each object's status.
-/// `explained` adds each field's contribution, and the differences between revisions, two templates or two versions.
+/// `explain` adds each field's contribution, and the differences between revisions, two templates or two versions.
 #[wasm_bindgen(js_name = hashTemplates)]
 pub fn compute_hashes(
     sources: TemplatesHandle,
     kubernetes: Option<String>,
     collision_count: Option<i32>,
-    explained: bool,
-) -> Result<HashAnswer, JsValue> {
+    explain: bool,
+) -> Result<HashResult, JsValue> {
     let lang = sources.lang;
-    let minors = minors_of(kubernetes.as_deref())
+    let minors = parse_minors(kubernetes.as_deref())
         .ok_or_else(|| invalid_version(kubernetes.as_deref(), &["all"], lang))?;
     let templates = sources.finish()?;
     let provenance = provenance(&templates, kubernetes.as_deref());
@@ -152,27 +154,30 @@ pub fn compute_hashes(
             .as_ref()
             .map_or(minors, |version| vec![version.minor]),
         collision_count,
-        explain: explained,
+        explain,
         most: DEFAULT_MAX_COLLISION_COUNT.max(collision_count.unwrap_or(0)),
     };
-    Ok(HashAnswer {
+    Ok(HashResult {
         provenance,
         report: HashReport::of_templates(&templates, &options, |error| describe_hash_error(error, lang)),
         notes: templates.notes().to_vec(),
     })
 }
 
-/// The error for an unsupported value of `kubernetes`. `others` are the valid values besides versions.
-fn invalid_version(given: Option<&str>, others: &[&str], lang: Lang) -> JsValue {
-    if let Some(minor) = given.and_then(parse_minor).filter(|&minor| minor > NEWEST_MINOR) {
+/// The error for an unsupported value of `kubernetes`. `other_choices` are the valid values besides versions.
+fn invalid_version(version: Option<&str>, other_choices: &[&str], lang: Lang) -> JsValue {
+    if let Some(minor) = version
+        .and_then(parse_minor)
+        .filter(|&minor| minor > NEWEST_MINOR)
+    {
         return js_error(
             &tr!(lang, error_newer_hash, minor = minor, newest = NEWEST_MINOR),
             "option",
         );
     }
     let range = format!("1.{OLDEST_MINOR} … 1.{NEWEST_MINOR}");
-    let known = [&[range.as_str()], others].concat();
-    invalid_option("kubernetes", given.unwrap_or_default(), &known, lang)
+    let choices = [&[range.as_str()], other_choices].concat();
+    invalid_option("kubernetes", version.unwrap_or_default(), &choices, lang)
 }
 
 /// Records whether part of the input is missing. If `kubernetes` is `None`, also infers the version from the input.
@@ -186,18 +191,19 @@ fn provenance(templates: &Templates, kubernetes: Option<&str>) -> Provenance {
 }
 
 /// The result of a collision search: a template with the same hash as the given template.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = CollisionAnswer)]
 #[derive(Debug)]
-pub struct CollisionAnswer {
+pub struct CollisionResult {
     report: CollisionReport,
     provenance: Provenance,
     notes: Vec<Note>,
 }
 
-#[wasm_bindgen]
-impl CollisionAnswer {
+#[wasm_bindgen(js_class = CollisionAnswer)]
+impl CollisionResult {
     /// The reader's notes about the input, one per line.
-    pub fn remarks(&self, language: &str) -> String {
+    #[wasm_bindgen(js_name = remarks)]
+    pub fn notes(&self, language: &str) -> String {
         describe_notes(&self.notes, &Cluster::default(), Lang::of_tag(language)).join("\n")
     }
 
@@ -227,9 +233,9 @@ pub fn search_for_collision(
     sources: TemplatesHandle,
     image: &str,
     kubernetes: Option<String>,
-) -> Result<CollisionAnswer, JsValue> {
+) -> Result<CollisionResult, JsValue> {
     let lang = sources.lang;
-    let minors = minors_of(kubernetes.as_deref()).unwrap_or_default();
+    let minors = parse_minors(kubernetes.as_deref()).unwrap_or_default();
     let &[minor] = &minors[..] else {
         return Err(invalid_version(kubernetes.as_deref(), &[], lang));
     };
@@ -244,7 +250,7 @@ pub fn search_for_collision(
         None => Ok(None),
     };
     match found {
-        Ok(Some(report)) => Ok(CollisionAnswer {
+        Ok(Some(report)) => Ok(CollisionResult {
             report,
             provenance,
             notes: templates.notes().to_vec(),
@@ -259,11 +265,11 @@ pub fn hash_templates(
     sources: &Sources,
     kubernetes: Option<String>,
     collision_count: Option<i32>,
-    explained: bool,
+    explain: bool,
     language: &str,
-) -> Result<HashAnswer, JsValue> {
+) -> Result<HashResult, JsValue> {
     let reader = TemplatesHandle::new(sources.clone(), language);
-    compute_hashes(reader, kubernetes, collision_count, explained)
+    compute_hashes(reader, kubernetes, collision_count, explain)
 }
 
 /// A template that collides with the first one in `sources`. See [`search_for_collision`] for the options.
@@ -272,7 +278,7 @@ pub fn find_collision(
     image: &str,
     kubernetes: Option<String>,
     language: &str,
-) -> Result<CollisionAnswer, JsValue> {
+) -> Result<CollisionResult, JsValue> {
     search_for_collision(TemplatesHandle::new(sources.clone(), language), image, kubernetes)
 }
 

@@ -8,8 +8,8 @@ mod graph;
 mod hash;
 mod live;
 mod memory;
+mod options;
 mod panic;
-mod question;
 mod scenario;
 mod simulation;
 mod sources;
@@ -28,11 +28,11 @@ pub use dump::DumpHandle;
 pub use forecast::ForecastHandle;
 pub use graph::{GraphComparison, GraphHandle, GraphReport, graph};
 pub use hash::{
-    CollisionAnswer, HashAnswer, TemplatesHandle, compute_hashes, decode_hash, encode_sum, find_collision,
+    CollisionResult, HashResult, TemplatesHandle, compute_hashes, decode_hash, encode_sum, find_collision,
     hash_templates, search_for_collision,
 };
 pub use live::{LiveHandle, LiveRequest};
-pub use question::Question;
+pub use options::CommandOptions;
 pub use scenario::{RunHandle, files_needed};
 pub use simulation::SimulationHandle;
 pub use sources::{Sources, is_dump_file, max_file_bytes, max_files};

@@ -1,14 +1,15 @@
 //! Reads the objects of a live cluster. JavaScript sends the HTTP requests.
 
 use crate::error::{internal_error, js_error};
-use crate::{DumpHandle, Question};
+use crate::{CommandOptions, DumpHandle};
 use kubeloupe_formats::dump::Epoch;
 use kubeloupe_formats::live::{InvalidNamespace, LiveOptions, LiveReader, Namespace, Reply, RequestId};
 use kubeloupe_formats::text::Lang;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Reads a live cluster. The caller sends each `request` and passes its response to `answer`.
+/// Reads a live cluster. The caller sends each request from `next_request` and passes its response to
+/// `handle_response`.
 #[wasm_bindgen]
 pub struct LiveHandle {
     reader: LiveReader,
@@ -18,7 +19,8 @@ pub struct LiveHandle {
 /// One GET request.
 #[wasm_bindgen(getter_with_clone)]
 pub struct LiveRequest {
-    ticket: RequestId,
+    /// Identifies the request when its response is passed to [`LiveHandle::handle_response`].
+    id: RequestId,
     /// The path and query.
     #[wasm_bindgen(readonly)]
     pub path: String,
@@ -39,31 +41,32 @@ impl LiveHandle {
         namespace: &str,
         skip_secrets: bool,
         now_ms: f64,
-        question: &Question,
+        options: &CommandOptions,
     ) -> Result<Self, JsValue> {
-        let lang = question.lang;
+        let lang = options.lang;
         let fallback = Namespace::parse(namespace)
             .and_then(|parsed| parsed.ok_or(InvalidNamespace))
             .map_err(|error| js_error(&error.describe(namespace, lang), "option"))?;
-        let options = LiveOptions {
+        let live_options = LiveOptions {
             facts: true,
             now: Some(Epoch::not_before((now_ms * 1e6) as i64)),
             ..LiveOptions::default()
         };
-        let mut reader = LiveReader::new(options).with_fallback_namespace(fallback);
+        let mut reader = LiveReader::new(live_options).with_fallback_namespace(fallback);
         if skip_secrets {
             reader = reader.without_secrets();
         }
-        if let Some(minor) = question.version.minor {
+        if let Some(minor) = options.version.minor {
             reader = reader.with_minor(minor);
         }
         Ok(LiveHandle { reader, lang })
     }
 
     /// The next request, if one can be sent now.
-    pub fn request(&mut self) -> Option<LiveRequest> {
+    #[wasm_bindgen(js_name = request)]
+    pub fn next_request(&mut self) -> Option<LiveRequest> {
         self.reader.request().map(|request| LiveRequest {
-            ticket: request.ticket,
+            id: request.ticket,
             path: request.path,
             accept: request.accept.to_owned(),
             delay: request.delay_ms,
@@ -71,7 +74,8 @@ impl LiveHandle {
     }
 
     /// Supplies the response that the server sent for `request`.
-    pub fn answer(
+    #[wasm_bindgen(js_name = answer)]
+    pub fn handle_response(
         &mut self,
         request: LiveRequest,
         status: u16,
@@ -83,7 +87,7 @@ impl LiveHandle {
             retry_after_s,
             body,
         };
-        let result = self.reader.handle_reply(request.ticket, reply);
+        let result = self.reader.handle_reply(request.id, reply);
         result.map_err(|error| js_error(&error.describe(self.lang), "input"))
     }
 
@@ -94,11 +98,11 @@ impl LiveHandle {
     }
 
     /// Returns the objects that were read, as a dump. Every request must have received its response.
-    pub fn finish(self, question: &Question) -> Result<DumpHandle, JsValue> {
+    pub fn finish(self, options: &CommandOptions) -> Result<DumpHandle, JsValue> {
         if !self.reader.is_done() {
             return Err(internal_error("a cluster was used before it was read"));
         }
         let access = self.reader.access();
-        DumpHandle::from_live(self.reader.finish(), access, question)
+        DumpHandle::from_live(self.reader.finish(), access, options)
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::Sources;
 use crate::error::input_error;
-use crate::question::Question;
+use crate::options::CommandOptions;
 use crate::value::report_to_js;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -24,23 +24,23 @@ pub fn files_needed(name: &str, scenario: &[u8], language: &str) -> Result<Vec<S
 }
 
 /// Reads a scenario. `files` must have each entry of the scenario's `files` under the same name.
-pub(crate) fn read(
+pub(crate) fn parse_scenario(
     name: &str,
     scenario: &[u8],
     files: &Sources,
-    question: &Question,
+    options: &CommandOptions,
 ) -> Result<Scenario, JsValue> {
     let mut load = |path: &str| {
         let file = files.files().iter().find(|file| file.name == path);
         file.map(|file| file.bytes.clone())
-            .ok_or_else(|| tr!(question.lang, error_file_missing).to_owned())
+            .ok_or_else(|| tr!(options.lang, error_file_missing).to_owned())
     };
     let source = Source {
         name,
         bytes: scenario,
     };
-    read_scenario_as(source, &mut load, Limits::default(), &question.version)
-        .map_err(|error| input_error(&error, question.lang))
+    read_scenario_as(source, &mut load, Limits::default(), &options.version)
+        .map_err(|error| input_error(&error, options.lang))
 }
 
 /// A run of a scenario. Call `advance` until it has ended, then read the report.
@@ -58,18 +58,18 @@ impl RunHandle {
         name: &str,
         scenario: &[u8],
         files: &Sources,
-        question: &Question,
+        options: &CommandOptions,
         trace: bool,
     ) -> Result<Self, JsValue> {
-        let options = RunOptions {
+        let run_options = RunOptions {
             trace,
-            schedule: question.schedule,
-            seed: question.seed,
+            schedule: options.schedule,
+            seed: options.seed,
             limits: Limits::default(),
         };
-        let scenario = read(name, scenario, files, question)?;
+        let scenario = parse_scenario(name, scenario, files, options)?;
         Ok(RunHandle {
-            run: ScenarioRun::owned(scenario, options),
+            run: ScenarioRun::owned(scenario, run_options),
         })
     }
 

@@ -2,8 +2,8 @@
 
 use crate::Sources;
 use crate::error::{input_error, internal_error, js_error, rejected_error};
-use crate::question::Question;
-use crate::scenario::read;
+use crate::options::CommandOptions;
+use crate::scenario::parse_scenario;
 use crate::value::{PLAIN_SERIALIZER, to_js, to_json};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::{Action, BranchId, Effect, HistoryError};
@@ -39,16 +39,16 @@ struct Logs {
 
 impl Recorder for Logs {
     fn record(&mut self, step: &RecordedStep<'_>) {
-        let (cluster, time, number) = (step.world.cluster(), step.world.now(), step.position - 1);
+        let (cluster, time, step_index) = (step.world.cluster(), step.world.now(), step.position - 1);
         for effect in step.effects {
             match effect {
-                Effect::Call(call) => self.calls.record(number, CallResult::of(cluster, call, time)),
-                Effect::EventRecorded(event) => {
-                    self.events.record(number, EventResult::of(cluster, event, time))
-                }
+                Effect::Call(call) => self.calls.record(step_index, CallResult::of(cluster, call, time)),
+                Effect::EventRecorded(event) => self
+                    .events
+                    .record(step_index, EventResult::of(cluster, event, time)),
                 Effect::Workload(effect) => {
                     if let Some(event) = EventResult::of_workload(cluster, effect, time) {
-                        self.events.record(number, event);
+                        self.events.record(step_index, event);
                     }
                 }
                 _ => {}
@@ -57,52 +57,58 @@ impl Recorder for Logs {
     }
 
     fn truncate(&mut self, _: BranchId, length: usize) {
-        self.calls.list.retain(|(step, _)| *step < length);
-        self.events.list.retain(|(step, _)| *step < length);
+        self.calls.entries.retain(|(step, _)| *step < length);
+        self.events.entries.retain(|(step, _)| *step < length);
     }
 }
 
 /// Entries with their step numbers. Entries beyond [`Limit::Recorded`] are dropped.
 #[derive(Clone, Debug)]
 struct Log<T> {
-    list: Vec<(usize, T)>,
+    entries: Vec<(usize, T)>,
 }
 
 impl<T> Log<T> {
     fn record(&mut self, step: usize, entry: T) {
-        if (self.list.len() as u64) < Limits::default().get(Limit::Recorded) {
-            self.list.push((step, entry));
+        if (self.entries.len() as u64) < Limits::default().get(Limit::Recorded) {
+            self.entries.push((step, entry));
         }
     }
 
-    fn before(&self, position: usize) -> impl Iterator<Item = &T> {
-        let entries = self.list.iter().take_while(move |(step, _)| *step < position);
+    fn entries_before(&self, position: usize) -> impl Iterator<Item = &T> {
+        let entries = self.entries.iter().take_while(move |(step, _)| *step < position);
         entries.map(|(_, entry)| entry)
     }
 }
 
 #[wasm_bindgen]
 impl SimulationHandle {
-    /// Reads a scenario with the options in `question`. With the `manual` schedule, the caller chooses every step.
+    /// Reads a scenario with the given options. With the `manual` schedule, the caller chooses every step.
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str, scenario: &[u8], files: &Sources, question: &Question) -> Result<Self, JsValue> {
-        let scenario = Arc::new(read(name, scenario, files, question)?);
+    pub fn new(
+        name: &str,
+        scenario: &[u8],
+        files: &Sources,
+        options: &CommandOptions,
+    ) -> Result<Self, JsValue> {
+        let scenario = Arc::new(parse_scenario(name, scenario, files, options)?);
         let logs = Logs {
-            calls: Log { list: Vec::new() },
-            events: Log { list: Vec::new() },
+            calls: Log { entries: Vec::new() },
+            events: Log { entries: Vec::new() },
         };
-        let world = scenario.world_for(question.schedule, question.seed.unwrap_or(scenario.seed));
+        let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
         let mut run = Run::new(world, logs).playing(scenario.clone());
-        run.schedule = question.schedule.unwrap_or(scenario.schedule);
+        run.schedule = options.schedule.unwrap_or(scenario.schedule);
         Ok(SimulationHandle {
             session: Session::new(run),
-            lang: question.lang,
+            lang: options.lang,
             scenario,
         })
     }
 
     /// Notes on what the reader assumed, synthesized or skipped, one per line.
-    pub fn remarks(&self) -> String {
+    #[wasm_bindgen(js_name = remarks)]
+    pub fn notes(&self) -> String {
         describe_notes(&self.scenario.notes, self.run().world().cluster(), self.lang).join("\n")
     }
 
@@ -112,14 +118,15 @@ impl SimulationHandle {
     }
 
     /// The minor version that is simulated, such as `1.37`.
-    pub fn kubernetes(&self) -> String {
+    #[wasm_bindgen(js_name = kubernetes)]
+    pub fn kubernetes_version(&self) -> String {
         format!("1.{}", self.run().world().cluster().minor)
     }
 
     /// Applies the enabled action with this id, and returns the step.
     #[wasm_bindgen(js_name = applyValue)]
     pub fn apply_value(&mut self, id: &str) -> Result<JsValue, JsValue> {
-        to_js(&self.apply_id(id)?)
+        to_js(&self.apply_by_id(id)?)
     }
 
     /// Applies a request or fault, and returns the step. `action` is a scenario action in JSON, without `at`.
@@ -188,7 +195,7 @@ impl SimulationHandle {
 
     /// Whether the cluster is quiescent and the scenario has no actions left.
     #[wasm_bindgen(js_name = isAtRest)]
-    pub fn is_at_rest(&self) -> bool {
+    pub fn is_quiescent(&self) -> bool {
         self.run().world().is_quiescent()
             && self.scenario.actions.len() <= self.run().actions_done(self.position())
     }
@@ -216,13 +223,13 @@ impl SimulationHandle {
 /// second serializer for every view.
 impl SimulationHandle {
     /// The actions that are possible now.
-    pub fn enabled(&self) -> String {
+    pub fn enabled_actions(&self) -> String {
         to_json(&self.context().enabled())
     }
 
     /// See [`Self::apply_value`].
     pub fn apply(&mut self, id: &str) -> Result<String, JsValue> {
-        Ok(to_json(&self.apply_id(id)?))
+        Ok(to_json(&self.apply_by_id(id)?))
     }
 
     /// See [`Self::request_value`].
@@ -259,8 +266,8 @@ impl SimulationHandle {
         Some(match name {
             "objects" => output.collect_seq(context.objects()),
             "graph" => output.collect_seq(context.graph()),
-            "events" => output.collect_seq(self.run().recorder.events.before(self.position())),
-            "calls" => output.collect_seq(self.run().recorder.calls.before(self.position())),
+            "events" => output.collect_seq(self.run().recorder.events.entries_before(self.position())),
+            "calls" => output.collect_seq(self.run().recorder.calls.entries_before(self.position())),
             "enabled" => context.enabled().serialize(output),
             "queues" => context.queues().serialize(output),
             "absentOwners" => context.absent_owners().serialize(output),
@@ -283,7 +290,7 @@ impl SimulationHandle {
         &mut self.session.runs_mut()[0]
     }
 
-    fn apply_id(&mut self, id: &str) -> Result<Step, JsValue> {
+    fn apply_by_id(&mut self, id: &str) -> Result<Step, JsValue> {
         let action = find_action(&self.context(), id).ok_or_else(|| {
             rejected_error(&tr!(self.lang, error_action_not_enabled, id = id), "notEnabled")
         })?;
@@ -303,8 +310,8 @@ impl SimulationHandle {
 
     fn next_step(&mut self) -> Result<Option<Step>, JsValue> {
         let until = self.scenario.until;
-        let moved = self.run_mut().step(until).map_err(history_error(self.lang))?;
-        let action = self.run().last_action().filter(|_| moved);
+        let advanced = self.run_mut().step(until).map_err(history_error(self.lang))?;
+        let action = self.run().last_action().filter(|_| advanced);
         Ok(action.map(|action| self.last_step(action)))
     }
 

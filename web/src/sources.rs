@@ -22,7 +22,7 @@ pub(crate) struct File {
     /// Set for an input whose bytes are supplied later in chunks. The value is its size, or 0 if that is unknown.
     streamed_size: Option<u64>,
     /// The file was found in a folder instead of being named by the user, so it need not contain Kubernetes objects.
-    pub(crate) found: bool,
+    pub(crate) from_folder: bool,
 }
 
 #[wasm_bindgen]
@@ -33,37 +33,38 @@ impl Sources {
         Self::default()
     }
 
-    /// Adds an input: plain text, gzip or an archive. If it has no Kubernetes objects, it is skipped when it was
-    /// `found` in a folder, and is an error otherwise.
-    pub fn add(&mut self, name: String, bytes: Vec<u8>, found: bool) {
+    /// Adds an input: plain text, gzip or an archive. If it has no Kubernetes objects, it is skipped when
+    /// `from_folder` is set, and is an error otherwise.
+    pub fn add(&mut self, name: String, bytes: Vec<u8>, from_folder: bool) {
         self.files.push(File {
             name,
             bytes,
             streamed_size: None,
-            found,
+            from_folder,
         });
     }
 
-    /// Adds an input whose bytes are supplied later, in chunks, when a handle's `wanted` method asks for them. `size`
-    /// is 0 if it is unknown.
+    /// Adds an input whose bytes are supplied later, in chunks, when a handle's `awaited_source` method asks for them.
+    /// `size` is 0 if it is unknown.
     #[wasm_bindgen(js_name = addStreamed)]
-    pub fn add_streamed(&mut self, name: String, size: f64, found: bool) {
+    pub fn add_streamed(&mut self, name: String, size: f64, from_folder: bool) {
         self.files.push(File {
             name,
             bytes: Vec::new(),
             streamed_size: Some(size as u64),
-            found,
+            from_folder,
         });
     }
 
-    /// Records that a file found in a folder was skipped. `why` is `name`, `link`, `special` or `unreadable`. Any other
-    /// value counts as `name`.
+    /// Records that a file found in a folder was skipped. `reason` is `name`, `link`, `special` or `unreadable`. Any
+    /// other value counts as `name`.
     #[wasm_bindgen(js_name = passOver)]
-    pub fn pass_over(&mut self, name: String, why: &str) {
-        let known = FileSkipReason::ALL
+    pub fn add_skipped(&mut self, name: String, reason: &str) {
+        let parsed_reason = FileSkipReason::ALL
             .into_iter()
-            .find(|known| known.as_str() == why);
-        self.skipped.push((name, known.unwrap_or(FileSkipReason::Name)));
+            .find(|candidate| candidate.as_str() == reason);
+        self.skipped
+            .push((name, parsed_reason.unwrap_or(FileSkipReason::Name)));
     }
 }
 
@@ -91,13 +92,13 @@ macro_rules! add_all {
         let mut reader = $reader;
         for file in $sources.files {
             match file.streamed_size {
-                Some(size) => reader.add_streamed(file.name, size, file.found),
-                None if file.found => reader.add_from_folder(file.name, file.bytes),
+                Some(size) => reader.add_streamed(file.name, size, file.from_folder),
+                None if file.from_folder => reader.add_from_folder(file.name, file.bytes),
                 None => reader.add(file.name, file.bytes),
             }
         }
-        for (name, why) in $sources.skipped {
-            reader.note_skipped_file(name, why);
+        for (name, reason) in $sources.skipped {
+            reader.note_skipped_file(name, reason);
         }
         reader
     }};

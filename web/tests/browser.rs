@@ -2,7 +2,7 @@
 
 mod handles;
 
-use kubeloupe_web::{DumpHandle, Question, Sources};
+use kubeloupe_web::{CommandOptions, DumpHandle, Sources};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
@@ -10,7 +10,7 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 const SHOP: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/everything.json");
 const SHOP_YAML: &[u8] = include_bytes!("../../tests/dumps/shop-cluster/all-cm-secret.yaml");
-const EXPECTED: &str = include_str!("../../tests/digests/expected.txt");
+const EXPECTED_DIGESTS: &str = include_str!("../../tests/digests/expected.txt");
 
 fn sources(name: &str, bytes: &[u8]) -> Sources {
     kubeloupe_formats::input::use_yaml_parser(kubeloupe_yaml::events);
@@ -21,7 +21,7 @@ fn sources(name: &str, bytes: &[u8]) -> Sources {
 
 /// Runs a forecast in slices, and returns its JSON report.
 fn run_forecast(sources: Sources, target: &str, cascade: Option<&str>) -> Result<String, JsValue> {
-    let mut dump = DumpHandle::new(sources, &Question::new("en", None, None, None)?)?;
+    let mut dump = DumpHandle::new(sources, &CommandOptions::new("en", None, None, None)?)?;
     while !dump.advance(50)? {}
     let mut forecast = dump.forecast(vec![target.to_owned()], None, cascade.map(str::to_owned))?;
     while !forecast.advance(50) {}
@@ -31,7 +31,7 @@ fn run_forecast(sources: Sources, target: &str, cascade: Option<&str>) -> Result
 fn assert_native_digests(dump: &str, bytes: &[u8], target: &str) {
     for cascade in ["background", "foreground", "orphan", "default"] {
         let row = format!("snapshot dumps/shop-cluster/{dump} {target} {cascade} ");
-        let digest = EXPECTED
+        let digest = EXPECTED_DIGESTS
             .lines()
             .find_map(|line| line.strip_prefix(&row))
             .expect("the row is recorded");

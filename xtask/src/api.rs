@@ -7,7 +7,7 @@ use std::{
 };
 
 use crate::{
-    Outcome, files, npm,
+    TaskResult, files, npm,
     process::{self, status},
     suite, tools,
     workspace::Workspace,
@@ -24,30 +24,30 @@ const LIBRARIES: [&str; 4] = ["core", "yaml", "formats", "engine"];
 /// The commits of the releases.
 const RELEASES: [&str; 2] = ["0a554b4", "ff55295"];
 
-pub(crate) fn check(workspace: &Workspace) -> Outcome {
-    let work = workspace.target().join("api");
-    let current = work.join("current");
-    document(workspace, workspace.root(), &current)?;
+pub(crate) fn check(workspace: &Workspace) -> TaskResult {
+    let work_folder = workspace.target_dir().join("api");
+    let current = work_folder.join("current");
+    generate_rustdoc_json(workspace, workspace.root(), &current)?;
     let releases = RELEASES
         .iter()
-        .map(|commit| release(workspace, commit))
-        .collect::<Outcome<Vec<_>>>()?;
+        .map(|commit| release_api_folder(workspace, commit))
+        .collect::<TaskResult<Vec<_>>>()?;
 
     let checker = suite::bundle(workspace, SUITE)?;
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .args(["--test", "--test-reporter=spec"])
             .arg(workspace.path(SUITE).join("main.test.mjs"))
             .env("KUBELOUPE_API_CHECKER", &checker),
     )?;
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .arg(&checker)
             .arg(&current)
             .args(&releases),
     )?;
 
-    let semver_checks = tools::cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
+    let semver_checks = tools::install_cargo_tool(workspace, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?;
     for (commit, release) in RELEASES.iter().zip(&releases) {
         for baseline in files::list(release)? {
             let file = baseline.file_name().unwrap_or_default();
@@ -65,10 +65,10 @@ pub(crate) fn check(workspace: &Workspace) -> Outcome {
 }
 
 /// The folder with the rustdoc JSON of a release. It is generated once for each compiler version.
-fn release(workspace: &Workspace, commit: &str) -> Outcome<PathBuf> {
-    let work = workspace.target().join("api");
-    let compiler = process::read(Command::new("rustc").arg("--version"))?;
-    let folder = work.join(format!(
+fn release_api_folder(workspace: &Workspace, commit: &str) -> TaskResult<PathBuf> {
+    let work_folder = workspace.target_dir().join("api");
+    let compiler = process::read_stdout(Command::new("rustc").arg("--version"))?;
+    let folder = work_folder.join(format!(
         "{commit}-{}",
         compiler.split(' ').nth(1).unwrap_or_default()
     ));
@@ -88,8 +88,8 @@ fn release(workspace: &Workspace, commit: &str) -> Outcome<PathBuf> {
     )
     .map_err(|error| format!("{error}; in a shallow clone, run `git fetch --unshallow` first"))?;
     process::run(Command::new("tar").arg("-xf").arg(&archive).current_dir(&sources))?;
-    let partial = work.join("partial");
-    document(workspace, &sources, &partial)?;
+    let partial = work_folder.join("partial");
+    generate_rustdoc_json(workspace, &sources, &partial)?;
     fs::remove_dir_all(&sources)
         .and_then(|()| fs::rename(&partial, &folder))
         .map_err(|error| format!("cannot store the API of {commit}: {error}"))?;
@@ -97,8 +97,8 @@ fn release(workspace: &Workspace, commit: &str) -> Outcome<PathBuf> {
 }
 
 /// Writes the rustdoc JSON of each library in the checkout `root` to `out`.
-fn document(workspace: &Workspace, root: &Path, out: &Path) -> Outcome {
-    let build = workspace.target().join("api/build");
+fn generate_rustdoc_json(workspace: &Workspace, root: &Path, out: &Path) -> TaskResult {
+    let build = workspace.target_dir().join("api/build");
     let libraries: Vec<&str> = LIBRARIES
         .into_iter()
         .filter(|name| root.join(name).is_dir())

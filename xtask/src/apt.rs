@@ -2,11 +2,11 @@
 
 use std::process::Command;
 
-use crate::{Outcome, process};
+use crate::{TaskResult, process};
 
-/// Installs `packages`. Fails with the message `unavailable` if apt-get is missing or needs a password.
-pub(crate) fn install(packages: &[&str], unavailable: &str) -> Outcome {
-    process::read(&mut apt_get(&["--version"])).map_err(|_| unavailable)?;
+/// Installs `packages`. Fails with `unavailable_message` if apt-get is missing or needs a password.
+pub(crate) fn install(packages: &[&str], unavailable_message: &str) -> TaskResult {
+    process::read_stdout(&mut apt_get(&["--version"])).map_err(|_| unavailable_message)?;
     process::status(
         "Installing",
         &format!("{} with apt-get (about a minute)", packages.join(" and ")),
@@ -28,5 +28,5 @@ fn apt_get(args: &[&str]) -> Command {
 }
 
 pub(crate) fn is_root() -> bool {
-    process::read(Command::new("id").arg("-u")).is_ok_and(|id| id.trim() == "0")
+    process::read_stdout(Command::new("id").arg("-u")).is_ok_and(|id| id.trim() == "0")
 }

@@ -2,79 +2,91 @@
 
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, chromium, dist, modules::Profile, npm, process, workspace::Workspace};
+use crate::{TaskResult, chromium, dist, modules::Profile, npm, process, workspace::Workspace};
 
 /// Sections in `tests/bench`, which measure the npm package and comparable libraries.
-const NODE: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
+const NODE_SECTIONS: [&str; 5] = ["json", "yaml", "cascade", "growth", "largest"];
 
 /// Sections in `tests/src/bin/bench.rs`, which measure the crates natively.
-const NATIVE: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
+const NATIVE_SECTIONS: [&str; 6] = ["collector", "dump", "rewind", "hash", "workloads", "nodes"];
 
 /// Measures how an article's figures, the app's home page and a lesson load over a slow connection. It needs a browser,
 /// and runs only when it is named.
-const FIGURES: &str = "figures";
+const FIGURES_SECTION: &str = "figures";
 
 /// Measures the largest supported cluster in a browser tab, and runs only when it is named.
-const TAB: &str = "tab";
+const TAB_SECTION: &str = "tab";
 
 /// Measures the frame rate of the app's animations in a browser, and runs only when it is named.
-const MOTION: &str = "motion";
+const MOTION_SECTION: &str = "motion";
 
 /// Measures how long each built-in puzzle takes to reach a verdict in a browser.
-const PUZZLES: &str = "puzzles";
+const PUZZLES_SECTION: &str = "puzzles";
 
 /// Takes `[--dist FOLDER] [SECTION…]`.
-pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
-    let (other_build, names) = match options {
+pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
+    let (dist_folder, names) = match options {
         ["--dist", folder, names @ ..] => (Some(PathBuf::from(folder)), names),
         names => (None, names),
     };
-    let known = [&NODE[..], &NATIVE, &[FIGURES, MOTION, PUZZLES, TAB]].concat();
-    if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
+    let known_sections = [
+        &NODE_SECTIONS[..],
+        &NATIVE_SECTIONS,
+        &[FIGURES_SECTION, MOTION_SECTION, PUZZLES_SECTION, TAB_SECTION],
+    ]
+    .concat();
+    if let Some(unknown) = names.iter().find(|name| !known_sections.contains(name)) {
         return Err(format!(
             "the benchmark has no section {unknown}; choose from {}",
-            known.join(", ")
+            known_sections.join(", ")
         ));
     }
-    let [node, native] = [&NODE[..], &NATIVE].map(|sections| {
+    let [node, native] = [&NODE_SECTIONS[..], &NATIVE_SECTIONS].map(|sections| {
         let is_selected = |section: &&str| names.is_empty() || names.contains(section);
         sections.iter().copied().filter(is_selected).collect::<Vec<_>>()
     });
     if !node.is_empty() {
-        in_node(workspace, other_build, &node)?;
+        run_in_node(workspace, dist_folder, &node)?;
     }
     if !native.is_empty() {
         let args = ["run", "--quiet", "--release", "--package", "kubeloupe-tests"];
         let mut cargo = process::cargo(workspace, &args);
         process::run(cargo.args(["--bin", "bench", "--"]).args(native))?;
     }
-    if names.contains(&FIGURES) {
-        dist::app_and_tarball(workspace)?;
-        in_browser(workspace, FIGURES)?;
+    if names.contains(&FIGURES_SECTION) {
+        dist::build_app_and_tarball(workspace)?;
+        run_in_browser(workspace, FIGURES_SECTION)?;
     }
-    if names.contains(&MOTION) {
-        dist::app_and_tarball(workspace)?;
-        in_browser(workspace, MOTION)?;
+    if names.contains(&MOTION_SECTION) {
+        dist::build_app_and_tarball(workspace)?;
+        run_in_browser(workspace, MOTION_SECTION)?;
     }
     // The puzzles run by default, but not with `--dist`, which names a build of the npm package without the app.
-    if names.contains(&PUZZLES) || options.is_empty() {
-        dist::app_and_tarball(workspace)?;
-        in_browser(workspace, PUZZLES)?;
+    if names.contains(&PUZZLES_SECTION) || options.is_empty() {
+        dist::build_app_and_tarball(workspace)?;
+        run_in_browser(workspace, PUZZLES_SECTION)?;
     }
-    if names.contains(&TAB) {
-        dist::app_and_tarball(workspace)?;
+    if names.contains(&TAB_SECTION) {
+        dist::build_app_and_tarball(workspace)?;
         npm::install(&workspace.browser_tests())?;
         chromium::find_or_install()?;
-        in_node(workspace, Some(workspace.npm_package().join("dist")), &[TAB])?;
+        run_in_node(
+            workspace,
+            Some(workspace.npm_package().join("dist")),
+            &[TAB_SECTION],
+        )?;
     }
     Ok(())
 }
 
-fn in_node(workspace: &Workspace, other_build: Option<PathBuf>, sections: &[&str]) -> Outcome {
-    if other_build.is_none() {
-        dist::package(workspace, Profile::Optimised)?;
+fn run_in_node(workspace: &Workspace, dist_folder: Option<PathBuf>, sections: &[&str]) -> TaskResult {
+    if dist_folder.is_none() {
+        dist::build_package(workspace, Profile::Optimised)?;
     }
-    let (source, work) = (workspace.path("tests/bench"), workspace.target().join("bench"));
+    let (source, out_folder) = (
+        workspace.path("tests/bench"),
+        workspace.target_dir().join("bench"),
+    );
     npm::install(&source)?;
     npm::install(&workspace.npm_package())?;
     process::run(
@@ -84,21 +96,21 @@ fn in_node(workspace: &Workspace, other_build: Option<PathBuf>, sections: &[&str
             .args(["--format=esm", "--out-extension:.js=.mjs", "--log-level=warning"])
             // The CommonJS build of `yaml` cannot be bundled into an ES module.
             .arg("--alias:yaml=./node_modules/yaml/browser/index.js")
-            .arg(format!("--outdir={}", work.display())),
+            .arg(format!("--outdir={}", out_folder.display())),
     )?;
     process::run(
-        Command::new(npm::node()?)
-            .arg(work.join("main.mjs"))
+        Command::new(npm::find_node()?)
+            .arg(out_folder.join("main.mjs"))
             .arg(workspace.root())
-            .arg(other_build.unwrap_or_else(|| workspace.npm_package().join("dist")))
+            .arg(dist_folder.unwrap_or_else(|| workspace.npm_package().join("dist")))
             .args(sections),
     )
 }
 
-fn in_browser(workspace: &Workspace, section: &str) -> Outcome {
+fn run_in_browser(workspace: &Workspace, section: &str) -> TaskResult {
     npm::install(&workspace.browser_tests())?;
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .arg(workspace.path(&format!("tests/bench/{section}.mjs")))
             .env("KUBELOUPE_CHROMIUM", chromium::find_or_install()?),
     )

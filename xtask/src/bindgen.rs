@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     process::{self, status},
     tools,
     workspace::Workspace,
@@ -27,12 +27,12 @@ pub(crate) enum Bindgen {
 impl Bindgen {
     /// Uses the wasm-bindgen CLI if it is installed. Otherwise builds this package's `bindgen` binary, which compiles in
     /// half the time.
-    pub(crate) fn find_or_build(workspace: &Workspace) -> Outcome<Self> {
+    pub(crate) fn find_or_build(workspace: &Workspace) -> TaskResult<Self> {
         let version = workspace.locked_version("wasm-bindgen")?;
         if let Some(path) = tools::find(workspace, CLI, &version) {
             return Ok(Self::Installed(path));
         }
-        let program = built(workspace, "bindgen");
+        let program = built_binary_path(workspace, "bindgen");
         if !program.is_file() {
             status("Compiling", "wasm-bindgen (about half a minute, once)");
         }
@@ -42,7 +42,7 @@ impl Bindgen {
 
     /// Writes `NAME.js`, `NAME_bg.wasm` and `NAME.d.ts` to `folder`. A `restartable` module can be reinitialised after
     /// a panic, without reloading the page.
-    pub(crate) fn generate(&self, module: &Path, folder: &Path, name: &str, restartable: bool) -> Outcome {
+    pub(crate) fn generate(&self, module: &Path, folder: &Path, name: &str, restartable: bool) -> TaskResult {
         let mut command = match self {
             Self::Installed(path) => {
                 let mut command = Command::new(path);
@@ -69,7 +69,7 @@ impl Bindgen {
 }
 
 /// Finds or installs the CLI's programs at the version in `Cargo.lock`, and returns wasm-bindgen-test-runner.
-pub(crate) fn install_cli(workspace: &Workspace) -> Outcome<PathBuf> {
+pub(crate) fn install_cli(workspace: &Workspace) -> TaskResult<PathBuf> {
     let version = workspace.locked_version("wasm-bindgen")?;
     let find = || tools::find(workspace, CLI, &version).and(tools::find(workspace, TEST_RUNNER, &version));
     if let Some(runner) = find() {
@@ -79,18 +79,18 @@ pub(crate) fn install_cli(workspace: &Workspace) -> Outcome<PathBuf> {
     // The binaries cannot have the programs' names, because rustc rejects a crate `wasm_bindgen` of another version.
     let programs = [("bindgen-cli", CLI), ("bindgen-test-runner", TEST_RUNNER)];
     build(workspace, "bindgen-cli", &programs.map(|(binary, _)| binary))?;
-    let folder = workspace.tools().join("bin");
+    let folder = workspace.tools_dir().join("bin");
     for (binary, name) in programs {
         let installed = folder.join(format!("{name}{EXE_SUFFIX}"));
         fs::create_dir_all(&folder)
-            .and_then(|()| fs::copy(built(workspace, binary), &installed))
+            .and_then(|()| fs::copy(built_binary_path(workspace, binary), &installed))
             .map_err(|error| format!("cannot write {}: {error}", installed.display()))?;
     }
     find().ok_or_else(|| format!("{CLI} {version} is installed, but does not start"))
 }
 
 /// Builds binaries of this package that need `feature`.
-fn build(workspace: &Workspace, feature: &str, binaries: &[&str]) -> Outcome {
+fn build(workspace: &Workspace, feature: &str, binaries: &[&str]) -> TaskResult {
     let mut build = process::cargo(workspace, &["build", "--quiet", "--profile", "test"]);
     // Selecting the app builds nothing more. It enables the app's features of common dependencies, so they are reused.
     build.args(["--package", "xtask", "--package", "kubeloupe-www"]);
@@ -98,6 +98,6 @@ fn build(workspace: &Workspace, feature: &str, binaries: &[&str]) -> Outcome {
     process::run_quietly(build.args(binaries.iter().map(|binary| format!("--bin={binary}"))))
 }
 
-fn built(workspace: &Workspace, binary: &str) -> PathBuf {
-    workspace.target().join(format!("debug/{binary}{EXE_SUFFIX}"))
+fn built_binary_path(workspace: &Workspace, binary: &str) -> PathBuf {
+    workspace.target_dir().join(format!("debug/{binary}{EXE_SUFFIX}"))
 }

@@ -1,11 +1,11 @@
 use crate::{
-    Outcome,
+    TaskResult,
     process::{self, status},
     workspace::Workspace,
 };
 
 /// Runs the native tests with `UPDATE_EXPECT`, which overwrites generated files and expected output.
-pub(crate) fn run(workspace: &Workspace, filters: &[&str]) -> Outcome {
+pub(crate) fn run(workspace: &Workspace, filters: &[&str]) -> TaskResult {
     let mut tests = process::cargo(workspace, &["test", "--workspace", "--no-fail-fast", "--"]);
     process::run(tests.args(filters).env("UPDATE_EXPECT", "1"))?;
     status("Blessed", "see `git diff` for what has changed");

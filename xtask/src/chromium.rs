@@ -2,7 +2,7 @@
 
 use std::{env, fs, path::PathBuf, process::Command};
 
-use crate::{Outcome, apt, files, process, tools, workspace::Workspace};
+use crate::{TaskResult, apt, files, process, tools, workspace::Workspace};
 
 /// Names on the PATH, and locations on macOS.
 const BROWSERS: [&str; 6] = [
@@ -17,7 +17,8 @@ const BROWSERS: [&str; 6] = [
 /// Debian's package and program name for Chromium without its windows and toolbars.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-const MISSING: &str = "the browser tests need Chromium or Chrome, and the chromedriver of the same version.
+const MISSING_BROWSER_MESSAGE: &str =
+    "the browser tests need Chromium or Chrome, and the chromedriver of the same version.
 Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
   Debian  sudo apt-get install chromium chromium-driver
   Fedora  sudo dnf install chromium chromedriver
@@ -26,47 +27,50 @@ Set KUBELOUPE_CHROMIUM and CHROMEDRIVER to their paths, or install them:
   macOS   brew install --cask google-chrome chromedriver";
 
 /// Finds the browser, or installs it if apt-get can run without a password.
-pub(crate) fn find_or_install() -> Outcome<PathBuf> {
+pub(crate) fn find_or_install() -> TaskResult<PathBuf> {
     if let Ok(name) = env::var("KUBELOUPE_CHROMIUM") {
-        return tools::on_path(&name).ok_or_else(|| {
+        return tools::find_on_path(&name).ok_or_else(|| {
             format!(
                 "KUBELOUPE_CHROMIUM is `{name}`, which was not found; set it to an absolute path or unset it"
             )
         });
     }
-    let find = || BROWSERS.into_iter().find_map(tools::on_path);
+    let find = || BROWSERS.into_iter().find_map(tools::find_on_path);
     if find().is_none() {
-        apt::install(&["chromium", "chromium-driver"], MISSING)?;
+        apt::install(&["chromium", "chromium-driver"], MISSING_BROWSER_MESSAGE)?;
     }
-    find().ok_or_else(|| MISSING.to_owned())
+    find().ok_or_else(|| MISSING_BROWSER_MESSAGE.to_owned())
 }
 
 /// Like [`find_or_install`], but prefers the headless shell, which opens a page in less than half the CPU time.
-pub(crate) fn fastest(workspace: &Workspace) -> Outcome<PathBuf> {
+pub(crate) fn find_or_install_fastest(workspace: &Workspace) -> TaskResult<PathBuf> {
     let browser = find_or_install()?;
     if env::var_os("KUBELOUPE_CHROMIUM").is_some() {
         return Ok(browser);
     }
     // The shell is optional, so try to install it only once.
-    let attempted = workspace.tools().join(format!("{HEADLESS_SHELL}.attempted"));
-    if tools::on_path(HEADLESS_SHELL).is_none() && !attempted.exists() {
+    let attempt_marker = workspace.tools_dir().join(format!("{HEADLESS_SHELL}.attempted"));
+    if tools::find_on_path(HEADLESS_SHELL).is_none() && !attempt_marker.exists() {
         if install_headless_shell().is_err() {
             process::status(
                 "Note",
                 &format!("the tests run faster with {HEADLESS_SHELL} on the PATH"),
             );
         }
-        fs::create_dir_all(workspace.tools())
-            .and_then(|()| fs::write(&attempted, ""))
-            .map_err(|error| format!("cannot write {}: {error}", attempted.display()))?;
+        fs::create_dir_all(workspace.tools_dir())
+            .and_then(|()| fs::write(&attempt_marker, ""))
+            .map_err(|error| format!("cannot write {}: {error}", attempt_marker.display()))?;
     }
-    Ok(tools::on_path(HEADLESS_SHELL).unwrap_or(browser))
+    Ok(tools::find_on_path(HEADLESS_SHELL).unwrap_or(browser))
 }
 
 /// Installs the version that matches Debian's installed Chromium. Any other version would replace that browser.
-fn install_headless_shell() -> Outcome {
-    let version =
-        process::read(Command::new("dpkg-query").args(["--show", "--showformat=${Version}", "chromium"]))?;
+fn install_headless_shell() -> TaskResult {
+    let version = process::read_stdout(Command::new("dpkg-query").args([
+        "--show",
+        "--showformat=${Version}",
+        "chromium",
+    ]))?;
     apt::install(
         &[&format!("{HEADLESS_SHELL}={version}")],
         "apt-get is unavailable",
@@ -74,20 +78,20 @@ fn install_headless_shell() -> Outcome {
 }
 
 /// Finds chromedriver, or installs it if apt-get can run without a password.
-pub(crate) fn find_or_install_driver() -> Outcome<PathBuf> {
+pub(crate) fn find_or_install_driver() -> TaskResult<PathBuf> {
     if let Ok(name) = env::var("CHROMEDRIVER") {
-        return tools::on_path(&name).ok_or_else(|| {
+        return tools::find_on_path(&name).ok_or_else(|| {
             format!("CHROMEDRIVER is `{name}`, which was not found; set it to an absolute path or unset it")
         });
     }
-    if tools::on_path("chromedriver").is_none() {
-        apt::install(&["chromium-driver"], MISSING)?;
+    if tools::find_on_path("chromedriver").is_none() {
+        apt::install(&["chromium-driver"], MISSING_BROWSER_MESSAGE)?;
     }
-    tools::on_path("chromedriver").ok_or_else(|| MISSING.to_owned())
+    tools::find_on_path("chromedriver").ok_or_else(|| MISSING_BROWSER_MESSAGE.to_owned())
 }
 
 /// The path of a copy of `webdriver.json` that selects the browser. Chromium refuses to start its sandbox as root.
-pub(crate) fn webdriver_config(workspace: &Workspace) -> Outcome<PathBuf> {
+pub(crate) fn webdriver_config(workspace: &Workspace) -> TaskResult<PathBuf> {
     let sandbox = if apt::is_root() { r#""--no-sandbox","# } else { "" };
     let options = format!(
         r#""binary": {:?}, "args": [{sandbox}"#,
@@ -95,7 +99,7 @@ pub(crate) fn webdriver_config(workspace: &Workspace) -> Outcome<PathBuf> {
     );
     let text = String::from_utf8_lossy(&files::read(&workspace.path("webdriver.json"))?)
         .replace(r#""args": ["#, &options);
-    let copy = workspace.target().join("webdriver.json");
+    let copy = workspace.target_dir().join("webdriver.json");
     files::write(&copy, text.as_bytes())?;
     Ok(copy)
 }

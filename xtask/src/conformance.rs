@@ -2,18 +2,18 @@
 
 use std::{env, process::Command};
 
-use crate::{Outcome, npm, process, suite, workspace::Workspace};
+use crate::{TaskResult, npm, process, suite, workspace::Workspace};
 
 pub(crate) const SUITE: &str = "tests/conformance";
 
 /// Compares forecasts and diagnoses with a real control plane.
-pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
+pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     npm::install_packages(workspace)?;
     let bundle = suite::bundle(workspace, SUITE)?;
     // The suite runs `xtask dist` itself, after it has checked its options and found the binaries.
     let xtask = env::current_exe().map_err(|error| format!("cannot locate xtask: {error}"))?;
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .arg(bundle)
             .args(options)
             .env("NODE_PATH", workspace.browser_tests().join("node_modules"))

@@ -6,11 +6,11 @@ use std::{
 };
 
 use crate::{
-    Outcome, files, lessons,
+    TaskResult, files, lessons,
     modules::{self, Profile},
     npm,
     process::{self, status},
-    site::{self, FileNames},
+    site::{self, FileNaming},
     sizes::{self, Artifact},
     workspace::Workspace,
 };
@@ -26,32 +26,32 @@ const FIGURE_KB: u64 = 100;
 const LESSON_KB: u64 = 150;
 
 /// Builds everything that is shipped and prints its size.
-pub(crate) fn run(workspace: &Workspace) -> Outcome {
+pub(crate) fn run(workspace: &Workspace) -> TaskResult {
     build(workspace, &["gzip", "brotli"])
 }
 
 /// Like [`run`], but without the Brotli sizes, which are slow to compute and have no ceiling.
-pub(crate) fn check(workspace: &Workspace) -> Outcome {
+pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     build(workspace, &["gzip"])
 }
 
-fn build(workspace: &Workspace, encodings: &[&str]) -> Outcome {
-    app_and_tarball(workspace)?;
-    single_file_app(workspace)?;
-    report(workspace, encodings)
+fn build(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
+    build_app_and_tarball(workspace)?;
+    build_single_file_app(workspace)?;
+    report_sizes(workspace, encodings)
 }
 
 /// Builds `dist/app` and the npm package, and returns the path of the package's tarball.
-pub(crate) fn app_and_tarball(workspace: &Workspace) -> Outcome<PathBuf> {
-    let bindings = package(workspace, Profile::Optimised)?;
+pub(crate) fn build_app_and_tarball(workspace: &Workspace) -> TaskResult<PathBuf> {
+    let bindings = build_package(workspace, Profile::Optimised)?;
     site::assemble(
         workspace,
         &bindings,
         Some(&lessons::precompute(workspace, &bindings, None)?),
         &workspace.path("dist/app"),
-        FileNames::Hashed,
+        FileNaming::Hashed,
     )?;
-    let name = process::read(
+    let name = process::read_stdout(
         Command::new("npm")
             .args(["pack", "--loglevel=error", "--pack-destination"])
             .arg(workspace.path("dist"))
@@ -63,7 +63,7 @@ pub(crate) fn app_and_tarball(workspace: &Workspace) -> Outcome<PathBuf> {
 }
 
 /// Builds the npm package in `web/npm/dist`, and returns the folder of the modules' bindings.
-pub(crate) fn package(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
+pub(crate) fn build_package(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     npm::install_packages(workspace)?;
     let bindings = modules::build_all(workspace, profile)?;
     let package = workspace.npm_package();
@@ -84,7 +84,7 @@ pub(crate) fn package(workspace: &Workspace, profile: Profile) -> Outcome<PathBu
             Profile::Optimised => "web/npm/dist",
         },
     );
-    let mut bundle = Command::new(npm::node()?);
+    let mut bundle = Command::new(npm::find_node()?);
     if profile == Profile::Quick {
         npm::tune_for_quick_build(workspace, &mut bundle);
     }
@@ -93,29 +93,29 @@ pub(crate) fn package(workspace: &Workspace, profile: Profile) -> Outcome<PathBu
 }
 
 /// Packs `dist/app` into one HTML file that works without a server.
-fn single_file_app(workspace: &Workspace) -> Outcome {
+fn build_single_file_app(workspace: &Workspace) -> TaskResult {
     status("Packing", SINGLE_FILE_APP);
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .arg(workspace.path("xtask/single.mjs"))
             .arg(workspace.path("dist/app"))
             .arg(workspace.path(SINGLE_FILE_APP)),
     )
 }
 
-fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
+fn report_sizes(workspace: &Workspace, encodings: &[&str]) -> TaskResult {
     let package = workspace.npm_package().join("dist");
     let site = workspace.path("dist/app");
-    let mut app = files::list(&site)?;
-    app.retain(|path| path.is_file());
+    let mut app_files = files::list(&site)?;
+    app_files.retain(|path| path.is_file());
     let lessons = site.join("lessons");
-    let page = [
-        named(&site, &["index.html", "app-", "boot-", "icon-"])?,
-        named(&lessons, &["list-"])?,
+    let page_files = [
+        files_with_prefixes(&site, &["index.html", "app-", "boot-", "icon-"])?,
+        files_with_prefixes(&lessons, &["list-"])?,
     ]
     .concat();
-    let with_largest = |base: &[PathBuf], files| Outcome::Ok([base, &[sizes::largest(files)?]].concat());
-    let element = ["define.js", "style.css"].map(|file| package.join(file));
+    let with_largest = |base: &[PathBuf], files| TaskResult::Ok([base, &[sizes::largest(files)?]].concat());
+    let element_files = ["define.js", "style.css"].map(|file| package.join(file));
     let wasm = package.join("wasm");
     let artifacts = [
         Artifact {
@@ -154,22 +154,22 @@ fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
         },
         Artifact {
             name: "largest lesson (npm, the element)",
-            files: with_largest(&element, files::list(&package.join("lessons"))?)?,
+            files: with_largest(&element_files, files::list(&package.join("lessons"))?)?,
             ceiling_kb: Some(LESSON_KB),
         },
         Artifact {
             name: "home page (app)",
-            files: with_largest(&page, named(&lessons, &["home."])?)?,
+            files: with_largest(&page_files, files_with_prefixes(&lessons, &["home."])?)?,
             ceiling_kb: Some(LESSON_KB),
         },
         Artifact {
             name: "largest lesson (app)",
-            files: with_largest(&page, files::list(&lessons)?)?,
+            files: with_largest(&page_files, files::list(&lessons)?)?,
             ceiling_kb: Some(LESSON_KB),
         },
         Artifact {
             name: "hosted app without lessons",
-            files: app,
+            files: app_files,
             ceiling_kb: None,
         },
         Artifact {
@@ -182,16 +182,17 @@ fn report(workspace: &Workspace, encodings: &[&str]) -> Outcome {
 }
 
 /// The files in `folder` whose names start with one of `prefixes`. Each prefix must match.
-fn named(folder: &Path, prefixes: &[&str]) -> Outcome<Vec<PathBuf>> {
-    let (all, mut found) = (files::list(folder)?, Vec::new());
+fn files_with_prefixes(folder: &Path, prefixes: &[&str]) -> TaskResult<Vec<PathBuf>> {
+    let (paths, mut found) = (files::list(folder)?, Vec::new());
     for prefix in prefixes {
-        let before = found.len();
+        let previous_count = found.len();
         found.extend(
-            all.iter()
+            paths
+                .iter()
                 .filter(|path| files::name(path).starts_with(prefix))
                 .cloned(),
         );
-        if found.len() == before {
+        if found.len() == previous_count {
             return Err(format!("{} has no file {prefix}*", folder.display()));
         }
     }

@@ -2,22 +2,22 @@
 
 use std::{fs, path::Path};
 
-use crate::Outcome;
+use crate::TaskResult;
 
-pub(crate) fn read(path: &Path) -> Outcome<Vec<u8>> {
+pub(crate) fn read(path: &Path) -> TaskResult<Vec<u8>> {
     fs::read(path).map_err(|error| format!("cannot read {}: {error}", path.display()))
 }
 
-pub(crate) fn read_text(path: &Path) -> Outcome<String> {
+pub(crate) fn read_text(path: &Path) -> TaskResult<String> {
     String::from_utf8(read(path)?).map_err(|_| format!("{} is not UTF-8", path.display()))
 }
 
-pub(crate) fn write(path: &Path, bytes: &[u8]) -> Outcome {
+pub(crate) fn write(path: &Path, bytes: &[u8]) -> TaskResult {
     fs::write(path, bytes).map_err(|error| format!("cannot write {}: {error}", path.display()))
 }
 
 /// The paths of a folder's entries, sorted.
-pub(crate) fn list(folder: &Path) -> Outcome<Vec<std::path::PathBuf>> {
+pub(crate) fn list(folder: &Path) -> TaskResult<Vec<std::path::PathBuf>> {
     let entries =
         fs::read_dir(folder).map_err(|error| format!("cannot read {}: {error}", folder.display()))?;
     let mut paths: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
@@ -31,7 +31,7 @@ pub(crate) fn name(path: &Path) -> std::borrow::Cow<'_, str> {
 }
 
 /// Empties a folder, or creates it.
-pub(crate) fn recreate_folder(folder: &Path) -> Outcome {
+pub(crate) fn recreate_folder(folder: &Path) -> TaskResult {
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(|error| format!("cannot empty {}: {error}", folder.display()))?;
     }

@@ -9,13 +9,13 @@ use std::{
     process::Command,
 };
 
-use crate::{Outcome, process, workspace::Workspace};
+use crate::{TaskResult, process, workspace::Workspace};
 
 /// The names of generated files and folders, which the fingerprint skips at any depth.
-const GENERATED: [&str; 4] = [".git", "dist", "node_modules", "target"];
+const GENERATED_NAMES: [&str; 4] = [".git", "dist", "node_modules", "target"];
 
 /// Paths that the WebAssembly modules do not depend on. Every other file counts, so a new crate cannot be missed.
-const UNRELATED: [&str; 6] = [
+const UNRELATED_PATHS: [&str; 6] = [
     "docs",
     "fuzz",
     "package-lock.json",
@@ -25,10 +25,10 @@ const UNRELATED: [&str; 6] = [
 ];
 
 /// A hash of the sources, the compiler's version and the environment variables that change release builds.
-pub(crate) fn of_build(workspace: &Workspace) -> Outcome<String> {
+pub(crate) fn compute(workspace: &Workspace) -> TaskResult<String> {
     let root = workspace.root();
     let mut hasher = DefaultHasher::new();
-    process::read(Command::new("rustc").arg("-vV").current_dir(root))?.hash(&mut hasher);
+    process::read_stdout(Command::new("rustc").arg("-vV").current_dir(root))?.hash(&mut hasher);
     let settings = ["RUSTFLAGS", "CARGO_PROFILE_RELEASE_", "CARGO_PROFILE_WASM_"];
     env::vars_os()
         .filter(|(name, _)| settings.iter().any(|part| name.to_string_lossy().contains(part)))
@@ -44,8 +44,8 @@ fn hash_folder(root: &Path, folder: &Path, hasher: &mut DefaultHasher) -> io::Re
     entries.sort_by_key(fs::DirEntry::file_name);
     for entry in entries {
         let (path, relative) = (entry.path(), folder.join(entry.file_name()));
-        let is_skipped = GENERATED.iter().any(|name| relative.ends_with(name))
-            || UNRELATED.iter().any(|name| relative == Path::new(name))
+        let is_skipped = GENERATED_NAMES.iter().any(|name| relative.ends_with(name))
+            || UNRELATED_PATHS.iter().any(|name| relative == Path::new(name))
             // Cargo marks its target directory with this file.
             || path.join("CACHEDIR.TAG").exists();
         if is_skipped {

@@ -8,13 +8,13 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     process::{self, status},
     tools,
     workspace::Workspace,
 };
 
-const CARGO_FUZZ: &str = "0.13.2";
+const CARGO_FUZZ_VERSION: &str = "0.13.2";
 
 /// Each fuzz target, with the maximum size in bytes of the inputs that libFuzzer generates for it.
 const TARGETS: [(&str, u32); 7] = [
@@ -38,27 +38,27 @@ struct Summary {
 }
 
 /// Fuzzes the named targets, or all of them. `--seconds 0` only builds them.
-pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
+pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> TaskResult {
     let (seconds, names) = match options {
         ["--seconds", seconds, names @ ..] => {
             (seconds.parse().map_err(|_| "--seconds takes a number")?, names)
         }
         names => (600, names),
     };
-    let known = TARGETS.map(|(name, _)| name);
-    if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
+    let known_targets = TARGETS.map(|(name, _)| name);
+    if let Some(unknown) = names.iter().find(|name| !known_targets.contains(name)) {
         return Err(format!(
             "unknown target `{unknown}`; the targets are {}",
-            known.join(", ")
+            known_targets.join(", ")
         ));
     }
     let targets = TARGETS
         .into_iter()
         .filter(|(name, _)| names.is_empty() || names.contains(name));
-    let built = targets.map(|(name, max_len)| Ok((name, max_len, build(workspace, name)?)));
+    let built_targets = targets.map(|(name, max_len)| Ok((name, max_len, build(workspace, name)?)));
     let mut findings = Vec::new();
-    for (name, max_len, program) in built.collect::<Outcome<Vec<_>>>()? {
-        let folder = workspace.target().join("fuzz").join(name);
+    for (name, max_len, program) in built_targets.collect::<TaskResult<Vec<_>>>()? {
+        let folder = workspace.target_dir().join("fuzz").join(name);
         status(
             "Fuzzing",
             &format!("{name} for {seconds} s in {}", folder.display()),
@@ -87,13 +87,13 @@ pub(crate) fn run(workspace: &Workspace, options: &[&str]) -> Outcome {
     ))
 }
 
-fn build(workspace: &Workspace, name: &str) -> Outcome<PathBuf> {
-    let cargo_fuzz = tools::cargo_tool(workspace, "cargo-fuzz", CARGO_FUZZ)?;
+fn build(workspace: &Workspace, name: &str) -> TaskResult<PathBuf> {
+    let cargo_fuzz = tools::install_cargo_tool(workspace, "cargo-fuzz", CARGO_FUZZ_VERSION)?;
     // The fuzz crate has no lock file in Git. It starts from the workspace's, to test the same dependencies.
     fs::copy(workspace.path("Cargo.lock"), workspace.path("fuzz/Cargo.lock"))
         .map_err(|error| format!("cannot copy Cargo.lock: {error}"))?;
-    let host = process::read(Command::new("rustc").args(["--print", "host-tuple"]))?;
-    let target = workspace.target().join("fuzz/build");
+    let host = process::read_stdout(Command::new("rustc").args(["--print", "host-tuple"]))?;
+    let target = workspace.target_dir().join("fuzz/build");
     // The crates forbid unsafe code, so no sanitizer is needed, and stable Rust is enough.
     process::run(
         Command::new(cargo_fuzz)
@@ -133,30 +133,30 @@ fn fuzz(program: &Path, folder: &Path, max_len: u32, seconds: u64) -> std::io::R
             .status()?;
         let text = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
         if status.success() {
-            summary.add(&text);
+            summary.add_log(&text);
             break;
         }
-        if !text.contains(FINDING) {
+        if !text.contains(FINDING_PREFIX) {
             return Err(std::io::Error::other(format!("{status}; see {}", log.display())));
         }
-        summary.add(&text);
+        summary.add_log(&text);
     }
     Ok(summary)
 }
 
 /// What libFuzzer prints before the path of an input that failed.
-const FINDING: &str = "Test unit written to ";
+const FINDING_PREFIX: &str = "Test unit written to ";
 
 impl Summary {
-    fn add(&mut self, log: &str) {
-        let number =
+    fn add_log(&mut self, log: &str) {
+        let number_after =
             |line: &str, label: &str| line.split_once(label)?.1.split_whitespace().next()?.parse().ok();
         for line in log.lines() {
-            self.executions += number(line, "stat::number_of_executed_units:").unwrap_or(0);
-            self.edges = self.edges.max(number(line, " cov: ").unwrap_or(0));
-            if let Some((_, input)) = line.split_once(FINDING)
+            self.executions += number_after(line, "stat::number_of_executed_units:").unwrap_or(0);
+            self.edges = self.edges.max(number_after(line, " cov: ").unwrap_or(0));
+            if let Some((_, input)) = line.split_once(FINDING_PREFIX)
                 && !input.contains("slow-unit")
-                && !self.findings.iter().any(|known| known == input)
+                && !self.findings.iter().any(|finding| finding == input)
             {
                 self.findings.push(input.to_owned());
             }
@@ -171,10 +171,10 @@ mod tests {
     #[test]
     fn logs_of_restarted_runs_add_up() {
         let mut summary = Summary::default();
-        summary.add(
+        summary.add_log(
             "#9\tNEW    cov: 40 ft: 70\nTest unit written to a/crash-1\nstat::number_of_executed_units: 12\n",
         );
-        summary.add("Test unit written to a/slow-unit-2\n#30\tDONE   cov: 45 ft: 80\nstat::number_of_executed_units: 30\n");
+        summary.add_log("Test unit written to a/slow-unit-2\n#30\tDONE   cov: 45 ft: 80\nstat::number_of_executed_units: 30\n");
         let findings = vec!["a/crash-1".to_owned()];
         assert_eq!(
             summary,

@@ -6,14 +6,18 @@ use std::{
 };
 
 use crate::{
-    Outcome, files, npm,
+    TaskResult, files, npm,
     process::{self, status},
     texts,
     workspace::Workspace,
 };
 
 /// Returns the folder with the files. `count` limits them to the first lessons; the app computes the others itself.
-pub(crate) fn precompute(workspace: &Workspace, bindings: &Path, count: Option<usize>) -> Outcome<PathBuf> {
+pub(crate) fn precompute(
+    workspace: &Workspace,
+    bindings: &Path,
+    count: Option<usize>,
+) -> TaskResult<PathBuf> {
     status("Precomputing", "lessons");
     let (script, folder) = (bindings.join("precompute.mjs"), bindings.join("lessons"));
     files::recreate_folder(&folder)?;
@@ -32,7 +36,7 @@ pub(crate) fn precompute(workspace: &Workspace, bindings: &Path, count: Option<u
             .arg(format!("--outfile={}", script.display())),
     )?;
     process::run(
-        Command::new(npm::node()?)
+        Command::new(npm::find_node()?)
             .args([&script, bindings, &folder])
             .args(count.map(|count| count.to_string())),
     )?;

@@ -34,7 +34,7 @@ mod site;
 mod sizes;
 mod stage;
 mod suite;
-mod tally;
+mod test_counts;
 mod texts;
 mod tools;
 mod trunk;
@@ -68,7 +68,7 @@ cargo xtask <command>
 Each command sets up what it needs by itself.";
 
 /// The result of a task. An error is a message for the developer.
-type Outcome<T = ()> = Result<T, String>;
+type TaskResult<T = ()> = Result<T, String>;
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -82,7 +82,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(args: &[&str]) -> Outcome {
+fn run(args: &[&str]) -> TaskResult {
     let workspace = Workspace::find()?;
     match args {
         ["setup"] => setup::run(&workspace),
@@ -90,8 +90,8 @@ fn run(args: &[&str]) -> Outcome {
         ["test", options @ ..] => runner::run(&workspace, &Stage::TEST, options),
         ["release", options @ ..] => runner::run(&workspace, &Stage::RELEASE, options),
         ["dist"] => dist::run(&workspace),
-        ["package"] => dist::package(&workspace, Profile::Optimised).map(drop),
-        ["package", "--quick"] => dist::package(&workspace, Profile::Quick).map(drop),
+        ["package"] => dist::build_package(&workspace, Profile::Optimised).map(drop),
+        ["package", "--quick"] => dist::build_package(&workspace, Profile::Quick).map(drop),
         ["recipes", cases @ ..] => recipes::run(&workspace, cases),
         ["replay", paths @ ..] => replay::run(&workspace, paths),
         ["conformance", options @ ..] => conformance::run(&workspace, options),

@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     bindgen::Bindgen,
     files, fingerprint, npm,
     process::{self, status},
@@ -78,7 +78,7 @@ impl Profile {
         if self != Self::Optimised {
             command.args([
                 "--config",
-                &format!("target.{WASM}.rustflags={:?}", quick_flags()),
+                &format!("target.{WASM}.rustflags={:?}", quick_rustflags()),
             ]);
         }
         for package in ["kubeloupe-www", "kubeloupe-web", "kubeloupe-web-yaml"] {
@@ -93,14 +93,14 @@ impl Profile {
             Self::Optimised => "wasm",
         };
         workspace
-            .target()
+            .target_dir()
             .join(WASM)
             .join(folder)
             .join(format!("{name}.wasm"))
     }
 
     fn bindings_folder(self, workspace: &Workspace) -> PathBuf {
-        workspace.target().join(match self {
+        workspace.target_dir().join(match self {
             Self::Quick | Self::Watch => "site/serve",
             Self::Optimised => "site/wasm",
         })
@@ -108,7 +108,7 @@ impl Profile {
 }
 
 /// The compiler flags of the quick build. A profile of its own would compile all macros and build scripts again.
-fn quick_flags() -> Vec<&'static str> {
+fn quick_rustflags() -> Vec<&'static str> {
     let mut flags = vec!["-Cdebug-assertions=off", "-Coverflow-checks=off"];
     // Function names are 40% of the module. wasm-bindgen needs the list of features, which stripping would remove too.
     if env::var_os("KUBELOUPE_WASM_NAMES").is_none() {
@@ -118,7 +118,7 @@ fn quick_flags() -> Vec<&'static str> {
 }
 
 /// Builds all modules, and returns the folder with `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` for each.
-pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
+pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     match profile {
         Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML, ENGINE]),
         Profile::Optimised => build_optimised(workspace),
@@ -126,15 +126,15 @@ pub(crate) fn build_all(workspace: &Workspace, profile: Profile) -> Outcome<Path
 }
 
 /// Builds only the modules that the app loads, unless they are optimised.
-pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> Outcome<PathBuf> {
+pub(crate) fn build_app(workspace: &Workspace, profile: Profile) -> TaskResult<PathBuf> {
     match profile {
         Profile::Quick | Profile::Watch => compile(workspace, profile, &[APP, YAML]),
         Profile::Optimised => build_optimised(workspace),
     }
 }
 
-fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<PathBuf> {
-    tools::rust_targets(&[WASM])?;
+fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> TaskResult<PathBuf> {
+    tools::install_rust_targets(&[WASM])?;
     let mut build = profile.cargo(workspace, "build");
     build.arg("--bins");
     if names.contains(&ENGINE) {
@@ -163,15 +163,21 @@ fn compile(workspace: &Workspace, profile: Profile, names: &[&str]) -> Outcome<P
 
 /// Builds and optimises all modules. This takes minutes, so the result is reused while the sources have the same
 /// fingerprint.
-fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
+fn build_optimised(workspace: &Workspace) -> TaskResult<PathBuf> {
     let folder = Profile::Optimised.bindings_folder(workspace);
     let stamp = folder.join("fingerprint");
-    let sources = fingerprint::of_build(workspace)?;
-    if fs::read_to_string(&stamp).is_ok_and(|built| built == sources) {
-        status("Fresh", &format!("WebAssembly modules of sources {sources}"));
+    let source_fingerprint = fingerprint::compute(workspace)?;
+    if fs::read_to_string(&stamp).is_ok_and(|stored_fingerprint| stored_fingerprint == source_fingerprint) {
+        status(
+            "Fresh",
+            &format!("WebAssembly modules of sources {source_fingerprint}"),
+        );
         return Ok(folder);
     }
-    status("Building", &format!("WebAssembly modules of sources {sources}"));
+    status(
+        "Building",
+        &format!("WebAssembly modules of sources {source_fingerprint}"),
+    );
     // Remove the old fingerprint file first, so that an interrupted build is not reused.
     files::recreate_folder(&folder)?;
     compile(workspace, Profile::Optimised, &[APP, YAML, ENGINE])?;
@@ -183,14 +189,14 @@ fn build_optimised(workspace: &Workspace) -> Outcome<PathBuf> {
         app.join().map_err(|_| "wasm-opt panicked")?
     })?;
     // Record the fingerprint only if no source changed during the build. An edit may or may not be in the modules.
-    if fingerprint::of_build(workspace)? == sources {
-        files::write(&stamp, sources.as_bytes())?;
+    if fingerprint::compute(workspace)? == source_fingerprint {
+        files::write(&stamp, source_fingerprint.as_bytes())?;
     }
     Ok(folder)
 }
 
 /// Runs wasm-opt on `module`, in place.
-fn optimise(workspace: &Workspace, module: &Path) -> Outcome {
+fn optimise(workspace: &Workspace, module: &Path) -> TaskResult {
     let program = tools::find(workspace, "wasm-opt", WASM_OPT_VERSION)
         .unwrap_or_else(|| npm::bin(&workspace.npm_package(), "wasm-opt"));
     status(

@@ -2,9 +2,9 @@
 
 use std::process::Command;
 
-use crate::{Outcome, context::Context, process, tally::Tally, workspace::Workspace};
+use crate::{TaskResult, context::Context, process, test_counts::TestCounts, workspace::Workspace};
 
-const ALL_BUT_CORE: &[&str] = &["--workspace", "--exclude=kubeloupe-core", "--tests"];
+const NON_CORE_TESTS: &[&str] = &["--workspace", "--exclude=kubeloupe-core", "--tests"];
 
 /// Cargo compiles the core a second time for its unit tests, which are too short to need optimisation. The app has no
 /// library, so selecting it only enables its features of common dependencies, which are then reused.
@@ -25,7 +25,7 @@ fn cargo_with_clippy(workspace: &Workspace, args: &[&str]) -> Command {
     command
 }
 
-pub(crate) fn lint(context: &Context) -> Outcome {
+pub(crate) fn lint(context: &Context) -> TaskResult {
     let workspace = context.workspace;
     if !context.runs_native_tests {
         let args = ["clippy", "--workspace", "--all-targets", "--", "-D", "warnings"];
@@ -33,13 +33,13 @@ pub(crate) fn lint(context: &Context) -> Outcome {
     }
     let build_all = ["build", "--profile=test", "--lib", "--bins", "--examples"];
     for (args, selection) in [
-        (&build_all[..], ALL_BUT_CORE),
+        (&build_all[..], NON_CORE_TESTS),
         (&["test", "--no-run"], CORE_UNIT_TESTS),
     ] {
         let mut build = cargo_with_clippy(workspace, args);
         process::run(build.args(selection))?;
         // Cargo has no option that denies warnings, so run it again and look for the warnings that it repeats.
-        let messages = process::read(build.args(["--message-format", "json"]))?;
+        let messages = process::read_stdout(build.args(["--message-format", "json"]))?;
         if messages.lines().any(is_diagnostic) {
             return Err("there are warnings; `cargo xtask test clippy` lists them".into());
         }
@@ -48,19 +48,19 @@ pub(crate) fn lint(context: &Context) -> Outcome {
 }
 
 /// Lints the optional wasm-bindgen binaries, whose dependencies nothing else needs.
-pub(crate) fn lint_bindgen(workspace: &Workspace) -> Outcome {
+pub(crate) fn lint_bindgen(workspace: &Workspace) -> TaskResult {
     let args = ["clippy", "--package", "xtask", "--bins", "--all-features"];
     process::run(process::cargo(workspace, &args).args(["--", "-D", "warnings"]))
 }
 
-pub(crate) fn test(context: &Context, tally: &mut Tally) -> Outcome {
+pub(crate) fn test(context: &Context, counts: &mut TestCounts) -> TaskResult {
     // Run every selection, even if one fails.
-    let outcomes = [CORE_UNIT_TESTS, ALL_BUT_CORE, DOC_TESTS].map(|selection| {
+    let results = [CORE_UNIT_TESTS, NON_CORE_TESTS, DOC_TESTS].map(|selection| {
         let mut tests = cargo_with_clippy(context.workspace, &["test", "--no-fail-fast"]);
         tests.args(selection).arg("--").args(&context.test_names);
-        process::run_observed(&mut tests, |line| tally.observe(line))
+        process::run_with_line_callback(&mut tests, |line| counts.record_line(line))
     });
-    outcomes.into_iter().collect()
+    results.into_iter().collect()
 }
 
 fn is_diagnostic(message: &str) -> bool {

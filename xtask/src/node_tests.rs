@@ -7,23 +7,23 @@ use std::{
 };
 
 use crate::{
-    Outcome, api, chromium, conformance,
+    TaskResult, api, chromium, conformance,
     context::Context,
     dist, files, lessons, limits,
     modules::{self, Profile},
     npm, process,
     server::Server,
-    site::{self, FileNames},
+    site::{self, FileNaming},
     suite,
-    tally::Tally,
+    test_counts::TestCounts,
 };
 
-const PACKAGE_COMPAT: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
-const APP_COMPAT: &str = "tests/compat/app.test.mjs";
+const PACKAGE_COMPAT_TESTS: [&str; 2] = ["tests/compat/package.test.mjs", "tests/compat/types.test.mjs"];
+const APP_COMPAT_TEST: &str = "tests/compat/app.test.mjs";
 
 /// The tests that also run on the optimised build. Together they load each module and entry point, and compare
 /// digests with the native build and with earlier releases.
-const SMOKE: [&str; 7] = [
+const SMOKE_TESTS: [&str; 7] = [
     "tests/compat/package.test.mjs",
     "tests/e2e/offline.test.mjs",
     "tests/e2e/robust.test.mjs",
@@ -34,41 +34,41 @@ const SMOKE: [&str; 7] = [
 ];
 
 /// Builds and tests the npm package.
-pub(crate) fn package(context: &Context, tally: &mut Tally) -> Outcome {
+pub(crate) fn test_package(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
     for suite in [api::SUITE, conformance::SUITE, limits::SUITE] {
         suite::type_check(workspace, suite)?;
     }
-    dist::package(workspace, context.profile)?;
+    dist::build_package(workspace, context.profile)?;
     let mut tests = test_files(&workspace.npm_package().join("test"))?;
-    tests.extend(PACKAGE_COMPAT.map(|file| workspace.path(file)));
-    run(context, &workspace.npm_package(), &tests, None, tally)
+    tests.extend(PACKAGE_COMPAT_TESTS.map(|file| workspace.path(file)));
+    run(context, &workspace.npm_package(), &tests, None, counts)
 }
 
 /// Builds and tests the app.
-pub(crate) fn app(context: &Context, tally: &mut Tally) -> Outcome {
+pub(crate) fn test_app(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
     let bindings = modules::build_app(workspace, context.profile)?;
-    let site = workspace.target().join("site/tested");
+    let site = workspace.target_dir().join("site/tested");
     // Precompute only one lesson, so that the tests cover both precomputed lessons and those that the app computes.
     let lessons = lessons::precompute(workspace, &bindings, Some(1))?;
-    site::assemble(workspace, &bindings, Some(&lessons), &site, FileNames::Hashed)?;
+    site::assemble(workspace, &bindings, Some(&lessons), &site, FileNaming::Hashed)?;
     let mut tests = test_files(&workspace.browser_tests())?;
-    tests.push(workspace.path(APP_COMPAT));
-    run(context, &workspace.browser_tests(), &tests, Some(&site), tally)
+    tests.push(workspace.path(APP_COMPAT_TEST));
+    run(context, &workspace.browser_tests(), &tests, Some(&site), counts)
 }
 
 /// Tests the files that are shipped.
-pub(crate) fn smoke(context: &Context, tally: &mut Tally) -> Outcome {
+pub(crate) fn test_smoke(context: &Context, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
-    dist::app_and_tarball(workspace)?;
-    let tests = SMOKE.map(|file| workspace.path(file));
+    dist::build_app_and_tarball(workspace)?;
+    let tests = SMOKE_TESTS.map(|file| workspace.path(file));
     run(
         context,
         &workspace.npm_package(),
         &tests,
         Some(&workspace.path("dist/app")),
-        tally,
+        counts,
     )
 }
 
@@ -78,24 +78,27 @@ fn run(
     folder: &Path,
     tests: &[PathBuf],
     site: Option<&Path>,
-    tally: &mut Tally,
-) -> Outcome {
+    counts: &mut TestCounts,
+) -> TaskResult {
     let concurrency = thread::available_parallelism().map_or(1, usize::from);
     let mut runner = command(folder, tests, &context.test_names, concurrency)?;
     if context.profile == Profile::Quick {
         npm::tune_for_quick_build(context.workspace, &mut runner);
         runner.env("KUBELOUPE_QUICK_BUILD", "1");
-        runner.env("KUBELOUPE_CHROMIUM", chromium::fastest(context.workspace)?);
+        runner.env(
+            "KUBELOUPE_CHROMIUM",
+            chromium::find_or_install_fastest(context.workspace)?,
+        );
     }
     // These tests contact only their own servers, and parsing the certificates can triple the time Node takes to start.
     runner.env_remove("NODE_EXTRA_CA_CERTS");
     if let Some(site) = site {
         runner.env("KUBELOUPE_URL", Server::spawn(site)?);
     }
-    process::run_observed(&mut runner, |line| tally.observe(line))
+    process::run_with_line_callback(&mut runner, |line| counts.record_line(line))
 }
 
-pub(crate) fn test_files(folder: &Path) -> Outcome<Vec<PathBuf>> {
+pub(crate) fn test_files(folder: &Path) -> TaskResult<Vec<PathBuf>> {
     let mut tests = files::list(folder)?;
     tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     if tests.is_empty() {
@@ -110,8 +113,8 @@ pub(crate) fn command(
     tests: &[PathBuf],
     patterns: &[&str],
     concurrency: usize,
-) -> Outcome<Command> {
-    let mut command = Command::new(npm::node()?);
+) -> TaskResult<Command> {
+    let mut command = Command::new(npm::find_node()?);
     command
         .args(["--test", "--test-reporter=spec"])
         .arg(format!("--test-concurrency={concurrency}"))

@@ -5,7 +5,7 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     process::{self, status},
     tools,
     workspace::Workspace,
@@ -15,17 +15,18 @@ use crate::{
 const MIN_NODE_MAJOR: u32 = 20;
 
 /// A copy of the lock file from the last installation.
-const INSTALLED: &str = "node_modules/.kubeloupe-installed.json";
+const INSTALLED_LOCK_FILE: &str = "node_modules/.kubeloupe-installed.json";
 
 /// Finds Node and checks its version.
-pub(crate) fn node() -> Outcome<PathBuf> {
+pub(crate) fn find_node() -> TaskResult<PathBuf> {
     let remedy = format!(
         "Node {MIN_NODE_MAJOR} or newer with npm is needed; install it from nodejs.org or the system's packages (Debian: `apt-get install nodejs npm`)"
     );
-    let node = tools::on_path("node").ok_or_else(|| format!("there is no node on the PATH. {remedy}"))?;
-    tools::on_path("npm").ok_or_else(|| format!("there is no npm on the PATH. {remedy}"))?;
-    let version = process::read(Command::new(&node).arg("--version"))?;
-    if major(&version).is_none_or(|major| major < MIN_NODE_MAJOR) {
+    let node =
+        tools::find_on_path("node").ok_or_else(|| format!("there is no node on the PATH. {remedy}"))?;
+    tools::find_on_path("npm").ok_or_else(|| format!("there is no npm on the PATH. {remedy}"))?;
+    let version = process::read_stdout(Command::new(&node).arg("--version"))?;
+    if parse_major_version(&version).is_none_or(|major| major < MIN_NODE_MAJOR) {
         return Err(format!("node is version {}. {remedy}", version.trim()));
     }
     Ok(node)
@@ -42,21 +43,21 @@ pub(crate) fn tune_for_quick_build(workspace: &Workspace, node: &mut Command) {
 }
 
 /// Installs the dependencies of the npm package and of the browser tests.
-pub(crate) fn install_packages(workspace: &Workspace) -> Outcome {
-    node()?;
+pub(crate) fn install_packages(workspace: &Workspace) -> TaskResult {
+    find_node()?;
     install(&workspace.npm_package())?;
     install(&workspace.browser_tests())
 }
 
 /// Runs `npm ci` in `package`, unless its lock file is unchanged since the last installation.
-pub(crate) fn install(package: &Path) -> Outcome {
+pub(crate) fn install(package: &Path) -> TaskResult {
     let lock = fs::read(package.join("package-lock.json"))
         .map_err(|error| format!("cannot read package-lock.json in {}: {error}", package.display()))?;
-    let installed = package.join(INSTALLED);
-    if fs::read(&installed).is_ok_and(|installed| installed == lock) {
+    let installed_lock_path = package.join(INSTALLED_LOCK_FILE);
+    if fs::read(&installed_lock_path).is_ok_and(|installed_lock| installed_lock == lock) {
         return Ok(());
     }
-    node()?;
+    find_node()?;
     let name = package
         .strip_prefix(env::current_dir().unwrap_or_default())
         .unwrap_or(package);
@@ -64,7 +65,7 @@ pub(crate) fn install(package: &Path) -> Outcome {
         "Installing",
         &format!("the npm packages of {} (a few seconds)", name.display()),
     );
-    let npm = tools::on_path("npm").ok_or("there is no npm on the PATH")?;
+    let npm = tools::find_on_path("npm").ok_or("there is no npm on the PATH")?;
     process::run(
         Command::new(npm)
             .args([
@@ -76,7 +77,8 @@ pub(crate) fn install(package: &Path) -> Outcome {
             ])
             .current_dir(package),
     )?;
-    fs::write(&installed, lock).map_err(|error| format!("cannot write {}: {error}", installed.display()))
+    fs::write(&installed_lock_path, lock)
+        .map_err(|error| format!("cannot write {}: {error}", installed_lock_path.display()))
 }
 
 /// The path of a binary from one of `package`'s dependencies.
@@ -84,17 +86,17 @@ pub(crate) fn bin(package: &Path, name: &str) -> PathBuf {
     package.join("node_modules/.bin").join(name)
 }
 
-fn major(version: &str) -> Option<u32> {
+fn parse_major_version(version: &str) -> Option<u32> {
     version.trim().strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::major;
+    use super::parse_major_version;
 
     #[test]
     fn major_version_is_parsed_from_node_output() {
-        assert_eq!(major("v20.20.2\n"), Some(20));
-        assert_eq!(major("20.20.2"), None);
+        assert_eq!(parse_major_version("v20.20.2\n"), Some(20));
+        assert_eq!(parse_major_version("20.20.2"), None);
     }
 }

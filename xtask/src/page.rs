@@ -1,6 +1,6 @@
 use std::{fs, ops::Range};
 
-use crate::{Outcome, workspace::Workspace};
+use crate::{TaskResult, workspace::Workspace};
 
 /// `index.html` in Trunk's format: tags with `data-trunk` name the assets to build or copy.
 pub(crate) struct Page {
@@ -27,19 +27,22 @@ pub(crate) enum AssetKind {
 }
 
 impl Page {
-    pub(crate) fn read(workspace: &Workspace) -> Outcome<Self> {
+    pub(crate) fn read(workspace: &Workspace) -> TaskResult<Self> {
         let html = fs::read_to_string(workspace.path("index.html"))
             .map_err(|error| format!("cannot read index.html: {error}"))?;
-        let assets = assets(&html)?;
+        let assets = parse_assets(&html)?;
         Ok(Self { html, assets })
     }
 
-    /// The HTML with each asset's tag replaced by the result of `tag`. An empty result removes the line.
-    pub(crate) fn with_tags(&self, mut tag: impl FnMut(&Asset) -> Outcome<String>) -> Outcome<String> {
+    /// The HTML with each asset's tag replaced by the result of `render_tag`. An empty result removes the line.
+    pub(crate) fn replace_asset_tags(
+        &self,
+        mut render_tag: impl FnMut(&Asset) -> TaskResult<String>,
+    ) -> TaskResult<String> {
         let mut html = String::new();
         let mut end = 0;
         for asset in &self.assets {
-            let (before, tag) = (&self.html[end..asset.span.start], tag(asset)?);
+            let (before, tag) = (&self.html[end..asset.span.start], render_tag(asset)?);
             html.push_str(if tag.is_empty() { before.trim_end() } else { before });
             html.push_str(&tag);
             end = asset.span.end;
@@ -49,14 +52,14 @@ impl Page {
     }
 }
 
-fn assets(html: &str) -> Outcome<Vec<Asset>> {
+fn parse_assets(html: &str) -> TaskResult<Vec<Asset>> {
     let mut assets = Vec::new();
-    let mut from = 0;
-    while let Some(start) = html[from..].find('<').map(|at| from + at) {
-        let Some(end) = html[start..].find('>').map(|at| start + at + 1) else {
+    let mut search_start = 0;
+    while let Some(start) = html[search_start..].find('<').map(|offset| search_start + offset) {
+        let Some(end) = html[start..].find('>').map(|offset| start + offset + 1) else {
             break;
         };
-        from = end;
+        search_start = end;
         let tag = &html[start..end];
         if !tag.contains("data-trunk") {
             continue;
@@ -65,7 +68,7 @@ fn assets(html: &str) -> Outcome<Vec<Asset>> {
             let close = "</script>";
             let end = html[end..]
                 .find(close)
-                .map(|at| end + at + close.len())
+                .map(|offset| end + offset + close.len())
                 .ok_or("index.html: a script is not closed")?;
             (AssetKind::Script, attribute(tag, "src"), end)
         } else {
@@ -89,7 +92,7 @@ fn assets(html: &str) -> Outcome<Vec<Asset>> {
             file,
             span: start..end,
         });
-        from = end;
+        search_start = end;
     }
     Ok(assets)
 }
@@ -104,7 +107,7 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
 mod tests {
     use std::fs;
 
-    use super::{AssetKind, Page, assets};
+    use super::{AssetKind, Page, parse_assets};
     use crate::workspace::Workspace;
 
     fn files(page: &Page, kind: AssetKind) -> Vec<&str> {
@@ -120,17 +123,19 @@ mod tests {
         let html = r#"<link rel="x" href="y"><link data-trunk rel="css" href="a.css" /><script data-trunk src="b.js"></script><p>"#;
         let page = Page {
             html: html.to_owned(),
-            assets: assets(html).unwrap(),
+            assets: parse_assets(html).unwrap(),
         };
         assert_eq!(files(&page, AssetKind::Css), ["a.css"]);
         assert_eq!(files(&page, AssetKind::Script), ["b.js"]);
-        let replaced = page.with_tags(|asset| Ok(format!("[{}]", asset.file))).unwrap();
+        let replaced = page
+            .replace_asset_tags(|asset| Ok(format!("[{}]", asset.file)))
+            .unwrap();
         assert_eq!(replaced, r#"<link rel="x" href="y">[a.css][b.js]<p>"#);
     }
 
     #[test]
     fn unsupported_asset_kind_is_an_error() {
-        assert!(assets(r#"<link data-trunk rel="sass" href="a.scss">"#).is_err());
+        assert!(parse_assets(r#"<link data-trunk rel="sass" href="a.scss">"#).is_err());
     }
 
     #[test]

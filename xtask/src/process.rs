@@ -5,7 +5,7 @@ use std::{
     thread,
 };
 
-use crate::{Outcome, workspace::Workspace};
+use crate::{TaskResult, workspace::Workspace};
 
 /// A cargo command in the workspace. It uses the same cargo binary that started xtask.
 pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
@@ -14,7 +14,7 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     command
         .args(args)
         .current_dir(workspace.root())
-        .env("CARGO_TARGET_DIR", workspace.target());
+        .env("CARGO_TARGET_DIR", workspace.target_dir());
     // These variables describe xtask's package, and must not leak into build scripts or tests.
     for name in [
         "CARGO_MANIFEST_DIR",
@@ -31,11 +31,11 @@ pub(crate) fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
 pub(crate) const NOT_INCREMENTAL: &str = "--config=profile.test.incremental=false";
 
 /// Runs a command with inherited output.
-pub(crate) fn run(command: &mut Command) -> Outcome {
+pub(crate) fn run(command: &mut Command) -> TaskResult {
     let status = command
         .stdin(Stdio::null())
         .status()
-        .map_err(|error| cannot_start(command, &error))?;
+        .map_err(|error| spawn_error(command, &error))?;
     if status.success() {
         Ok(())
     } else {
@@ -44,11 +44,11 @@ pub(crate) fn run(command: &mut Command) -> Outcome {
 }
 
 /// Runs a command and returns what it prints on standard output.
-pub(crate) fn read(command: &mut Command) -> Outcome<String> {
+pub(crate) fn read_stdout(command: &mut Command) -> TaskResult<String> {
     let output = command
         .stdin(Stdio::null())
         .output()
-        .map_err(|error| cannot_start(command, &error))?;
+        .map_err(|error| spawn_error(command, &error))?;
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     } else {
@@ -62,8 +62,8 @@ pub(crate) fn read(command: &mut Command) -> Outcome<String> {
     }
 }
 
-/// Like [`run`], and passes each line of standard output to `observe`.
-pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Outcome {
+/// Like [`run`], and passes each line of standard output to `on_line`.
+pub(crate) fn run_with_line_callback(command: &mut Command, mut on_line: impl FnMut(&str)) -> TaskResult {
     if std::io::stdout().is_terminal() {
         command.env("CARGO_TERM_COLOR", "always");
     }
@@ -72,14 +72,14 @@ pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str))
         .stdout(Stdio::piped())
         .stderr(Stdio::inherit())
         .spawn()
-        .map_err(|error| cannot_start(command, &error))?;
+        .map_err(|error| spawn_error(command, &error))?;
     if let Some(stdout) = child.stdout.take() {
         for line in BufReader::new(stdout).split(b'\n') {
             let line = line
                 .map_err(|error| format!("cannot read what `{}` prints: {error}", command_line(command)))?;
             let line = String::from_utf8_lossy(&line);
             println!("{line}");
-            observe(&line);
+            on_line(&line);
         }
     }
     let status = child
@@ -93,13 +93,13 @@ pub(crate) fn run_observed(command: &mut Command, mut observe: impl FnMut(&str))
 }
 
 /// Runs a command, and prints its standard error only if it fails.
-pub(crate) fn run_quietly(command: &mut Command) -> Outcome {
+pub(crate) fn run_quietly(command: &mut Command) -> TaskResult {
     let mut child = command
         .stdin(Stdio::null())
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()
-        .map_err(|error| cannot_start(command, &error))?;
+        .map_err(|error| spawn_error(command, &error))?;
     let stderr = child.stderr.take();
     let reader = thread::spawn(move || {
         let mut text = Vec::new();
@@ -122,7 +122,7 @@ pub(crate) fn status(verb: &str, detail: &str) {
     eprintln!("{verb:>12} {detail}");
 }
 
-fn cannot_start(command: &Command, error: &std::io::Error) -> String {
+fn spawn_error(command: &Command, error: &std::io::Error) -> String {
     format!("cannot start `{}`: {error}", command_line(command))
 }
 

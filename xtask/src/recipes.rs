@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::{
-    Outcome, apt, dist, files, node_tests, npm, process, server::Server, tools, workspace::Workspace,
+    TaskResult, apt, dist, files, node_tests, npm, process, server::Server, tools, workspace::Workspace,
 };
 
 /// The title of each test starts with one of these names and a colon.
@@ -24,10 +24,10 @@ const CASES: [&str; 9] = [
     "git",
 ];
 
-const MDBOOK: &str = "0.5.2";
+const MDBOOK_VERSION: &str = "0.5.2";
 
 /// Runs the named cases, or all of them.
-pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
+pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> TaskResult {
     if let Some(unknown) = cases.iter().find(|case| !CASES.contains(case)) {
         return Err(format!(
             "unknown case `{unknown}`; the cases are {}",
@@ -44,37 +44,38 @@ pub(crate) fn run(workspace: &Workspace, cases: &[&str]) -> Outcome {
         let variable = format!("KUBELOUPE_{}", case.to_uppercase());
         let program = match case {
             _ if env::var_os(&variable).is_some() => continue,
-            "mkdocs" => mkdocs(workspace, &suite)?,
-            "mdbook" => tools::conda_or_cargo(workspace, case, MDBOOK)?,
-            "hugo" => system_program(case, "hugo", &variable)?,
-            "firefox" => system_program(case, "firefox-esr", &variable)?,
+            "mkdocs" => install_mkdocs(workspace, &suite)?,
+            "mdbook" => tools::install_with_conda_or_cargo(workspace, case, MDBOOK_VERSION)?,
+            "hugo" => find_or_install_program(case, "hugo", &variable)?,
+            "firefox" => find_or_install_program(case, "firefox-esr", &variable)?,
             _ => continue,
         };
         tests.env(variable, program);
     }
-    tests.env("KUBELOUPE_TARBALL_PATH", dist::app_and_tarball(workspace)?);
+    tests.env("KUBELOUPE_TARBALL_PATH", dist::build_app_and_tarball(workspace)?);
     tests.env("KUBELOUPE_URL", Server::spawn(&workspace.path("dist/app"))?);
-    process::run(tests.env("CARGO_TARGET_DIR", workspace.target()))
+    process::run(tests.env("CARGO_TARGET_DIR", workspace.target_dir()))
 }
 
 /// Finds a program on the PATH, or installs its Debian package.
-fn system_program(name: &str, package: &str, variable: &str) -> Outcome<PathBuf> {
-    let find = || tools::on_path(package).or_else(|| tools::on_path(name));
-    let missing = format!(
+fn find_or_install_program(name: &str, package: &str, variable: &str) -> TaskResult<PathBuf> {
+    let find = || tools::find_on_path(package).or_else(|| tools::find_on_path(name));
+    let missing_message = format!(
         "{name} was not found; install it (Debian: `sudo apt-get install {package}`) or set {variable} to its path"
     );
     if find().is_none() {
-        apt::install(&[package], &missing)?;
+        apt::install(&[package], &missing_message)?;
     }
-    find().ok_or(missing)
+    find().ok_or(missing_message)
 }
 
 /// Installs `requirements.txt` into a virtual environment, unless that is up to date.
-fn mkdocs(workspace: &Workspace, suite: &Path) -> Outcome<PathBuf> {
-    let environment = workspace.tools().join("mkdocs");
-    let [requirements, installed] = [suite, &environment].map(|folder| folder.join("requirements.txt"));
-    let required = files::read(&requirements)?;
-    if !fs::read(&installed).is_ok_and(|installed| installed == required) {
+fn install_mkdocs(workspace: &Workspace, suite: &Path) -> TaskResult<PathBuf> {
+    let environment = workspace.tools_dir().join("mkdocs");
+    let [requirements, installed_requirements] =
+        [suite, &environment].map(|folder| folder.join("requirements.txt"));
+    let requirements_text = files::read(&requirements)?;
+    if !fs::read(&installed_requirements).is_ok_and(|installed_text| installed_text == requirements_text) {
         process::status("Installing", "MkDocs into target/tools");
         process::run(
             Command::new("python3")
@@ -92,7 +93,7 @@ fn mkdocs(workspace: &Workspace, suite: &Path) -> Outcome<PathBuf> {
                 ])
                 .arg(requirements),
         )?;
-        files::write(&installed, &required)?;
+        files::write(&installed_requirements, &requirements_text)?;
     }
     Ok(environment.join("bin/mkdocs"))
 }

@@ -6,12 +6,15 @@ use std::{
     time::{Duration, Instant},
 };
 
-use crate::{Outcome, context::Context, modules::Profile, stage::Stage, tally::Tally, workspace::Workspace};
+use crate::{
+    TaskResult, context::Context, modules::Profile, stage::Stage, test_counts::TestCounts,
+    workspace::Workspace,
+};
 
 struct StageResult {
     stage: Stage,
-    outcome: Outcome,
-    tally: Tally,
+    outcome: TaskResult,
+    test_counts: TestCounts,
     elapsed: Duration,
 }
 
@@ -19,15 +22,15 @@ impl StageResult {
     /// The numbers of passed and failed tests. A stage without a test runner counts as one test.
     fn counts(&self) -> (u64, u64) {
         match self.outcome {
-            Ok(()) if self.stage.has_tests() => (self.tally.passed, self.tally.failed),
+            Ok(()) if self.stage.has_tests() => (self.test_counts.passed, self.test_counts.failed),
             Ok(()) => (1, 0),
-            Err(_) => (self.tally.passed, self.tally.failed.max(1)),
+            Err(_) => (self.test_counts.passed, self.test_counts.failed.max(1)),
         }
     }
 }
 
 /// Runs the stages that `args` selects, or else `defaults`.
-pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> Outcome {
+pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> TaskResult {
     let (options, filters): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.starts_with('-'));
     if let Some(option) = options.iter().find(|option| **option != "--keep-going") {
         return Err(format!(
@@ -62,13 +65,14 @@ pub(crate) fn run(workspace: &Workspace, defaults: &[Stage], args: &[&str]) -> O
             .collect()
     };
     // The optimised build has long single-threaded phases, so the stages before it run in parallel with it.
-    let (before, rest) = stages.split_at(stages.iter().position(|stage| *stage == Stage::Dist).unwrap_or(0));
-    let (first, rest) = rest.split_at(1);
+    let (parallel_stages, rest) =
+        stages.split_at(stages.iter().position(|stage| *stage == Stage::Dist).unwrap_or(0));
+    let (background_stage, rest) = rest.split_at(1);
     let mut results = thread::scope(|scope| {
-        let background = scope.spawn(|| run_all(first.to_vec()));
-        let mut results = run_all(before.to_vec());
+        let background = scope.spawn(|| run_all(background_stage.to_vec()));
+        let mut results = run_all(parallel_stages.to_vec());
         results.extend(background.join().map_err(|_| "a stage panicked")?);
-        Outcome::Ok(results)
+        TaskResult::Ok(results)
     })?;
     results.extend(run_all(rest.to_vec()));
     summarise(&stages, &results)
@@ -78,8 +82,8 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
     let name = stage.name();
     println!("\n==> {name}: {}", stage.title());
     let start = Instant::now();
-    let mut tally = Tally::default();
-    let outcome = stage.run(context, &mut tally);
+    let mut test_counts = TestCounts::default();
+    let outcome = stage.run(context, &mut test_counts);
     let elapsed = start.elapsed();
     match &outcome {
         Ok(()) => println!("<== {name} passed in {:.1} s", elapsed.as_secs_f64()),
@@ -91,7 +95,7 @@ fn run_stage(context: &Context, stage: Stage) -> StageResult {
     StageResult {
         stage,
         outcome,
-        tally,
+        test_counts,
         elapsed,
     }
 }
@@ -111,7 +115,7 @@ fn select<'a>(defaults: &[Stage], filters: &[&'a str]) -> (Vec<Stage>, Vec<&'a s
     (Stage::ALL.into_iter().filter(is_selected).collect(), test_names)
 }
 
-fn summarise(stages: &[Stage], results: &[StageResult]) -> Outcome {
+fn summarise(stages: &[Stage], results: &[StageResult]) -> TaskResult {
     println!("\n==> summary");
     for &stage in stages {
         let name = stage.name();
@@ -129,7 +133,10 @@ fn summarise(stages: &[Stage], results: &[StageResult]) -> Outcome {
         println!("{name:>8}  {status}  {seconds:>7.1} s  {passed} passed, {failed} failed");
     }
     println!();
-    for line in results.iter().flat_map(|result| &result.tally.summary_lines) {
+    for line in results
+        .iter()
+        .flat_map(|result| &result.test_counts.summary_lines)
+    {
         println!("{line}");
     }
     println!("{}", totals(results));
@@ -153,7 +160,7 @@ mod tests {
                 StageResult {
                     stage,
                     outcome,
-                    tally: Tally::default(),
+                    test_counts: TestCounts::default(),
                     elapsed: Duration::ZERO,
                 }
             });

@@ -2,19 +2,19 @@
 
 use std::process::Command;
 
-use crate::{Outcome, files, process, workspace::Workspace};
+use crate::{TaskResult, files, process, workspace::Workspace};
 
 /// Generates `core/src/hash/schema/table.rs` from the per-version tables in `tests/schema`.
-pub(crate) fn run(workspace: &Workspace) -> Outcome {
+pub(crate) fn run(workspace: &Workspace) -> TaskResult {
     let package = ["--package", "kubeloupe-tests", "--bin", "schema"];
     process::run(process::cargo(workspace, &["run", "--quiet"]).args(package))
 }
 
 /// Writes `tests/schema/1.NN.json.gz` from the Go types of `release`, and then calls [`run`].
-pub(crate) fn add_release(workspace: &Workspace, release: &str) -> Outcome {
+pub(crate) fn add_release(workspace: &Workspace, release: &str) -> TaskResult {
     let (minor, module_version) = parse_release(release)
         .ok_or_else(|| format!("`{release}` is not a Kubernetes release such as 1.38 or 1.38.2"))?;
-    let module = workspace.target().join("schema");
+    let module = workspace.target_dir().join("schema");
     files::recreate_folder(&module)?;
     let source = files::read(&workspace.path("tests/schema/reflect/main.go"))?;
     files::write(&module.join("main.go"), &source)?;
@@ -23,7 +23,7 @@ pub(crate) fn add_release(workspace: &Workspace, release: &str) -> Outcome {
         command.args(args).current_dir(&module);
         command
     };
-    process::read(&mut go(&["version"]))
+    process::read_stdout(&mut go(&["version"]))
         .map_err(|error| format!("{error}\nThis command needs Go. Install it from https://go.dev/dl."))?;
     process::run(&mut go(&["mod", "init", "schema"]))?;
     process::run(&mut go(&["get", &format!("k8s.io/api/core/v1@{module_version}")]))?;

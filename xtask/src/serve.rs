@@ -9,17 +9,17 @@ use std::{
 };
 
 use crate::{
-    Outcome, files,
+    TaskResult, files,
     modules::{self, Profile},
     process::{self, status},
     server::Server,
-    site::{self, FileNames},
+    site::{self, FileNaming},
     tools,
     workspace::Workspace,
 };
 
 /// The paths that `--watch` polls.
-const SOURCES: [&str; 11] = [
+const WATCHED_PATHS: [&str; 11] = [
     "locales",
     "engine",
     "puzzle",
@@ -40,10 +40,10 @@ struct Options {
 }
 
 /// Runs until the process is interrupted.
-pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
-    let options = parse(args)?;
+pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> TaskResult {
+    let options = parse_options(args)?;
     let start = Instant::now();
-    let folder = workspace.target().join("site/served");
+    let folder = workspace.target_dir().join("site/served");
     // Bind first, so that a port conflict is reported before the build.
     let server = Server::bind(options.port, &folder)?;
     let url = server.url()?;
@@ -61,7 +61,7 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
         ),
     );
     if options.open {
-        open(&url);
+        open_in_browser(&url);
     }
     if options.watch {
         thread::spawn(move || server.run());
@@ -72,27 +72,27 @@ pub(crate) fn run(workspace: &Workspace, args: &[&str]) -> Outcome {
     }
 }
 
-fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> Outcome {
+fn build(workspace: &Workspace, folder: &Path, profile: Profile) -> TaskResult {
     site::assemble(
         workspace,
         &modules::build_app(workspace, profile)?,
         None,
         folder,
-        FileNames::Plain,
+        FileNaming::Plain,
     )
 }
 
 /// Rebuilds whenever a source is newer than the last build.
-fn watch(workspace: &Workspace, folder: &Path) -> Outcome {
-    let mut built = SystemTime::now();
+fn watch(workspace: &Workspace, folder: &Path) -> TaskResult {
+    let mut last_build_time = SystemTime::now();
     loop {
         thread::sleep(Duration::from_millis(400));
-        let newest = SOURCES
+        let newest = WATCHED_PATHS
             .iter()
             .filter_map(|source| last_modified(&workspace.path(source)))
             .max();
-        if newest.is_some_and(|newest| newest > built) {
-            built = SystemTime::now();
+        if newest.is_some_and(|newest| newest > last_build_time) {
+            last_build_time = SystemTime::now();
             match build(workspace, folder, Profile::Watch) {
                 Ok(()) => status("Rebuilt", "reload the page to see it"),
                 Err(message) => status("Failed", &message),
@@ -112,8 +112,8 @@ fn last_modified(path: &Path) -> Option<SystemTime> {
         .max()
 }
 
-fn open(url: &str) {
-    let opener = ["xdg-open", "open"].into_iter().find_map(tools::on_path);
+fn open_in_browser(url: &str) {
+    let opener = ["xdg-open", "open"].into_iter().find_map(tools::find_on_path);
     let opened = opener.is_some_and(|opener| process::run_quietly(Command::new(opener).arg(url)).is_ok());
     if !opened {
         status(
@@ -123,7 +123,7 @@ fn open(url: &str) {
     }
 }
 
-fn parse(args: &[&str]) -> Outcome<Options> {
+fn parse_options(args: &[&str]) -> TaskResult<Options> {
     let mut options = Options {
         port: 8080,
         open: false,

@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use crate::Outcome;
+use crate::TaskResult;
 
 /// The Content-Security-Policy header, which restricts the app to its own origin.
 pub(crate) const CONTENT_SECURITY_POLICY: &str =
@@ -24,7 +24,7 @@ pub(crate) struct Server {
 
 impl Server {
     /// Port 0 selects any free port.
-    pub(crate) fn bind(port: u16, folder: &Path) -> Outcome<Self> {
+    pub(crate) fn bind(port: u16, folder: &Path) -> TaskResult<Self> {
         let listener =
             TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(|error| match error.kind() {
                 ErrorKind::AddrInUse => format!("port {port} is taken; choose another with `--port N`"),
@@ -37,14 +37,14 @@ impl Server {
     }
 
     /// Serves `folder` on a free port until the process ends, and returns the URL.
-    pub(crate) fn spawn(folder: &Path) -> Outcome<String> {
+    pub(crate) fn spawn(folder: &Path) -> TaskResult<String> {
         let server = Self::bind(0, folder)?;
         let url = server.url()?;
         thread::spawn(move || server.run());
         Ok(url)
     }
 
-    pub(crate) fn url(&self) -> Outcome<String> {
+    pub(crate) fn url(&self) -> TaskResult<String> {
         let address = self
             .listener
             .local_addr()
@@ -82,12 +82,12 @@ fn serve_connection(stream: &TcpStream, folder: &Path) -> std::io::Result<()> {
     }
 }
 
-fn respond(mut stream: &TcpStream, folder: &Path, request: &str) -> std::io::Result<()> {
-    let mut words = request.split_whitespace();
-    let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let (status, kind, body) = match (method, resolve_path(folder, target)) {
+fn respond(mut stream: &TcpStream, folder: &Path, request_line: &str) -> std::io::Result<()> {
+    let mut parts = request_line.split_whitespace();
+    let (method, target) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+    let (status, content_type, body) = match (method, resolve_path(folder, target)) {
         ("GET" | "HEAD", Some(path)) => match fs::read(&path) {
-            Ok(body) => ("200 OK", mime(&path), body),
+            Ok(body) => ("200 OK", mime_type(&path), body),
             Err(_) => (
                 "404 Not Found",
                 "text/plain; charset=utf-8",
@@ -106,7 +106,7 @@ fn respond(mut stream: &TcpStream, folder: &Path, request: &str) -> std::io::Res
         ),
     };
     let head = format!(
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nContent-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {}\r\nContent-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
          X-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer\r\nCache-Control: no-cache\r\n\r\n",
         body.len()
     );
@@ -126,7 +126,7 @@ fn resolve_path(folder: &Path, target: &str) -> Option<PathBuf> {
         .then(|| folder.join(path))
 }
 
-fn mime(path: &Path) -> &'static str {
+fn mime_type(path: &Path) -> &'static str {
     match path
         .extension()
         .and_then(|extension| extension.to_str())
@@ -149,7 +149,7 @@ fn mime(path: &Path) -> &'static str {
 mod tests {
     use std::path::Path;
 
-    use super::{mime, resolve_path};
+    use super::{mime_type, resolve_path};
 
     #[test]
     fn request_cannot_leave_the_folder() {
@@ -163,7 +163,7 @@ mod tests {
 
     #[test]
     fn modules_have_the_mime_types_that_browsers_require() {
-        assert_eq!(mime(Path::new("a_bg.wasm")), "application/wasm");
-        assert_eq!(mime(Path::new("a.js")), "text/javascript; charset=utf-8");
+        assert_eq!(mime_type(Path::new("a_bg.wasm")), "application/wasm");
+        assert_eq!(mime_type(Path::new("a.js")), "text/javascript; charset=utf-8");
     }
 }

@@ -2,9 +2,9 @@
 
 use std::time::Instant;
 
-use crate::{Outcome, bindgen, process::status, stage::Stage, trunk, workspace::Workspace};
+use crate::{TaskResult, bindgen, process::status, stage::Stage, trunk, workspace::Workspace};
 
-pub(crate) fn run(workspace: &Workspace) -> Outcome {
+pub(crate) fn run(workspace: &Workspace) -> TaskResult {
     let start = Instant::now();
     Stage::ALL
         .iter()

@@ -6,7 +6,7 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     files::{self, read, read_text, recreate_folder, write},
     modules::{APP, ENGINE, YAML},
     page::{AssetKind, Page},
@@ -20,7 +20,7 @@ const SERVICE_WORKER: &str = "www/offline/worker.js";
 const UNREGISTERING_WORKER: &str = "www/offline/none.js";
 
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum FileNames {
+pub(crate) enum FileNaming {
     /// Unchanged, for the development server, which disables caching.
     Plain,
     /// With a hash of the content, so that a host can cache files indefinitely.
@@ -30,23 +30,24 @@ pub(crate) enum FileNames {
 /// The files of a site that is being written.
 struct Site<'a> {
     out: &'a Path,
-    names: FileNames,
+    naming: FileNaming,
     /// The entries of the JSON object that `web/npm/src/site/assets.ts` reads.
-    listed: Vec<String>,
+    asset_entries: Vec<String>,
 }
 
 impl Site<'_> {
     /// Writes a file that a tag in `index.html` refers to, and returns its name in the site.
-    fn write(&self, file: &str, bytes: &[u8]) -> Outcome<String> {
-        let name = output_name(file, bytes, self.names);
+    fn write(&self, file: &str, bytes: &[u8]) -> TaskResult<String> {
+        let name = output_name(file, bytes, self.naming);
         write(&self.out.join(&name), bytes)?;
         Ok(name)
     }
 
     /// Writes a file that the page's script loads by the name `file`.
-    fn add(&mut self, file: &str, bytes: &[u8]) -> Outcome {
+    fn write_and_register(&mut self, file: &str, bytes: &[u8]) -> TaskResult {
         let name = self.write(file, bytes)?;
-        self.listed.push(format!("{file:?}:[{name:?},{}]", bytes.len()));
+        self.asset_entries
+            .push(format!("{file:?}:[{name:?},{}]", bytes.len()));
         Ok(())
     }
 }
@@ -58,32 +59,32 @@ pub(crate) fn assemble(
     bindings: &Path,
     lessons: Option<&Path>,
     out: &Path,
-    names: FileNames,
-) -> Outcome {
+    naming: FileNaming,
+) -> TaskResult {
     let page = Page::read(workspace)?;
     recreate_folder(out)?;
     let mut site = Site {
         out,
-        names,
-        listed: Vec::new(),
+        naming,
+        asset_entries: Vec::new(),
     };
     for name in [APP, YAML] {
         for file in [format!("{name}.js"), format!("{name}_bg.wasm")] {
-            site.add(&file, &read(&bindings.join(&file))?)?;
+            site.write_and_register(&file, &read(&bindings.join(&file))?)?;
         }
     }
-    for (name, bytes) in texts::all(workspace)? {
-        site.add(name, &bytes)?;
+    for (name, bytes) in texts::read_all(workspace)? {
+        site.write_and_register(name, &bytes)?;
     }
     if let Some(lessons) = lessons {
         recreate_folder(&out.join("lessons"))?;
         for path in files::list(lessons)? {
-            site.add(&format!("lessons/{}", files::name(&path)), &read(&path)?)?;
+            site.write_and_register(&format!("lessons/{}", files::name(&path)), &read(&path)?)?;
         }
     }
     // One style sheet takes fewer round trips than several, and compresses better.
-    let mut style = Some(site.write("app.css", &joined_style(workspace, &page)?)?);
-    let html = page.with_tags(|asset| {
+    let mut style = Some(site.write("app.css", &concatenate_style_sheets(workspace, &page)?)?);
+    let html = page.replace_asset_tags(|asset| {
         let file = asset.file.rsplit('/').next().unwrap_or(&asset.file);
         let bytes = read(&workspace.path(&asset.file))?;
         Ok(match asset.kind {
@@ -101,26 +102,26 @@ pub(crate) fn assemble(
     let (head, rest) = html
         .split_once("  </head>")
         .ok_or("index.html: the head is not closed")?;
-    let offline = if names == FileNames::Hashed {
+    let offline = if naming == FileNaming::Hashed {
         " data-offline"
     } else {
         ""
     };
     let html = format!(
         "{head}    <script type=\"application/json\" id=\"assets\"{offline}>{{{}}}</script>\n  </head>{rest}",
-        site.listed.join(",")
+        site.asset_entries.join(",")
     );
     write(&out.join("index.html"), html.as_bytes())?;
-    let worker = match names {
-        FileNames::Hashed => service_worker(workspace, out)?,
-        FileNames::Plain => read_text(&workspace.path(UNREGISTERING_WORKER))?,
+    let worker = match naming {
+        FileNaming::Hashed => service_worker(workspace, out)?,
+        FileNaming::Plain => read_text(&workspace.path(UNREGISTERING_WORKER))?,
     };
     write(&out.join("offline.js"), worker.as_bytes())
 }
 
 /// The source of a service worker that caches the files in `out`. Its version is a hash of those files. The precomputed
 /// lessons are not cached, because together they are larger than the module that can compute them.
-fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
+fn service_worker(workspace: &Workspace, out: &Path) -> TaskResult<String> {
     let text = read_text(&workspace.path(SERVICE_WORKER))?;
     let mut hasher = DefaultHasher::new();
     text.hash(&mut hasher);
@@ -144,7 +145,7 @@ fn service_worker(workspace: &Workspace, out: &Path) -> Outcome<String> {
 
 /// Copies the modules to `out` under their names in the npm package, and joins the app's style sheets into
 /// `player.css`.
-pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) -> Outcome {
+pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) -> TaskResult {
     for (from, to) in [(APP, "player"), (YAML, "yaml"), (ENGINE, "engine")] {
         for suffix in [".js", ".d.ts", "_bg.wasm"] {
             let bytes = read(&bindings.join(format!("{from}{suffix}")))?;
@@ -155,11 +156,11 @@ pub(crate) fn write_modules(workspace: &Workspace, bindings: &Path, out: &Path) 
     texts::write(workspace, &out.join("texts"))?;
     write(
         &out.join("player.css"),
-        &joined_style(workspace, &Page::read(workspace)?)?,
+        &concatenate_style_sheets(workspace, &Page::read(workspace)?)?,
     )
 }
 
-fn joined_style(workspace: &Workspace, page: &Page) -> Outcome<Vec<u8>> {
+fn concatenate_style_sheets(workspace: &Workspace, page: &Page) -> TaskResult<Vec<u8>> {
     let mut style = Vec::new();
     for asset in page.assets.iter().filter(|asset| asset.kind == AssetKind::Css) {
         style.extend(read(&workspace.path(&asset.file))?);
@@ -168,8 +169,8 @@ fn joined_style(workspace: &Workspace, page: &Page) -> Outcome<Vec<u8>> {
 }
 
 /// Returns `NAME-HASH.EXT`, or `NAME-HASH_bg.wasm` for a module, if names are hashed.
-fn output_name(file: &str, bytes: &[u8], names: FileNames) -> String {
-    if names == FileNames::Plain {
+fn output_name(file: &str, bytes: &[u8], naming: FileNaming) -> String {
+    if naming == FileNaming::Plain {
         return file.to_owned();
     }
     let mut hasher = DefaultHasher::new();
@@ -186,11 +187,11 @@ fn output_name(file: &str, bytes: &[u8], names: FileNames) -> String {
 mod tests {
     use std::fs;
 
-    use super::{FileNames, assemble, output_name, recreate_folder, write};
+    use super::{FileNaming, assemble, output_name, recreate_folder, write};
     use crate::workspace::Workspace;
 
     /// Assembles a site from placeholder modules, and returns its service worker and HTML.
-    fn assembled(name: &str, module: &[u8], names: FileNames) -> (String, String) {
+    fn assemble_test_site(name: &str, module: &[u8], naming: FileNaming) -> (String, String) {
         let workspace = Workspace::find().unwrap();
         let folder = std::env::temp_dir().join(format!("kubeloupe-site-{}-{name}", std::process::id()));
         let (bindings, out) = (folder.join("bindings"), folder.join("out"));
@@ -202,7 +203,7 @@ mod tests {
         let lessons = folder.join("lessons");
         recreate_folder(&lessons).unwrap();
         write(&lessons.join("a.en.wide.json"), b"{}").unwrap();
-        assemble(&workspace, &bindings, Some(&lessons), &out, names).unwrap();
+        assemble(&workspace, &bindings, Some(&lessons), &out, naming).unwrap();
         let read = |file: &str| fs::read_to_string(out.join(file)).unwrap();
         let (worker, html) = (read("offline.js"), read("index.html"));
         for line in worker.lines().filter_map(|line| line.strip_prefix("  \"./")) {
@@ -218,7 +219,7 @@ mod tests {
 
     #[test]
     fn hosted_app_registers_a_worker_that_caches_all_files_but_lessons() {
-        let (worker, html) = assembled("hashed", b"1", FileNames::Hashed);
+        let (worker, html) = assemble_test_site("hashed", b"1", FileNaming::Hashed);
         assert!(worker.contains("\"./\","), "{worker}");
         for part in [
             "/kubeloupe-www-",
@@ -238,24 +239,24 @@ mod tests {
                 && !worker.contains("a.en.wide")
         );
         let version = |worker: &str| worker.lines().next().unwrap_or_default().to_owned();
-        let (same, _) = assembled("same", b"1", FileNames::Hashed);
-        assert_eq!(version(&worker), version(&same));
-        let (other, _) = assembled("other", b"2", FileNames::Hashed);
-        assert_ne!(version(&worker), version(&other));
+        let (same_worker, _) = assemble_test_site("same", b"1", FileNaming::Hashed);
+        assert_eq!(version(&worker), version(&same_worker));
+        let (other_worker, _) = assemble_test_site("other", b"2", FileNaming::Hashed);
+        assert_ne!(version(&worker), version(&other_worker));
     }
 
     #[test]
     fn development_site_unregisters_the_service_worker() {
-        let (worker, html) = assembled("plain", b"1", FileNames::Plain);
+        let (worker, html) = assemble_test_site("plain", b"1", FileNaming::Plain);
         assert!(worker.contains("unregister()") && !worker.contains("FILES"));
         assert!(!html.contains("data-offline"));
     }
 
     #[test]
     fn hashed_name_depends_on_the_content_and_keeps_the_extension() {
-        let one = output_name("app_bg.wasm", b"1", FileNames::Hashed);
-        assert!(one.starts_with("app-") && one.ends_with("_bg.wasm"), "{one}");
-        assert_ne!(one, output_name("app_bg.wasm", b"2", FileNames::Hashed));
-        assert_eq!(output_name("app_bg.wasm", b"1", FileNames::Plain), "app_bg.wasm");
+        let name = output_name("app_bg.wasm", b"1", FileNaming::Hashed);
+        assert!(name.starts_with("app-") && name.ends_with("_bg.wasm"), "{name}");
+        assert_ne!(name, output_name("app_bg.wasm", b"2", FileNaming::Hashed));
+        assert_eq!(output_name("app_bg.wasm", b"1", FileNaming::Plain), "app_bg.wasm");
     }
 }

@@ -1,9 +1,9 @@
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, npm, process};
+use crate::{TaskResult, npm, process};
 
-/// Prints the size of each file in an encoding. Each file is compressed separately, as a server would do.
-const MEASURE: &str = "\
+/// A Node script that prints the size of each file in an encoding. It compresses each file separately, as a server does.
+const MEASURE_SCRIPT: &str = "\
     const { readFileSync } = require('node:fs'); \
     const { gzipSync, brotliCompressSync } = require('node:zlib'); \
     const [encoding, ...paths] = process.argv.slice(1); \
@@ -25,28 +25,28 @@ impl Artifact {
         Some(format!(
             "{} is {} kB after gzip, above its ceiling of {ceiling} kB",
             self.name,
-            kb(gzip_bytes)
+            format_kb(gzip_bytes)
         ))
     }
 }
 
 /// Prints a table of raw sizes and sizes in `encodings`. Fails if a gzip size exceeds its ceiling.
-pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> Outcome {
+pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> TaskResult {
     let columns = [&["raw"], encodings].concat();
     let mut table = format!("{:<34}", "size in kB");
     table.extend(columns.iter().map(|encoding| format!("{encoding:>12}")));
     table.push_str("  gzip ceiling\n");
     let mut violations = Vec::new();
-    for part in artifacts {
-        table += &format!("{:<34}", part.name);
+    for artifact in artifacts {
+        table += &format!("{:<34}", artifact.name);
         for &encoding in &columns {
-            let bytes = measure(&part.files, encoding)?.iter().sum();
-            table += &format!("{:>12}", kb(bytes));
+            let bytes = measure(&artifact.files, encoding)?.iter().sum();
+            table += &format!("{:>12}", format_kb(bytes));
             if encoding == "gzip" {
-                violations.extend(part.violation(bytes));
+                violations.extend(artifact.violation(bytes));
             }
         }
-        let ceiling = part
+        let ceiling = artifact
             .ceiling_kb
             .map_or_else(|| "-".to_owned(), |kb| kb.to_string());
         table += &format!("{ceiling:>14}\n");
@@ -62,7 +62,7 @@ pub(crate) fn report(artifacts: &[Artifact], encodings: &[&str]) -> Outcome {
 }
 
 /// The file that is largest after gzip.
-pub(crate) fn largest(files: Vec<PathBuf>) -> Outcome<PathBuf> {
+pub(crate) fn largest(files: Vec<PathBuf>) -> TaskResult<PathBuf> {
     let sizes = measure(&files, "gzip")?;
     let (_, file) = sizes
         .into_iter()
@@ -72,28 +72,28 @@ pub(crate) fn largest(files: Vec<PathBuf>) -> Outcome<PathBuf> {
     Ok(file)
 }
 
-fn measure(files: &[PathBuf], encoding: &str) -> Outcome<Vec<u64>> {
-    let printed = process::read(
-        Command::new(npm::node()?)
-            .args(["-e", MEASURE, "--", encoding])
+fn measure(files: &[PathBuf], encoding: &str) -> TaskResult<Vec<u64>> {
+    let output = process::read_stdout(
+        Command::new(npm::find_node()?)
+            .args(["-e", MEASURE_SCRIPT, "--", encoding])
             .args(files),
     )?;
-    printed
+    output
         .split_whitespace()
         .map(str::parse)
         .collect::<Result<_, _>>()
-        .map_err(|_| format!("the {encoding} size of {files:?} is not a number: {printed}"))
+        .map_err(|_| format!("the {encoding} size of {files:?} is not a number: {output}"))
 }
 
-fn kb(bytes: u64) -> String {
+fn format_kb(bytes: u64) -> String {
     format!("{}.{}", bytes / 1000, bytes % 1000 / 100)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Artifact, kb, largest, report};
+    use super::{Artifact, format_kb, largest, report};
 
-    fn part(ceiling_kb: Option<u64>) -> Artifact {
+    fn lock_file_artifact(ceiling_kb: Option<u64>) -> Artifact {
         Artifact {
             name: "lock file",
             files: vec![concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.lock").into()],
@@ -103,8 +103,8 @@ mod tests {
 
     #[test]
     fn kb_is_a_thousand_bytes() {
-        assert_eq!(kb(141_000), "141.0");
-        assert_eq!(kb(12_345), "12.3");
+        assert_eq!(format_kb(141_000), "141.0");
+        assert_eq!(format_kb(12_345), "12.3");
     }
 
     #[test]
@@ -116,14 +116,14 @@ mod tests {
 
     #[test]
     fn ceiling_has_no_tolerance() {
-        assert!(part(Some(100)).violation(100_000).is_none());
-        assert!(part(Some(100)).violation(100_001).is_some());
+        assert!(lock_file_artifact(Some(100)).violation(100_000).is_none());
+        assert!(lock_file_artifact(Some(100)).violation(100_001).is_some());
     }
 
     #[test]
     fn file_above_its_ceiling_fails_the_report() {
-        assert_eq!(report(&[part(None)], &["gzip", "brotli"]), Ok(()));
-        let message = report(&[part(Some(1))], &["gzip"]).unwrap_err();
+        assert_eq!(report(&[lock_file_artifact(None)], &["gzip", "brotli"]), Ok(()));
+        let message = report(&[lock_file_artifact(Some(1))], &["gzip"]).unwrap_err();
         assert!(message.contains("above its ceiling of 1 kB"), "{message}");
     }
 }

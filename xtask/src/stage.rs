@@ -3,12 +3,12 @@
 use std::process::Command;
 
 use crate::{
-    Outcome, api, chromium,
+    TaskResult, api, chromium,
     context::Context,
     dist, native, node_tests, npm,
     process::{self, cargo},
     recipes,
-    tally::Tally,
+    test_counts::TestCounts,
     tools::{self, NO_STD, WASM},
     trunk, wasm_tests,
     workspace::Workspace,
@@ -119,31 +119,31 @@ impl Stage {
     }
 
     /// Finds or installs the tools that the stage shares with other stages.
-    pub(crate) fn install_tools(self, workspace: &Workspace) -> Outcome {
+    pub(crate) fn install_tools(self, workspace: &Workspace) -> TaskResult {
         match self {
             Self::Format | Self::Lint | Self::Doc | Self::Native => Ok(()),
             Self::Biome => npm::install(&workspace.lint_package()),
-            Self::NoStd => tools::rust_targets(&[NO_STD]),
+            Self::NoStd => tools::install_rust_targets(&[NO_STD]),
             Self::Api => npm::install_packages(workspace),
             Self::Dist => {
-                tools::rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM])?;
                 npm::install_packages(workspace)
             }
-            Self::Trunk => tools::rust_targets(&[WASM]),
+            Self::Trunk => tools::install_rust_targets(&[WASM]),
             Self::Wasm => {
-                tools::rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM])?;
                 chromium::find_or_install()?;
                 chromium::find_or_install_driver().map(drop)
             }
             Self::Node | Self::Browser | Self::Smoke | Self::Recipes => {
-                tools::rust_targets(&[WASM])?;
+                tools::install_rust_targets(&[WASM])?;
                 npm::install_packages(workspace)?;
                 chromium::find_or_install().map(drop)
             }
         }
     }
 
-    pub(crate) fn run(self, context: &Context, tally: &mut Tally) -> Outcome {
+    pub(crate) fn run(self, context: &Context, counts: &mut TestCounts) -> TaskResult {
         let workspace = context.workspace;
         match self {
             Self::Format => process::run(&mut cargo(workspace, &["fmt", "--all", "--check"])),
@@ -153,7 +153,7 @@ impl Stage {
                     .current_dir(workspace.root()),
             ),
             Self::Lint => native::lint(context),
-            Self::Native => native::test(context, tally),
+            Self::Native => native::test(context, counts),
             Self::Doc => process::run(
                 cargo(workspace, &["doc", "--workspace", "--lib", "--no-deps"])
                     .env("RUSTDOCFLAGS", "-D warnings"),
@@ -164,11 +164,11 @@ impl Stage {
             )),
             Self::Api => api::check(workspace),
             Self::Dist => dist::check(workspace),
-            Self::Wasm => wasm_tests::run(context, tally),
+            Self::Wasm => wasm_tests::run(context, counts),
             Self::Trunk => native::lint_bindgen(workspace).and_then(|()| trunk::check(workspace)),
-            Self::Node => node_tests::package(context, tally),
-            Self::Browser => node_tests::app(context, tally),
-            Self::Smoke => node_tests::smoke(context, tally),
+            Self::Node => node_tests::test_package(context, counts),
+            Self::Browser => node_tests::test_app(context, counts),
+            Self::Smoke => node_tests::test_smoke(context, counts),
             Self::Recipes => recipes::run(workspace, &[]),
         }
     }

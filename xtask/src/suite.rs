@@ -2,12 +2,12 @@
 
 use std::{path::PathBuf, process::Command};
 
-use crate::{Outcome, npm, process, workspace::Workspace};
+use crate::{TaskResult, npm, process, workspace::Workspace};
 
 /// Compiles a suite to one file that Node can run.
-pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> Outcome<PathBuf> {
+pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> TaskResult<PathBuf> {
     let name = suite.trim_start_matches("tests/");
-    let bundle = workspace.target().join(name).join("suite.cjs");
+    let bundle = workspace.target_dir().join(name).join("suite.cjs");
     process::run(
         Command::new(npm::bin(&workspace.npm_package(), "esbuild"))
             .arg(workspace.path(suite).join("main.ts"))
@@ -23,7 +23,7 @@ pub(crate) fn bundle(workspace: &Workspace, suite: &str) -> Outcome<PathBuf> {
 }
 
 /// Type-checks a suite, without running it.
-pub(crate) fn type_check(workspace: &Workspace, suite: &str) -> Outcome {
+pub(crate) fn type_check(workspace: &Workspace, suite: &str) -> TaskResult {
     let tsc = npm::bin(&workspace.npm_package(), "tsc");
     process::run(Command::new(tsc).arg("--project").arg(workspace.path(suite)))
 }

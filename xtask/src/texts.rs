@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use crate::{Outcome, files, workspace::Workspace};
+use crate::{TaskResult, files, workspace::Workspace};
 
-const COPIED: [&str; 3] = [
+const COPIED_FILES: [&str; 3] = [
     "formats/rules.json",
     "www/samples/shop.json",
     "www/samples/stuck.json",
@@ -14,23 +14,23 @@ const COPIED: [&str; 3] = [
 const CRATES: [&str; 4] = ["formats", "engine", "puzzle", "www"];
 
 /// The name and the content of each text.
-pub(crate) fn all(workspace: &Workspace) -> Outcome<Vec<(&'static str, Vec<u8>)>> {
+pub(crate) fn read_all(workspace: &Workspace) -> TaskResult<Vec<(&'static str, Vec<u8>)>> {
     let mut texts = vec![("zh-Hans.ftl", chinese_messages(workspace)?.into_bytes())];
-    for path in COPIED {
+    for path in COPIED_FILES {
         let name = path.rsplit('/').next().unwrap_or(path);
         texts.push((name, files::read(&workspace.path(path))?));
     }
     Ok(texts)
 }
 
-pub(crate) fn write(workspace: &Workspace, folder: &Path) -> Outcome {
-    all(workspace)?
+pub(crate) fn write(workspace: &Workspace, folder: &Path) -> TaskResult {
+    read_all(workspace)?
         .iter()
         .try_for_each(|(name, bytes)| files::write(&folder.join(name), bytes))
 }
 
 /// Joins the files in the format that `kubeloupe_formats::catalogue::chinese` reads.
-fn chinese_messages(workspace: &Workspace) -> Outcome<String> {
+fn chinese_messages(workspace: &Workspace) -> TaskResult<String> {
     let mut joined = String::new();
     for name in CRATES {
         for path in files::list(&workspace.path(&format!("locales/zh-Hans/{name}")))? {

@@ -5,7 +5,7 @@ use std::{
 };
 
 use crate::{
-    Outcome,
+    TaskResult,
     process::{self, status},
     workspace::Workspace,
 };
@@ -16,7 +16,7 @@ pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 /// A target that has no standard library.
 pub(crate) const NO_STD: &str = "wasm32v1-none";
 
-pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
+pub(crate) fn find_on_path(name: &str) -> Option<PathBuf> {
     let paths = env::var_os("PATH")?;
     env::split_paths(&paths)
         .map(|folder| folder.join(format!("{name}{}", env::consts::EXE_SUFFIX)))
@@ -24,7 +24,7 @@ pub(crate) fn on_path(name: &str) -> Option<PathBuf> {
 }
 
 /// The PATH with `folders` prepended.
-pub(crate) fn path_with(folders: &[PathBuf]) -> Outcome<std::ffi::OsString> {
+pub(crate) fn path_with(folders: &[PathBuf]) -> TaskResult<std::ffi::OsString> {
     let rest = env::var_os("PATH").unwrap_or_default();
     env::join_paths(folders.iter().cloned().chain(env::split_paths(&rest)))
         .map_err(|error| format!("cannot extend PATH: {error}"))
@@ -33,24 +33,28 @@ pub(crate) fn path_with(folders: &[PathBuf]) -> Outcome<std::ffi::OsString> {
 /// The tool of this version from `target/tools`, or else from the PATH.
 pub(crate) fn find(workspace: &Workspace, name: &str, version: &str) -> Option<PathBuf> {
     let local = workspace
-        .tools()
+        .tools_dir()
         .join("bin")
         .join(format!("{name}{}", env::consts::EXE_SUFFIX));
-    [Some(local), on_path(name)]
+    [Some(local), find_on_path(name)]
         .into_iter()
         .flatten()
         .find(|path| path.is_file() && has_version(path, version))
 }
 
 /// Finds or installs a Rust program. Compiling takes minutes, so conda-forge's build is used if micromamba is present.
-pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
-    let environment = workspace.tools().join(format!("{name}-{version}"));
-    let installed = || {
-        let packaged = Some(environment.join("bin").join(name)).filter(|path| path.is_file());
-        packaged.or_else(|| find(workspace, name, version))
+pub(crate) fn install_with_conda_or_cargo(
+    workspace: &Workspace,
+    name: &str,
+    version: &str,
+) -> TaskResult<PathBuf> {
+    let environment = workspace.tools_dir().join(format!("{name}-{version}"));
+    let find_installed = || {
+        let conda_program = Some(environment.join("bin").join(name)).filter(|path| path.is_file());
+        conda_program.or_else(|| find(workspace, name, version))
     };
-    if installed().is_none()
-        && let Some(micromamba) = on_path("micromamba")
+    if find_installed().is_none()
+        && let Some(micromamba) = find_on_path("micromamba")
     {
         status(
             "Installing",
@@ -70,11 +74,11 @@ pub(crate) fn conda_or_cargo(workspace: &Workspace, name: &str, version: &str) -
             status("Warning", &error);
         }
     }
-    installed().map_or_else(|| cargo_tool(workspace, name, version), Ok)
+    find_installed().map_or_else(|| install_cargo_tool(workspace, name, version), Ok)
 }
 
 /// Finds or installs a Rust program that has the name of its crate.
-pub(crate) fn cargo_tool(workspace: &Workspace, name: &str, version: &str) -> Outcome<PathBuf> {
+pub(crate) fn install_cargo_tool(workspace: &Workspace, name: &str, version: &str) -> TaskResult<PathBuf> {
     if find(workspace, name, version).is_none() {
         install(workspace, name, version)?;
     }
@@ -82,18 +86,18 @@ pub(crate) fn cargo_tool(workspace: &Workspace, name: &str, version: &str) -> Ou
 }
 
 /// Installs the missing `targets` with rustup.
-pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
-    let sysroot = process::read(Command::new("rustc").args(["--print", "sysroot"]))?;
-    let installed = Path::new(sysroot.trim()).join("lib/rustlib");
+pub(crate) fn install_rust_targets(targets: &[&str]) -> TaskResult {
+    let sysroot = process::read_stdout(Command::new("rustc").args(["--print", "sysroot"]))?;
+    let rustlib = Path::new(sysroot.trim()).join("lib/rustlib");
     let missing: Vec<&str> = targets
         .iter()
         .copied()
-        .filter(|target| !installed.join(target).join("lib").is_dir())
+        .filter(|target| !rustlib.join(target).join("lib").is_dir())
         .collect();
     if missing.is_empty() {
         return Ok(());
     }
-    if on_path("rustup").is_none() {
+    if find_on_path("rustup").is_none() {
         return Err(format!(
             "the Rust targets {} are missing; install rustup, or your system's packages for these targets",
             missing.join(", ")
@@ -107,9 +111,9 @@ pub(crate) fn rust_targets(targets: &[&str]) -> Outcome {
 }
 
 /// Installs a crate's binaries into `target/tools`, with `cargo binstall` if it is present and otherwise from source.
-fn install(workspace: &Workspace, package: &str, version: &str) -> Outcome {
-    let tools = workspace.tools();
-    if on_path("cargo-binstall").is_some() {
+fn install(workspace: &Workspace, package: &str, version: &str) -> TaskResult {
+    let tools = workspace.tools_dir();
+    if find_on_path("cargo-binstall").is_some() {
         status(
             "Installing",
             &format!("{package} {version} into target/tools (prebuilt)"),
@@ -128,7 +132,7 @@ fn install(workspace: &Workspace, package: &str, version: &str) -> Outcome {
         "Installing",
         &format!("{package} {version} into target/tools (compiles for a few minutes)"),
     );
-    let scratch = workspace.target().join(format!("tools-build-{package}"));
+    let scratch = workspace.target_dir().join(format!("tools-build-{package}"));
     let mut install = process::cargo(
         workspace,
         &["install", package, "--version", version, "--force", "--root"],
@@ -146,8 +150,8 @@ fn install(workspace: &Workspace, package: &str, version: &str) -> Outcome {
 }
 
 fn has_version(program: &Path, version: &str) -> bool {
-    let printed = process::read(Command::new(program).arg("--version")).unwrap_or_default();
-    printed
+    let output = process::read_stdout(Command::new(program).arg("--version")).unwrap_or_default();
+    output
         .split_whitespace()
         .any(|word| word.trim_start_matches('v') == version)
 }

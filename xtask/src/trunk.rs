@@ -2,17 +2,17 @@
 
 use std::{fs, path::PathBuf, process::Command};
 
-use crate::{Outcome, bindgen, process, tools, workspace::Workspace};
+use crate::{TaskResult, bindgen, process, tools, workspace::Workspace};
 
 const VERSION: &str = "0.21.14";
 
-pub(crate) fn find_or_install(workspace: &Workspace) -> Outcome<PathBuf> {
-    tools::conda_or_cargo(workspace, "trunk", VERSION)
+pub(crate) fn find_or_install(workspace: &Workspace) -> TaskResult<PathBuf> {
+    tools::install_with_conda_or_cargo(workspace, "trunk", VERSION)
 }
 
-pub(crate) fn check(workspace: &Workspace) -> Outcome {
+pub(crate) fn check(workspace: &Workspace) -> TaskResult {
     let path = tools::path_with(&[
-        workspace.tools().join("bin"),
+        workspace.tools_dir().join("bin"),
         workspace.npm_package().join("node_modules/.bin"),
     ])?;
     let trunk = find_or_install(workspace)?;
@@ -27,27 +27,27 @@ pub(crate) fn check(workspace: &Workspace) -> Outcome {
         .current_dir(workspace.root());
     build
         .env("PATH", path)
-        .env("CARGO_TARGET_DIR", workspace.target())
+        .env("CARGO_TARGET_DIR", workspace.target_dir())
         .env_remove("NO_COLOR");
     process::run(&mut build)?;
     let page = fs::read_to_string(workspace.path("dist/trunk/index.html"))
         .map_err(|error| format!("trunk wrote no page: {error}"))?;
-    for needed in ["boot.js", "main.css", "icon.svg"] {
-        if !page.contains(needed) {
-            return Err(format!("the page that trunk wrote does not name {needed}"));
+    for file in ["boot.js", "main.css", "icon.svg"] {
+        if !page.contains(file) {
+            return Err(format!("the page that trunk wrote does not name {file}"));
         }
     }
     if page.contains("<script type=\"module\">") || page.contains("<script>") {
         return Err("trunk wrote an inline script, which the page's policy refuses".to_owned());
     }
-    for needed in [
+    for file in [
         "kubeloupe-www.js",
         "kubeloupe-www_bg.wasm",
         "kubeloupe-yaml.js",
         "kubeloupe-yaml_bg.wasm",
     ] {
-        if !workspace.path("dist/trunk").join(needed).is_file() {
-            return Err(format!("trunk wrote no {needed}, which www/boot.js imports"));
+        if !workspace.path("dist/trunk").join(file).is_file() {
+            return Err(format!("trunk wrote no {file}, which www/boot.js imports"));
         }
     }
     Ok(())

@@ -1,19 +1,21 @@
 //! Runs the `wasm-bindgen-test` tests in Chromium.
 
-use crate::{Outcome, bindgen, chromium, context::Context, modules::Profile, process, tally::Tally};
+use crate::{
+    TaskResult, bindgen, chromium, context::Context, modules::Profile, process, test_counts::TestCounts,
+};
 
-pub(crate) fn run(context: &Context, tally: &mut Tally) -> Outcome {
+pub(crate) fn run(context: &Context, counts: &mut TestCounts) -> TaskResult {
     if context.test_names.is_empty() {
-        return run_filtered(context, None, tally);
+        return run_filtered(context, None, counts);
     }
     // Run once per name, because wasm-bindgen-test-runner accepts only one filter.
     context
         .test_names
         .iter()
-        .try_for_each(|name| run_filtered(context, Some(name), tally))
+        .try_for_each(|name| run_filtered(context, Some(name), counts))
 }
 
-fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> Outcome {
+fn run_filtered(context: &Context, filter: Option<&str>, counts: &mut TestCounts) -> TaskResult {
     let workspace = context.workspace;
     let mut tests = Profile::Quick.cargo(workspace, "test");
     tests
@@ -31,5 +33,5 @@ fn run_filtered(context: &Context, filter: Option<&str>, tally: &mut Tally) -> O
         .env("WASM_BINDGEN_USE_BROWSER", "1")
         // The default of 20 seconds leaves little margin for unoptimised code on a busy machine.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "120");
-    process::run_observed(&mut tests, |line| tally.observe(line))
+    process::run_with_line_callback(&mut tests, |line| counts.record_line(line))
 }

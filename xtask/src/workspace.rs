@@ -3,7 +3,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::Outcome;
+use crate::TaskResult;
 
 /// The paths of the checkout.
 pub(crate) struct Workspace {
@@ -12,7 +12,7 @@ pub(crate) struct Workspace {
 
 impl Workspace {
     /// Locates the checkout from `CARGO_MANIFEST_DIR`, at run time or else at compile time.
-    pub(crate) fn find() -> Outcome<Self> {
+    pub(crate) fn find() -> TaskResult<Self> {
         let manifest = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
         let root = manifest
@@ -31,7 +31,7 @@ impl Workspace {
     }
 
     /// Cargo's target directory.
-    pub(crate) fn target(&self) -> PathBuf {
+    pub(crate) fn target_dir(&self) -> PathBuf {
         match env::var_os("CARGO_TARGET_DIR") {
             Some(target) => self.root.join(target),
             None => self.root.join("target"),
@@ -39,8 +39,8 @@ impl Workspace {
     }
 
     /// Where tools are installed, to leave the developer's system unchanged.
-    pub(crate) fn tools(&self) -> PathBuf {
-        self.target().join("tools")
+    pub(crate) fn tools_dir(&self) -> PathBuf {
+        self.target_dir().join("tools")
     }
 
     pub(crate) fn npm_package(&self) -> PathBuf {
@@ -57,7 +57,7 @@ impl Workspace {
     }
 
     /// The version of a package in `Cargo.lock`.
-    pub(crate) fn locked_version(&self, package: &str) -> Outcome<String> {
+    pub(crate) fn locked_version(&self, package: &str) -> TaskResult<String> {
         let path = self.path("Cargo.lock");
         let lock = fs::read_to_string(&path).map_err(|error| format!("cannot read Cargo.lock: {error}"))?;
         version_in_lock(&lock, package).ok_or_else(|| format!("Cargo.lock has no package `{package}`"))

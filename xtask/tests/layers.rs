@@ -34,12 +34,12 @@ struct Scanner<'a> {
 }
 
 /// Whether `token` is the identifier or punctuation `text`.
-fn is(token: Option<&TokenTree>, text: &str) -> bool {
+fn is_token(token: Option<&TokenTree>, text: &str) -> bool {
     token.is_some_and(|token| !matches!(token, TokenTree::Group(_)) && token.to_string() == text)
 }
 
 /// Appends a segment to a path, resolving `crate`, `self` and `super`.
-fn child(path: &[String], segment: &str) -> ItemPath {
+fn join_path(path: &[String], segment: &str) -> ItemPath {
     match segment {
         "crate" => Vec::new(),
         "self" => path.to_vec(),
@@ -49,29 +49,31 @@ fn child(path: &[String], segment: &str) -> ItemPath {
 }
 
 /// Flattens a `use` tree into the names it defines and their targets.
-fn flatten(tokens: &[TokenTree], prefix: &[String]) -> Vec<(String, ItemPath)> {
-    let mut found = Vec::new();
-    for tree in tokens.split(|token| is(Some(token), ",")) {
-        let segments = tree.iter().take_while(|token| !is(Some(token), "as"));
+fn flatten_use_tree(tokens: &[TokenTree], prefix: &[String]) -> Vec<(String, ItemPath)> {
+    let mut imports = Vec::new();
+    for tree in tokens.split(|token| is_token(Some(token), ",")) {
+        let segments = tree.iter().take_while(|token| !is_token(Some(token), "as"));
         let path = segments.fold(prefix.to_vec(), |path, token| match token {
-            TokenTree::Ident(name) => child(&path, &name.to_string()),
+            TokenTree::Ident(name) => join_path(&path, &name.to_string()),
             _ => path,
         });
         match tree.last() {
-            Some(TokenTree::Group(group)) => found.extend(flatten(&Vec::from_iter(group.stream()), &path)),
-            last if is(last, "self") => found.push((path.last().cloned().unwrap_or_default(), path)),
-            Some(name) => found.push((name.to_string(), path)),
+            Some(TokenTree::Group(group)) => {
+                imports.extend(flatten_use_tree(&Vec::from_iter(group.stream()), &path))
+            }
+            last if is_token(last, "self") => imports.push((path.last().cloned().unwrap_or_default(), path)),
+            Some(name) => imports.push((name.to_string(), path)),
             None => {}
         }
     }
-    found
+    imports
 }
 
 /// Returns the number of tokens up to the end of the first item.
 fn item_length(tokens: &[TokenTree]) -> usize {
     let end = tokens.iter().position(|token| match token {
         TokenTree::Group(group) => group.delimiter() == Delimiter::Brace,
-        _ => is(Some(token), ";"),
+        _ => is_token(Some(token), ";"),
     });
     end.map_or(tokens.len(), |end| end + 1)
 }
@@ -111,7 +113,7 @@ impl Scanner<'_> {
                     item_length(rest)
                 }
                 [Ident(keyword), Ident(name), body, ..] if keyword == "mod" => {
-                    let module = child(module, &name.to_string());
+                    let module = join_path(module, &name.to_string());
                     let path = PathBuf::from_iter(&module);
                     match body {
                         Group(body) => self.scan(body.stream(), file, &module),
@@ -119,32 +121,35 @@ impl Scanner<'_> {
                     }
                     3
                 }
-                [Ident(keyword), tree @ ..] if keyword == "use" && !is(tree.first(), "<") => {
-                    let length = tree.iter().take_while(|token| !is(Some(token), ";")).count();
-                    for (name, target) in flatten(&tree[..length], module) {
+                [Ident(keyword), tree @ ..] if keyword == "use" && !is_token(tree.first(), "<") => {
+                    let length = tree
+                        .iter()
+                        .take_while(|token| !is_token(Some(token), ";"))
+                        .count();
+                    for (name, target) in flatten_use_tree(&tree[..length], module) {
                         if target.iter().any(|segment| segment == "renamed") {
                             continue;
                         }
-                        if !is(previous, "pub") || name == "*" {
+                        if !is_token(previous, "pub") || name == "*" {
                             self.references.push(reference(target.clone()));
                         }
                         self.imports
-                            .entry(child(module, &name))
+                            .entry(join_path(module, &name))
                             .or_default()
                             .push(reference(target));
                     }
                     length + 1
                 }
                 [Ident(first), ..] => {
-                    let (mut path, mut length) = (child(module, &first.to_string()), 1);
-                    while let [a, b, Ident(next), ..] = &rest[length..]
-                        && is(Some(a), ":")
-                        && is(Some(b), ":")
+                    let (mut path, mut length) = (join_path(module, &first.to_string()), 1);
+                    while let [first_colon, second_colon, Ident(next), ..] = &rest[length..]
+                        && is_token(Some(first_colon), ":")
+                        && is_token(Some(second_colon), ":")
                     {
-                        path = child(&path, &next.to_string());
+                        path = join_path(&path, &next.to_string());
                         length += 3;
                     }
-                    let is_field_or_method = length == 1 && is(previous, ".");
+                    let is_field_or_method = length == 1 && is_token(previous, ".");
                     if !is_field_or_method {
                         self.references.push(reference(path));
                     }
@@ -179,7 +184,7 @@ impl Scanner<'_> {
         }
         for depth in 0..path.len() {
             for (name, suffix) in [(path[depth].as_str(), &path[depth + 1..]), ("*", &path[depth..])] {
-                let key = child(&path[..depth], name);
+                let key = join_path(&path[..depth], name);
                 for import in self
                     .imports
                     .get(&key)
@@ -188,10 +193,10 @@ impl Scanner<'_> {
                     .flatten()
                 {
                     // A re-export in the crate root counts as an import by the module that uses it.
-                    let user = if depth == 0 { reference } else { import };
+                    let importer = if depth == 0 { reference } else { import };
                     let next = Reference {
                         target: import.target.clone(),
-                        ..user.clone()
+                        ..importer.clone()
                     };
                     self.follow(&next, suffix, seen, edges);
                 }
@@ -200,12 +205,12 @@ impl Scanner<'_> {
     }
 }
 
-fn reaches<'a>(edges: &'a Edges, from: &'a str, goal: &str, seen: &mut BTreeSet<&'a str>) -> bool {
+fn is_reachable<'a>(edges: &'a Edges, from: &'a str, goal: &str, seen: &mut BTreeSet<&'a str>) -> bool {
     from == goal
         || seen.insert(from)
             && edges
                 .keys()
-                .any(|(a, b)| a == from && reaches(edges, b, goal, seen))
+                .any(|(importer, imported)| importer == from && is_reachable(edges, imported, goal, seen))
 }
 
 /// Lists the imports that are part of a cycle. `read` takes a path relative to the crate's `src`.
@@ -223,7 +228,7 @@ fn cyclic_imports(read: &dyn Fn(&Path) -> Option<String>) -> Vec<String> {
     }
     let mut lines = Vec::new();
     for ((from, to), files) in &edges {
-        if reaches(&edges, to, from, &mut BTreeSet::new()) {
+        if is_reachable(&edges, to, from, &mut BTreeSet::new()) {
             for (file, paths) in files {
                 let paths = Vec::from_iter(paths.iter().cloned()).join(", ");
                 lines.push(format!("{from} -> {to} in {}: {paths}", file.display()));

@@ -1,12 +1,12 @@
 //! Encodes the nodes that a parser reports, and expands aliases within the [`Bounds`].
 //!
 //! If the request names a [`RejectedNode`], each node in the output is preceded by its position, encoded as an
-//! [`Event::Fault`]. [`locate`] uses these positions and removes them.
+//! [`Event::Fault`]. [`locate_rejected_node`] uses these positions and removes them.
 
 use crate::event::{Event, Events, Fault, write};
 use crate::mapping::{self, Entry, without_position};
 use crate::request::{Bounds, RejectedNode, Request};
-use crate::scalar::{Scalar, key_of};
+use crate::scalar::{Scalar, to_json_key};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -14,21 +14,21 @@ use std::collections::BTreeMap;
 pub(crate) type Position = (u64, u64);
 
 /// Why a document cannot be read.
-pub(crate) struct Invalid {
-    pub(crate) at: Position,
-    pub(crate) cause: Cause,
+pub(crate) struct ParseError {
+    pub(crate) position: Position,
+    pub(crate) cause: ErrorCause,
 }
 
-pub(crate) enum Cause {
+pub(crate) enum ErrorCause {
     /// One of the [`Bounds`] is exceeded.
-    Bound(Fault<'static>),
+    BoundExceeded(Fault<'static>),
     Syntax(Cow<'static, str>),
 }
 
-impl Invalid {
-    pub(crate) fn syntax(at: Position, message: impl Into<Cow<'static, str>>) -> Self {
-        let cause = Cause::Syntax(message.into());
-        Invalid { at, cause }
+impl ParseError {
+    pub(crate) fn syntax(position: Position, message: impl Into<Cow<'static, str>>) -> Self {
+        let cause = ErrorCause::Syntax(message.into());
+        ParseError { position, cause }
     }
 }
 
@@ -36,43 +36,43 @@ impl Invalid {
 const BYTES_PER_VALUE: usize = 256;
 
 /// A mapping with up to this many keys is checked for duplicates by comparing each pair, which needs no allocation.
-const FEW_KEYS: usize = 32;
+const MAX_PAIRWISE_KEYS: usize = 32;
 
 pub(crate) struct Builder {
     bounds: Bounds,
-    rejected: Option<RejectedNode>,
+    rejected_node: Option<RejectedNode>,
     out: Vec<u8>,
     /// The lists and mappings that have started and not ended, outermost first.
-    open: Vec<Collection>,
+    open_collections: Vec<Collection>,
     /// The keys of all open mappings.
     keys: Vec<Key>,
-    anchors: BTreeMap<usize, Anchored>,
-    aliases: u32,
+    anchors: BTreeMap<usize, AnchoredNode>,
+    alias_count: u32,
     /// The number of values in the output.
-    written: u64,
+    written_values: u64,
     /// The number of values stored for anchors.
-    stored: u64,
+    stored_values: u64,
     /// The number of values copied by aliases.
-    copied: u64,
+    copied_values: u64,
     /// The keys that repeat an earlier key of their mapping, encoded for [`Events::duplicate_keys`].
     duplicates: Vec<u8>,
 }
 
 /// The start of a node.
 #[derive(Clone, Copy)]
-struct Start {
-    at: Position,
+struct NodeStart {
+    position: Position,
     /// The node's offset in the output, after its encoded position.
     offset: usize,
     /// The number of values written before the node.
-    written: u64,
+    written_values: u64,
     /// The id of the node's anchor, or 0 if it has none.
     anchor: usize,
 }
 
 /// A list or mapping that has not ended yet.
 struct Collection {
-    start: Start,
+    start: NodeStart,
     is_mapping: bool,
     expects_key: bool,
     /// The index of its first key in [`Builder::keys`].
@@ -82,20 +82,20 @@ struct Collection {
 }
 
 struct Key {
-    at: Position,
+    position: Position,
     /// The key's offset in the output, including its encoded position.
     start: usize,
     /// The offset after the encoded position.
-    name: usize,
+    name_start: usize,
     end: usize,
     /// Whether this is the merge key, `<<`.
     is_merge: bool,
 }
 
 /// The encoded node that an anchor names, which each alias copies.
-struct Anchored {
+struct AnchoredNode {
     bytes: Vec<u8>,
-    values: u64,
+    value_count: u64,
     height: usize,
 }
 
@@ -103,71 +103,100 @@ impl Builder {
     pub(crate) fn new(
         Request {
             bounds,
-            refusal: rejected,
+            refusal: rejected_node,
         }: Request,
         capacity: usize,
     ) -> Self {
         Builder {
             bounds,
-            rejected,
+            rejected_node,
             out: Vec::with_capacity(capacity),
-            open: Vec::new(),
+            open_collections: Vec::new(),
             keys: Vec::new(),
             anchors: BTreeMap::new(),
-            aliases: 0,
-            written: 0,
-            stored: 0,
-            copied: 0,
+            alias_count: 0,
+            written_values: 0,
+            stored_values: 0,
+            copied_values: 0,
             duplicates: Vec::new(),
         }
     }
 
-    pub(crate) fn scalar(&mut self, at: Position, anchor: usize, scalar: Scalar<'_>) -> Result<(), Invalid> {
+    pub(crate) fn scalar(
+        &mut self,
+        position: Position,
+        anchor: usize,
+        scalar: Scalar<'_>,
+    ) -> Result<(), ParseError> {
         let is_key = self.expects_key();
-        let start = self.begin(at, anchor, scalar.is_merge_key());
-        let invalid = |message| Invalid::syntax(at, message);
-        let binary = scalar.binary().map_err(invalid)?;
+        let start = self.begin_node(position, anchor, scalar.is_merge_key());
+        let syntax_error = |message| ParseError::syntax(position, message);
+        let binary = scalar.decode_binary().map_err(syntax_error)?;
         let event = match &binary {
             Some(text) => Event::Text(text),
-            None => scalar.resolve().map_err(invalid)?,
+            None => scalar.resolve().map_err(syntax_error)?,
         };
         match event {
             Event::Text(_) => write(&mut self.out, event),
-            _ if is_key => write(&mut self.out, key_of(event).as_deref().map_or(event, Event::Text)),
+            _ if is_key => write(
+                &mut self.out,
+                to_json_key(event).as_deref().map_or(event, Event::Text),
+            ),
             _ => {
-                if scalar.is_also_text() {
+                if scalar.is_accepted_as_string() {
                     write(&mut self.out, Event::Spelled(scalar.text));
                 }
                 write(&mut self.out, event);
             }
         }
-        self.written += 1 + (scalar.text.len() / BYTES_PER_VALUE) as u64;
-        self.end(start, 0)
+        self.written_values += 1 + (scalar.text.len() / BYTES_PER_VALUE) as u64;
+        self.end_node(start, 0)
     }
 
-    pub(crate) fn alias(&mut self, at: Position, anchor: usize) -> Result<(), Invalid> {
-        self.aliases += 1;
-        check(self.aliases.into(), self.bounds.aliases, at, Fault::Aliases)?;
-        let start = self.begin(at, 0, false);
-        let unknown = || Invalid::syntax(at, "the alias refers to an unknown or enclosing anchor");
-        let anchored = self.anchors.get(&anchor).ok_or_else(unknown)?;
+    pub(crate) fn alias(&mut self, position: Position, anchor: usize) -> Result<(), ParseError> {
+        self.alias_count += 1;
+        check_bound(
+            self.alias_count.into(),
+            self.bounds.aliases,
+            position,
+            Fault::Aliases,
+        )?;
+        let start = self.begin_node(position, 0, false);
+        let unknown_anchor =
+            || ParseError::syntax(position, "the alias refers to an unknown or enclosing anchor");
+        let anchored = self.anchors.get(&anchor).ok_or_else(unknown_anchor)?;
         let height = anchored.height;
-        self.copied += anchored.values;
-        self.written += anchored.values;
-        check(self.copied, self.bounds.expansion, at, Fault::Expansion)?;
-        let depth = (self.open.len() + height) as u64;
-        check(depth, self.bounds.depth, at, Fault::Depth)?;
+        self.copied_values += anchored.value_count;
+        self.written_values += anchored.value_count;
+        check_bound(
+            self.copied_values,
+            self.bounds.expansion,
+            position,
+            Fault::Expansion,
+        )?;
+        let depth = (self.open_collections.len() + height) as u64;
+        check_bound(depth, self.bounds.depth, position, Fault::Depth)?;
         self.out.extend_from_slice(&anchored.bytes);
-        self.end(start, height)
+        self.end_node(start, height)
     }
 
-    pub(crate) fn open(&mut self, at: Position, anchor: usize, is_mapping: bool) -> Result<(), Invalid> {
-        check(self.open.len() as u64 + 1, self.bounds.depth, at, Fault::Depth)?;
-        let start = self.begin(at, anchor, false);
+    pub(crate) fn open(
+        &mut self,
+        position: Position,
+        anchor: usize,
+        is_mapping: bool,
+    ) -> Result<(), ParseError> {
+        check_bound(
+            self.open_collections.len() as u64 + 1,
+            self.bounds.depth,
+            position,
+            Fault::Depth,
+        )?;
+        let start = self.begin_node(position, anchor, false);
         let event = if is_mapping { Event::Mapping } else { Event::List };
         write(&mut self.out, event);
-        self.written += 1;
-        self.open.push(Collection {
+        self.written_values += 1;
+        self.open_collections.push(Collection {
             start,
             is_mapping,
             expects_key: is_mapping,
@@ -177,8 +206,8 @@ impl Builder {
         Ok(())
     }
 
-    pub(crate) fn close(&mut self) -> Result<(), Invalid> {
-        let Some(collection) = self.open.pop() else {
+    pub(crate) fn close(&mut self) -> Result<(), ParseError> {
+        let Some(collection) = self.open_collections.pop() else {
             return Ok(());
         };
         if self.may_override(collection.first_key) {
@@ -186,13 +215,13 @@ impl Builder {
         }
         self.keys.truncate(collection.first_key);
         write(&mut self.out, Event::Close);
-        self.end(collection.start, collection.height + 1)
+        self.end_node(collection.start, collection.height + 1)
     }
 
     /// Returns the encoded events. If the request names a rejected node, they end with a fault at that node.
-    pub(crate) fn finish(mut self, outcome: Result<(), Invalid>) -> Vec<u8> {
-        if let Some(rejected) = self.rejected {
-            let (events, found) = locate(&self.out, rejected);
+    pub(crate) fn finish(mut self, outcome: Result<(), ParseError>) -> Vec<u8> {
+        if let Some(rejected) = self.rejected_node {
+            let (events, found) = locate_rejected_node(&self.out, rejected);
             self.out = events;
             if found {
                 return self.out;
@@ -203,49 +232,51 @@ impl Builder {
                 write(&mut self.out, Event::End);
                 self.out.append(&mut self.duplicates);
             }
-            Err(Invalid { at, cause }) => {
+            Err(ParseError { position, cause }) => {
                 let fault = match &cause {
-                    Cause::Bound(fault) => *fault,
-                    Cause::Syntax(message) => Fault::Syntax(message),
+                    ErrorCause::BoundExceeded(fault) => *fault,
+                    ErrorCause::Syntax(message) => Fault::Syntax(message),
                 };
-                write_fault(&mut self.out, at, fault);
+                write_fault(&mut self.out, position, fault);
             }
         }
         self.out
     }
 
     fn expects_key(&self) -> bool {
-        self.open.last().is_some_and(|parent| parent.expects_key)
+        self.open_collections
+            .last()
+            .is_some_and(|parent| parent.expects_key)
     }
 
     #[inline]
-    fn begin(&mut self, at: Position, anchor: usize, is_merge: bool) -> Start {
+    fn begin_node(&mut self, position: Position, anchor: usize, is_merge: bool) -> NodeStart {
         let start = self.out.len();
-        // Positions move with their nodes through aliases and merges, until `locate` removes them.
-        if self.rejected.is_some() {
-            write_fault(&mut self.out, at, Fault::Syntax(""));
+        // Positions move with their nodes through aliases and merges, until `locate_rejected_node` removes them.
+        if self.rejected_node.is_some() {
+            write_fault(&mut self.out, position, Fault::Syntax(""));
         }
         let offset = self.out.len();
         if self.expects_key() {
             self.keys.push(Key {
-                at,
+                position,
                 start,
-                name: offset,
+                name_start: offset,
                 end: offset,
                 is_merge,
             });
         }
-        Start {
-            at,
+        NodeStart {
+            position,
             offset,
-            written: self.written,
+            written_values: self.written_values,
             anchor,
         }
     }
 
     #[inline]
-    fn end(&mut self, start: Start, height: usize) -> Result<(), Invalid> {
-        if let Some(parent) = self.open.last_mut() {
+    fn end_node(&mut self, start: NodeStart, height: usize) -> Result<(), ParseError> {
+        if let Some(parent) = self.open_collections.last_mut() {
             parent.height = parent.height.max(height);
             if parent.expects_key
                 && let Some(key) = self.keys.last_mut()
@@ -257,19 +288,24 @@ impl Builder {
         if start.anchor == 0 {
             return Ok(());
         }
-        self.store(start, height)
+        self.store_anchor(start, height)
     }
 
     #[cold]
-    fn store(&mut self, start: Start, height: usize) -> Result<(), Invalid> {
-        let values = self.written - start.written;
-        self.stored += values;
-        let anchors = self.anchors.len() as u64 + 1;
-        check(anchors, self.bounds.aliases, start.at, Fault::Aliases)?;
-        check(self.stored, self.bounds.expansion, start.at, Fault::Expansion)?;
-        let anchored = Anchored {
+    fn store_anchor(&mut self, start: NodeStart, height: usize) -> Result<(), ParseError> {
+        let value_count = self.written_values - start.written_values;
+        self.stored_values += value_count;
+        let anchor_count = self.anchors.len() as u64 + 1;
+        check_bound(anchor_count, self.bounds.aliases, start.position, Fault::Aliases)?;
+        check_bound(
+            self.stored_values,
+            self.bounds.expansion,
+            start.position,
+            Fault::Expansion,
+        )?;
+        let anchored = AnchoredNode {
             bytes: self.out[start.offset..].to_vec(),
-            values,
+            value_count,
             height,
         };
         self.anchors.insert(start.anchor, anchored);
@@ -279,15 +315,15 @@ impl Builder {
     /// Whether any key in `self.keys[first..]` may override another key in that range.
     fn may_override(&self, first: usize) -> bool {
         let keys = &self.keys[first..];
-        let name = |key: &Key| &self.out[key.name..key.end];
-        keys.len() > FEW_KEYS
+        let name = |key: &Key| &self.out[key.name_start..key.end];
+        keys.len() > MAX_PAIRWISE_KEYS
             || keys.iter().enumerate().any(|(index, key)| {
                 key.is_merge || keys[..index].iter().any(|earlier| name(earlier) == name(key))
             })
     }
 
     #[cold]
-    fn resolve_keys(&mut self, first: usize) -> Result<(), Invalid> {
+    fn resolve_keys(&mut self, first: usize) -> Result<(), ParseError> {
         let keys = &self.keys[first..];
         let ends = keys[1..].iter().map(|key| key.start).chain([self.out.len()]);
         let entry = |(key, end): (&Key, usize)| Entry {
@@ -298,14 +334,14 @@ impl Builder {
         };
         let entries: Vec<_> = keys.iter().zip(ends).map(entry).collect();
         let resolved = mapping::resolve(&entries).map_err(|index| {
-            Invalid::syntax(
-                keys[index].at,
+            ParseError::syntax(
+                keys[index].position,
                 "a merge key needs a mapping or a list of mappings",
             )
         })?;
         for index in resolved.duplicates {
             if let Ok(Event::Text(name)) = Events::new(entries[index].key).read() {
-                write_fault(&mut self.duplicates, keys[index].at, Fault::Syntax(name));
+                write_fault(&mut self.duplicates, keys[index].position, Fault::Syntax(name));
             }
         }
         self.out.truncate(keys[0].start);
@@ -314,10 +350,10 @@ impl Builder {
     }
 }
 
-fn check(count: u64, bound: u32, at: Position, fault: Fault<'static>) -> Result<(), Invalid> {
+fn check_bound(count: u64, bound: u32, position: Position, fault: Fault<'static>) -> Result<(), ParseError> {
     if count > bound.into() {
-        let cause = Cause::Bound(fault);
-        return Err(Invalid { at, cause });
+        let cause = ErrorCause::BoundExceeded(fault);
+        return Err(ParseError { position, cause });
     }
     Ok(())
 }
@@ -328,16 +364,16 @@ fn write_fault(out: &mut Vec<u8>, (line, column): Position, fault: Fault<'_>) {
 
 /// Copies the events without their positions, and ends the copy with a fault at the rejected node. Also returns whether
 /// that node exists.
-fn locate(positioned: &[u8], rejected: RejectedNode) -> (Vec<u8>, bool) {
+fn locate_rejected_node(events_with_positions: &[u8], rejected: RejectedNode) -> (Vec<u8>, bool) {
     let mut out = Vec::new();
-    let mut events = Events::new(positioned);
-    let mut nodes = 0_u32;
+    let mut events = Events::new(events_with_positions);
+    let mut node_index = 0_u32;
     while let Ok(event) = events.read() {
         let Event::Fault { line, column, .. } = event else {
             write(&mut out, event);
             continue;
         };
-        if nodes == rejected.node {
+        if node_index == rejected.node {
             let fault = match events.read() {
                 _ if !rejected.as_text => Fault::Syntax(""),
                 Ok(Event::Null | Event::Bool(_)) => Fault::Word,
@@ -347,7 +383,7 @@ fn locate(positioned: &[u8], rejected: RejectedNode) -> (Vec<u8>, bool) {
             write_fault(&mut out, (line, column), fault);
             return (out, true);
         }
-        nodes = nodes.saturating_add(1);
+        node_index = node_index.saturating_add(1);
     }
     (out, false)
 }

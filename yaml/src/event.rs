@@ -60,6 +60,7 @@ pub enum Fault<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DecodeError;
 
+// The first byte of each encoded event. The codes from `DEPTH` to `SYNTAX` are the kinds of `Fault`.
 const NULL: u8 = 0;
 const FALSE: u8 = 1;
 const TRUE: u8 = 2;
@@ -67,8 +68,8 @@ const UNSIGNED: u8 = 3;
 const SIGNED: u8 = 4;
 const FLOAT: u8 = 5;
 const TEXT: u8 = 6;
-const UNQUOTED: u8 = 7;
-const SPELLED: u8 = 8;
+const NON_FINITE: u8 = 7;
+const NUMBER_SOURCE_TEXT: u8 = 8;
 const LIST: u8 = 9;
 const MAPPING: u8 = 10;
 const CLOSE: u8 = 11;
@@ -76,8 +77,8 @@ const END: u8 = 12;
 const DEPTH: u8 = 13;
 const ALIASES: u8 = 14;
 const EXPANSION: u8 = 15;
-const NUMBER: u8 = 16;
-const WORD: u8 = 17;
+const UNEXPECTED_NUMBER: u8 = 16;
+const UNEXPECTED_BOOL_OR_NULL: u8 = 17;
 const TRUNCATED: u8 = 18;
 const SYNTAX: u8 = 19;
 
@@ -99,31 +100,31 @@ impl<'a> Events<'a> {
     /// Fails if the bytes end early or do not encode an event.
     #[inline]
     pub fn read(&mut self) -> Result<Event<'a>, DecodeError> {
-        let code = self.byte()?;
+        let code = self.read_byte()?;
         Ok(match code {
             NULL => Event::Null,
             FALSE | TRUE => Event::Bool(code == TRUE),
-            UNSIGNED => Event::Unsigned(self.number()?),
-            SIGNED => Event::Signed(self.number()?.cast_signed()),
-            FLOAT => Event::Float(f64::from_bits(self.number()?)),
-            TEXT => Event::Text(self.text()?),
-            UNQUOTED => Event::Unquoted(self.text()?),
-            SPELLED => Event::Spelled(self.text()?),
+            UNSIGNED => Event::Unsigned(self.read_number()?),
+            SIGNED => Event::Signed(self.read_number()?.cast_signed()),
+            FLOAT => Event::Float(f64::from_bits(self.read_number()?)),
+            TEXT => Event::Text(self.read_text()?),
+            NON_FINITE => Event::Unquoted(self.read_text()?),
+            NUMBER_SOURCE_TEXT => Event::Spelled(self.read_text()?),
             LIST => Event::List,
             MAPPING => Event::Mapping,
             CLOSE => Event::Close,
             END => Event::End,
             DEPTH..=SYNTAX => Event::Fault {
-                line: self.number()?,
-                column: self.number()?,
+                line: self.read_number()?,
+                column: self.read_number()?,
                 fault: match code {
                     DEPTH => Fault::Depth,
                     ALIASES => Fault::Aliases,
                     EXPANSION => Fault::Expansion,
-                    NUMBER => Fault::Number,
-                    WORD => Fault::Word,
+                    UNEXPECTED_NUMBER => Fault::Number,
+                    UNEXPECTED_BOOL_OR_NULL => Fault::Word,
                     TRUNCATED => Fault::Truncated,
-                    _ => Fault::Syntax(self.text()?),
+                    _ => Fault::Syntax(self.read_text()?),
                 },
             },
             _ => return Err(DecodeError),
@@ -149,7 +150,7 @@ impl<'a> Events<'a> {
     }
 
     #[inline]
-    fn byte(&mut self) -> Result<u8, DecodeError> {
+    fn read_byte(&mut self) -> Result<u8, DecodeError> {
         let (&first, rest) = self.rest.split_first().ok_or(DecodeError)?;
         self.rest = rest;
         Ok(first)
@@ -157,10 +158,10 @@ impl<'a> Events<'a> {
 
     /// Decodes an unsigned LEB128 integer.
     #[inline]
-    fn number(&mut self) -> Result<u64, DecodeError> {
+    fn read_number(&mut self) -> Result<u64, DecodeError> {
         let mut number = 0;
         for shift in (0..u64::BITS).step_by(7) {
-            let byte = self.byte()?;
+            let byte = self.read_byte()?;
             let bits = u64::from(byte & 0x7f);
             if bits << shift >> shift != bits {
                 return Err(DecodeError);
@@ -174,8 +175,8 @@ impl<'a> Events<'a> {
     }
 
     #[inline]
-    fn text(&mut self) -> Result<&'a str, DecodeError> {
-        let length = usize::try_from(self.number()?).map_err(|_| DecodeError)?;
+    fn read_text(&mut self) -> Result<&'a str, DecodeError> {
+        let length = usize::try_from(self.read_number()?).map_err(|_| DecodeError)?;
         let (text, rest) = self.rest.split_at_checked(length).ok_or(DecodeError)?;
         self.rest = rest;
         std::str::from_utf8(text).map_err(|_| DecodeError)
@@ -192,8 +193,8 @@ pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
         Event::Signed(value) => write_number(out, SIGNED, value.cast_unsigned()),
         Event::Float(value) => write_number(out, FLOAT, value.to_bits()),
         Event::Text(text) => write_text(out, TEXT, text),
-        Event::Unquoted(text) => write_text(out, UNQUOTED, text),
-        Event::Spelled(text) => write_text(out, SPELLED, text),
+        Event::Unquoted(text) => write_text(out, NON_FINITE, text),
+        Event::Spelled(text) => write_text(out, NUMBER_SOURCE_TEXT, text),
         Event::List => out.push(LIST),
         Event::Mapping => out.push(MAPPING),
         Event::Close => out.push(CLOSE),
@@ -203,8 +204,8 @@ pub(crate) fn write(out: &mut Vec<u8>, event: Event<'_>) {
                 Fault::Depth => DEPTH,
                 Fault::Aliases => ALIASES,
                 Fault::Expansion => EXPANSION,
-                Fault::Number => NUMBER,
-                Fault::Word => WORD,
+                Fault::Number => UNEXPECTED_NUMBER,
+                Fault::Word => UNEXPECTED_BOOL_OR_NULL,
                 Fault::Truncated => TRUNCATED,
                 Fault::Syntax(_) => SYNTAX,
             };
@@ -250,7 +251,7 @@ fn push_number(out: &mut Vec<u8>, mut number: u64) {
 mod tests {
     use super::*;
 
-    const ALL: [Event<'static>; 26] = [
+    const ALL_EVENTS: [Event<'static>; 26] = [
         Event::Null,
         Event::Bool(true),
         Event::Bool(false),
@@ -290,9 +291,9 @@ mod tests {
     #[test]
     fn events_round_trip() {
         let mut bytes = Vec::new();
-        ALL.iter().for_each(|event| write(&mut bytes, *event));
+        ALL_EVENTS.iter().for_each(|event| write(&mut bytes, *event));
         let mut events = Events::new(&bytes);
-        for event in ALL {
+        for event in ALL_EVENTS {
             assert_eq!(events.read(), Ok(event));
         }
         assert_eq!(events.read(), Err(DecodeError));
@@ -300,16 +301,16 @@ mod tests {
 
     #[test]
     fn truncated_or_corrupted_bytes_never_panic() {
-        for event in ALL {
+        for event in ALL_EVENTS {
             let mut bytes = Vec::new();
             write(&mut bytes, event);
             for end in 0..bytes.len() {
                 assert_eq!(Events::new(&bytes[..end]).read(), Err(DecodeError), "{event:?}");
             }
-            for at in 0..bytes.len() {
-                for other in 0..=255 {
+            for index in 0..bytes.len() {
+                for byte in 0..=255 {
                     let mut changed = bytes.clone();
-                    changed[at] = other;
+                    changed[index] = byte;
                     let mut events = Events::new(&changed);
                     while events.read().is_ok() {}
                 }

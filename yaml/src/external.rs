@@ -40,14 +40,17 @@ pub fn parse(text: &str, request: Request) -> Vec<u8> {
     let Some(parser) = PARSER.with_borrow(Clone::clone) else {
         return Vec::new();
     };
-    let Request { bounds, refusal } = request;
+    let Request {
+        bounds,
+        refusal: rejected_node,
+    } = request;
     let events = parser.events(
         text.as_bytes(),
         bounds.depth,
         bounds.aliases,
         bounds.expansion,
-        refusal.map(|refusal| refusal.node),
-        refusal.is_some_and(|refusal| refusal.as_text),
+        rejected_node.map(|rejected| rejected.node),
+        rejected_node.is_some_and(|rejected| rejected.as_text),
     );
     let events = events.ok().filter(|events| events.is_instance_of::<Uint8Array>());
     events.map_or_else(Vec::new, |events| events.to_vec())

@@ -31,13 +31,13 @@
 //! Reading with [`Events`] needs no feature.
 //!
 //! - `parser` adds `events`, which parses YAML in this program.
-//! - `handed` adds `set_external_parser` and `parse`, which register and call a parser that JavaScript provides.
+//! - `external-parser` adds `set_external_parser` and `parse`, which register and call a parser that JavaScript provides.
 
 #[cfg(feature = "parser")]
 mod builder;
 mod compat;
 mod event;
-#[cfg(feature = "handed")]
+#[cfg(feature = "external-parser")]
 mod external;
 #[cfg(feature = "parser")]
 mod mapping;
@@ -49,7 +49,7 @@ mod scalar;
 
 pub use compat::renamed::*;
 pub use event::{DecodeError, Event, Events, Fault};
-#[cfg(feature = "handed")]
+#[cfg(feature = "external-parser")]
 pub use external::{parse, set_external_parser};
 #[cfg(feature = "parser")]
 pub use parsers::events;

@@ -28,27 +28,27 @@ pub(crate) struct Resolved {
 /// The error is the index of a merge key whose value is not a mapping or a list of mappings.
 pub(crate) fn resolve(entries: &[Entry<'_>]) -> Result<Resolved, usize> {
     let mut candidates: Vec<(Entry<'_>, bool)> = Vec::new();
-    let mut own = BTreeMap::new();
+    let mut own_keys = BTreeMap::new();
     let mut duplicates = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
         if entry.is_merge {
-            let merged = merged(entry.value).ok_or(index)?;
+            let merged = merged_entries(entry.value).ok_or(index)?;
             candidates.extend(merged.into_iter().map(|entry| (entry, true)));
             continue;
         }
-        if own.insert(entry.key, index).is_some() {
+        if own_keys.insert(entry.key, index).is_some() {
             duplicates.push(index);
         }
         candidates.push((*entry, false));
     }
-    let mut winners = BTreeMap::new();
+    let mut last_index_by_key = BTreeMap::new();
     for (index, (entry, _)) in candidates.iter().enumerate() {
-        winners.insert(entry.key, index);
+        last_index_by_key.insert(entry.key, index);
     }
     let mut bytes = Vec::new();
-    for merged in [false, true] {
+    for is_merged_pass in [false, true] {
         for (index, (entry, is_merged)) in candidates.iter().enumerate() {
-            if *is_merged == merged && winners[entry.key] == index {
+            if *is_merged == is_merged_pass && last_index_by_key[entry.key] == index {
                 bytes.extend_from_slice(entry.bytes);
             }
         }
@@ -57,17 +57,17 @@ pub(crate) fn resolve(entries: &[Entry<'_>]) -> Result<Resolved, usize> {
 }
 
 /// The entries that the value of a merge key adds. In a list of mappings, the first one takes precedence.
-fn merged(value: &[u8]) -> Option<Vec<Entry<'_>>> {
+fn merged_entries(value: &[u8]) -> Option<Vec<Entry<'_>>> {
     let mut events = Events::new(value);
     let mut entries = Vec::new();
-    match next(&mut events)? {
+    match next_event(&mut events)? {
         Event::Null => {}
-        Event::Mapping => entries = entries_of(&mut events)?,
+        Event::Mapping => entries = read_entries(&mut events)?,
         Event::List => {
             let mut mappings = Vec::new();
             loop {
-                match next(&mut events)? {
-                    Event::Mapping => mappings.push(entries_of(&mut events)?),
+                match next_event(&mut events)? {
+                    Event::Mapping => mappings.push(read_entries(&mut events)?),
                     Event::Close => break,
                     _ => return None,
                 }
@@ -80,16 +80,16 @@ fn merged(value: &[u8]) -> Option<Vec<Entry<'_>>> {
 }
 
 /// Reads the rest of a mapping.
-fn entries_of<'b>(events: &mut Events<'b>) -> Option<Vec<Entry<'b>>> {
+fn read_entries<'b>(events: &mut Events<'b>) -> Option<Vec<Entry<'b>>> {
     let mut entries = Vec::new();
     loop {
         let start = events.rest();
-        let Some(key) = node(events)? else {
+        let Some(key) = read_node(events)? else {
             return Some(entries);
         };
         entries.push(Entry {
             key: without_position(key),
-            value: node(events)??,
+            value: read_node(events)??,
             bytes: &start[..start.len() - events.rest().len()],
             is_merge: false,
         });
@@ -97,11 +97,11 @@ fn entries_of<'b>(events: &mut Events<'b>) -> Option<Vec<Entry<'b>>> {
 }
 
 /// Reads one node and returns its bytes. Returns `Some(None)` at the end of the enclosing collection.
-fn node<'b>(events: &mut Events<'b>) -> Option<Option<&'b [u8]>> {
+fn read_node<'b>(events: &mut Events<'b>) -> Option<Option<&'b [u8]>> {
     let start = events.rest();
     let mut depth = 0_u32;
     loop {
-        match next(events)? {
+        match next_event(events)? {
             Event::List | Event::Mapping => depth += 1,
             Event::Close if depth == 0 => return Some(None),
             Event::Close => depth -= 1,
@@ -113,8 +113,9 @@ fn node<'b>(events: &mut Events<'b>) -> Option<Option<&'b [u8]>> {
     }
 }
 
-/// The next event, skipping source positions (encoded as [`Event::Fault`]) and [`Event::Spelled`].
-fn next<'b>(events: &mut Events<'b>) -> Option<Event<'b>> {
+/// The next event, skipping source positions (encoded as [`Event::Fault`]) and the source text of numbers
+/// ([`Event::Spelled`]).
+fn next_event<'b>(events: &mut Events<'b>) -> Option<Event<'b>> {
     loop {
         match events.read().ok()? {
             Event::Fault { .. } | Event::Spelled(_) => {}

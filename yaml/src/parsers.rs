@@ -4,14 +4,14 @@
 //! some text that YAML 1.2 forbids, such as `[cat, -]`. libyaml is therefore tried if granit-parser reports a syntax
 //! error.
 
-use crate::builder::{Builder, Cause, Invalid, Position};
+use crate::builder::{Builder, ErrorCause, ParseError, Position};
 use crate::event::Fault;
 use crate::request::Request;
 use crate::scalar::Scalar;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-const SECOND_DOCUMENT: &str = "expected a single document";
+const MULTIPLE_DOCUMENTS_MESSAGE: &str = "expected a single document";
 
 /// The marker with which support bundles redact addresses. It is not quoted, so a parser reads it as an alias.
 const REDACTED: &str = "***HIDDEN***";
@@ -21,30 +21,30 @@ const PLACEHOLDER: &str = "___HIDDEN___";
 /// Converts one YAML document to events, to be read with [`crate::Events`]. If the document is invalid, the last event
 /// is a fault.
 pub fn events(text: &str, request: Request) -> Vec<u8> {
-    let redacted = text.contains(REDACTED);
+    let has_redactions = text.contains(REDACTED);
     let input = Input {
-        text: &if redacted {
+        text: &if has_redactions {
             Cow::Owned(text.replace(REDACTED, PLACEHOLDER))
         } else {
             Cow::Borrowed(text)
         },
-        redacted,
+        has_redactions,
     };
     let mut builder = Builder::new(request, text.len());
-    let outcome = granit(input, &mut builder);
-    if let Err(Invalid {
-        cause: Cause::Syntax(_),
+    let outcome = parse_with_granit(input, &mut builder);
+    if let Err(ParseError {
+        cause: ErrorCause::Syntax(_),
         ..
     }) = outcome
         && !has_comma_after_tag(text)
     {
-        let mut second = Builder::new(request, text.len());
-        match libyaml(input, &mut second) {
-            Err(Invalid {
-                cause: Cause::Syntax(_),
+        let mut fallback_builder = Builder::new(request, text.len());
+        match parse_with_libyaml(input, &mut fallback_builder) {
+            Err(ParseError {
+                cause: ErrorCause::Syntax(_),
                 ..
             }) => {}
-            outcome => return second.finish(outcome),
+            outcome => return fallback_builder.finish(outcome),
         }
     }
     builder.finish(outcome)
@@ -59,12 +59,12 @@ fn has_comma_after_tag(text: &str) -> bool {
 #[derive(Clone, Copy)]
 struct Input<'t> {
     text: &'t str,
-    redacted: bool,
+    has_redactions: bool,
 }
 
 impl Input<'_> {
-    fn restore(self, scalar: &str) -> Cow<'_, str> {
-        if self.redacted {
+    fn restore_redactions(self, scalar: &str) -> Cow<'_, str> {
+        if self.has_redactions {
             Cow::Owned(scalar.replace(PLACEHOLDER, REDACTED))
         } else {
             Cow::Borrowed(scalar)
@@ -72,52 +72,54 @@ impl Input<'_> {
     }
 }
 
-fn granit(input: Input<'_>, builder: &mut Builder) -> Result<(), Invalid> {
+fn parse_with_granit(input: Input<'_>, builder: &mut Builder) -> Result<(), ParseError> {
     use granit_parser::{ErrorKind, Event, Marker, Options, Parser, ScalarStyle};
 
-    let position = |marker: &Marker| -> Position { (marker.line() as u64, marker.col() as u64 + 1) };
+    let position_of = |marker: &Marker| -> Position { (marker.line() as u64, marker.col() as u64 + 1) };
     let mut options = Options::default();
     options.set_emit_comments(false);
-    let mut documents = 0;
+    let mut document_count = 0;
     for event in Parser::new_from_str_with_options(input.text, options) {
-        let (event, span) = event.map_err(|error| Invalid {
-            at: position(error.marker()),
+        let (event, span) = event.map_err(|error| ParseError {
+            position: position_of(error.marker()),
             cause: match error.kind() {
-                ErrorKind::RecursionLimitExceeded => Cause::Bound(Fault::Depth),
-                _ => Cause::Syntax(error.info().into()),
+                ErrorKind::RecursionLimitExceeded => ErrorCause::BoundExceeded(Fault::Depth),
+                _ => ErrorCause::Syntax(error.info().into()),
             },
         })?;
-        let at = position(&span.start);
+        let position = position_of(&span.start);
         match event {
             Event::Scalar(text, style, anchor, tag) => {
                 let tag = tag.map(|tag| [tag.handle(), tag.suffix()].concat());
                 let scalar = Scalar {
-                    text: &input.restore(&text),
+                    text: &input.restore_redactions(&text),
                     plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
-                builder.scalar(at, anchor, scalar)?;
+                builder.scalar(position, anchor, scalar)?;
             }
-            Event::Alias(anchor) => builder.alias(at, anchor)?,
-            Event::SequenceStart(_, anchor, _) => builder.open(at, anchor, false)?,
-            Event::MappingStart(_, anchor, _) => builder.open(at, anchor, true)?,
+            Event::Alias(anchor) => builder.alias(position, anchor)?,
+            Event::SequenceStart(_, anchor, _) => builder.open(position, anchor, false)?,
+            Event::MappingStart(_, anchor, _) => builder.open(position, anchor, true)?,
             Event::SequenceEnd | Event::MappingEnd => builder.close()?,
-            Event::DocumentStart(..) if documents > 0 => return Err(Invalid::syntax(at, SECOND_DOCUMENT)),
-            Event::DocumentStart(..) => documents += 1,
-            Event::StreamEnd if documents == 0 => builder.scalar(at, 0, EMPTY)?,
+            Event::DocumentStart(..) if document_count > 0 => {
+                return Err(ParseError::syntax(position, MULTIPLE_DOCUMENTS_MESSAGE));
+            }
+            Event::DocumentStart(..) => document_count += 1,
+            Event::StreamEnd if document_count == 0 => builder.scalar(position, 0, EMPTY_SCALAR)?,
             _ => {}
         }
     }
     Ok(())
 }
 
-const EMPTY: Scalar<'_> = Scalar {
+const EMPTY_SCALAR: Scalar<'_> = Scalar {
     text: "",
     plain: true,
     tag: None,
 };
 
-fn libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Invalid> {
+fn parse_with_libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), ParseError> {
     use libyaml_safer::{EventData, Parser, ScalarStyle};
 
     // Add a final newline if it is missing, as kubectl does.
@@ -126,11 +128,11 @@ fn libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Invalid> {
     let mut parser = Parser::new();
     parser.set_input_string(&mut bytes);
     let mut anchors: BTreeMap<String, usize> = BTreeMap::new();
-    let mut documents = 0;
+    let mut document_count = 0;
     for (index, event) in parser.enumerate() {
-        let event = event.map_err(|error| Invalid::syntax((0, 0), error.problem()))?;
-        let at = (event.start_mark.line + 1, event.start_mark.column + 1);
-        let mut define = |name: Option<String>| {
+        let event = event.map_err(|error| ParseError::syntax((0, 0), error.problem()))?;
+        let position = (event.start_mark.line + 1, event.start_mark.column + 1);
+        let mut define_anchor = |name: Option<String>| {
             name.map_or(0, |name| {
                 anchors.insert(name, index);
                 index
@@ -145,21 +147,25 @@ fn libyaml(input: Input<'_>, builder: &mut Builder) -> Result<(), Invalid> {
                 ..
             } => {
                 let scalar = Scalar {
-                    text: &input.restore(&value),
+                    text: &input.restore_redactions(&value),
                     plain: style == ScalarStyle::Plain,
                     tag: tag.as_deref(),
                 };
-                builder.scalar(at, define(anchor), scalar)?;
+                builder.scalar(position, define_anchor(anchor), scalar)?;
             }
-            EventData::SequenceStart { anchor, .. } => builder.open(at, define(anchor), false)?,
-            EventData::MappingStart { anchor, .. } => builder.open(at, define(anchor), true)?,
+            EventData::SequenceStart { anchor, .. } => {
+                builder.open(position, define_anchor(anchor), false)?
+            }
+            EventData::MappingStart { anchor, .. } => builder.open(position, define_anchor(anchor), true)?,
             EventData::SequenceEnd | EventData::MappingEnd => builder.close()?,
-            EventData::Alias { anchor } => builder.alias(at, anchors.get(&anchor).copied().unwrap_or(0))?,
-            EventData::DocumentStart { .. } if documents > 0 => {
-                return Err(Invalid::syntax(at, SECOND_DOCUMENT));
+            EventData::Alias { anchor } => {
+                builder.alias(position, anchors.get(&anchor).copied().unwrap_or(0))?
             }
-            EventData::DocumentStart { .. } => documents += 1,
-            EventData::StreamEnd if documents == 0 => builder.scalar(at, 0, EMPTY)?,
+            EventData::DocumentStart { .. } if document_count > 0 => {
+                return Err(ParseError::syntax(position, MULTIPLE_DOCUMENTS_MESSAGE));
+            }
+            EventData::DocumentStart { .. } => document_count += 1,
+            EventData::StreamEnd if document_count == 0 => builder.scalar(position, 0, EMPTY_SCALAR)?,
             EventData::StreamStart { .. } | EventData::StreamEnd | EventData::DocumentEnd { .. } => {}
         }
     }

@@ -2,7 +2,7 @@
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
     pub bounds: Bounds,
-    /// A node to locate for an error message.
+    /// A node that the consumer of the events rejected, and whose position is needed for the error message.
     ///
     /// Events carry no positions, because positions depend on anchors, aliases and merge keys and are needed only for
     /// errors. To get a position, the document is parsed again with this field set, and the events end with a

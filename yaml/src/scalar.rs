@@ -6,7 +6,7 @@ use base64::engine::general_purpose::STANDARD;
 use std::borrow::Cow;
 
 /// The prefix that `!!` expands to.
-pub(crate) const CORE_TAGS: &str = "tag:yaml.org,2002:";
+pub(crate) const CORE_TAG_PREFIX: &str = "tag:yaml.org,2002:";
 
 /// A scalar as it was written.
 #[derive(Clone, Copy)]
@@ -19,7 +19,7 @@ pub(crate) struct Scalar<'t> {
 
 impl<'t> Scalar<'t> {
     fn core_tag(self) -> Option<&'t str> {
-        self.tag?.strip_prefix(CORE_TAGS)
+        self.tag?.strip_prefix(CORE_TAG_PREFIX)
     }
 
     pub(crate) fn is_merge_key(self) -> bool {
@@ -27,7 +27,7 @@ impl<'t> Scalar<'t> {
     }
 
     /// The decoded text of a `!!binary` scalar.
-    pub(crate) fn binary(self) -> Result<Option<String>, &'static str> {
+    pub(crate) fn decode_binary(self) -> Result<Option<String>, &'static str> {
         if self.core_tag() != Some("binary") {
             return Ok(None);
         }
@@ -56,14 +56,14 @@ impl<'t> Scalar<'t> {
 
     /// Whether this number is also accepted where a string is required. Scenario files of format v1 may use such a
     /// number as a string, because YAML 1.2 reads spellings such as `0_10` as strings.
-    pub(crate) fn is_also_text(self) -> bool {
+    pub(crate) fn is_accepted_as_string(self) -> bool {
         let digits = self.text.trim_start_matches(['+', '-']).as_bytes();
         self.tag.is_none() && matches!(digits, [b'0', b'x' | b'o' | b'b', b'_', ..] | [b'0', b'_', ..])
     }
 }
 
 /// The JSON key for a resolved scalar, or `None` if kubectl does not accept it as a key.
-pub(crate) fn key_of(event: Event<'_>) -> Option<Cow<'_, str>> {
+pub(crate) fn to_json_key(event: Event<'_>) -> Option<Cow<'_, str>> {
     Some(match event {
         Event::Text(text) | Event::Unquoted(text) => Cow::Borrowed(text),
         Event::Bool(value) => value.to_string().into(),
@@ -88,7 +88,7 @@ fn float_key(value: f32) -> String {
 
 fn resolve_plain(text: &str) -> Event<'_> {
     match text.as_bytes().first() {
-        Some(b'0'..=b'9' | b'+' | b'-' | b'.') => number(text).unwrap_or(Event::Text(text)),
+        Some(b'0'..=b'9' | b'+' | b'-' | b'.') => parse_number(text).unwrap_or(Event::Text(text)),
         _ if text.len() > 5 => Event::Text(text),
         _ => match text {
             "" | "~" | "null" | "Null" | "NULL" => Event::Null,
@@ -103,7 +103,7 @@ fn resolve_plain(text: &str) -> Event<'_> {
     }
 }
 
-fn number(text: &str) -> Option<Event<'_>> {
+fn parse_number(text: &str) -> Option<Event<'_>> {
     // JSON cannot represent NaN or infinity.
     match text {
         ".nan" | ".NaN" | ".NAN" => return Some(Event::Unquoted(".nan")),
@@ -115,20 +115,21 @@ fn number(text: &str) -> Option<Event<'_>> {
     if text.contains('_') {
         // In a number that starts with `.`, Go's own rule applies: an underscore must separate two digits.
         let is_digit = |byte: Option<u8>| byte.is_some_and(|byte| byte.is_ascii_digit());
-        let separates =
-            |(at, _)| is_digit(text[..at].bytes().last()) && is_digit(text.as_bytes().get(at + 1).copied());
-        if text.starts_with('.') && !text.match_indices('_').all(separates) {
+        let is_between_digits = |(index, _)| {
+            is_digit(text[..index].bytes().last()) && is_digit(text.as_bytes().get(index + 1).copied())
+        };
+        if text.starts_with('.') && !text.match_indices('_').all(is_between_digits) {
             return None;
         }
         digits = text.replace('_', "").into();
     }
     // A float that overflows, such as the commit id `123e456`, stays a string.
     let float = || digits.parse().ok().filter(|value: &f64| value.is_finite());
-    integer(&digits).or_else(|| float().map(Event::Float))
+    parse_integer(&digits).or_else(|| float().map(Event::Float))
 }
 
 /// Go's `strconv.ParseInt` and `ParseUint` with base 0.
-fn integer(text: &str) -> Option<Event<'static>> {
+fn parse_integer(text: &str) -> Option<Event<'static>> {
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (radix, digits) = match unsigned.as_bytes() {
         [b'0', b'x' | b'X', ..] => (16, &unsigned[2..]),

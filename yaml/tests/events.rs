@@ -3,13 +3,19 @@
 use kubeloupe_yaml::{Bounds, Event, Events, Fault, RejectedNode, Request, events};
 use serde_json::{Map, Value, json};
 
-fn parse(text: &str, refusal: Option<RejectedNode>) -> Vec<u8> {
+fn parse(text: &str, rejected_node: Option<RejectedNode>) -> Vec<u8> {
     let bounds = Bounds {
         depth: 64,
         aliases: 100,
         expansion: 1000,
     };
-    events(text, Request { bounds, refusal })
+    events(
+        text,
+        Request {
+            bounds,
+            refusal: rejected_node,
+        },
+    )
 }
 
 /// The JSON of the node that starts with `first`, or `None` if there is a fault or JSON cannot represent it.
@@ -41,15 +47,15 @@ fn json_of(first: Event<'_>, events: &mut Events<'_>) -> Option<Value> {
     })
 }
 
-fn read(text: &str) -> Option<Value> {
+fn parse_to_json(text: &str) -> Option<Value> {
     let bytes = parse(text, None);
     let mut events = Events::new(&bytes);
     json_of(events.read().ok()?, &mut events).filter(|_| events.read() == Ok(Event::End))
 }
 
 /// The fault that the events end with.
-fn fault(text: &str, refusal: Option<RejectedNode>) -> Option<(u64, u64, String)> {
-    let bytes = parse(text, refusal);
+fn find_fault(text: &str, rejected_node: Option<RejectedNode>) -> Option<(u64, u64, String)> {
+    let bytes = parse(text, rejected_node);
     let mut events = Events::new(&bytes);
     loop {
         match events.read().expect("the events are valid") {
@@ -69,7 +75,7 @@ fn documents_are_read_as_kubectl_reads_them() {
     let mut differences = Vec::new();
     for (spec, expected) in recorded {
         let text: String = spec.lines().flat_map(|line| ["  ", line, "\n"]).collect();
-        let found = read(&format!("spec:\n{text}")).map(|document| document["spec"].clone());
+        let found = parse_to_json(&format!("spec:\n{text}")).map(|document| document["spec"].clone());
         // kubectl rejects `?` in a flow scalar. It is valid YAML 1.2, which scenario files may use.
         let is_extension = spec == "a: [http://x/y?z]";
         if (found != expected) != is_extension {
@@ -99,17 +105,20 @@ fn duplicate_keys_are_listed_but_merged_ones_are_not() {
 
 #[test]
 fn redaction_marks_are_strings() {
-    let found = read("ip: ***HIDDEN***\n***HIDDEN***:80: a\nb: '***HIDDEN***'\n");
+    let found = parse_to_json("ip: ***HIDDEN***\n***HIDDEN***:80: a\nb: '***HIDDEN***'\n");
     let expected = json!({"ip": "***HIDDEN***", "***HIDDEN***:80": "a", "b": "***HIDDEN***"});
     assert_eq!(found, Some(expected));
 }
 
 #[test]
 fn invalid_documents_end_with_a_fault() {
-    assert_eq!(fault("a: 1\nb: [1\n", None).map(|fault| fault.0), Some(2));
-    assert_eq!(fault("a: 1\n---\nb: 2\n", None).map(|fault| fault.0), Some(2));
-    assert!(fault("[cat, -, !tag, a]", None).is_some());
-    assert_eq!(read("# nothing\n"), Some(Value::Null));
+    assert_eq!(find_fault("a: 1\nb: [1\n", None).map(|fault| fault.0), Some(2));
+    assert_eq!(
+        find_fault("a: 1\n---\nb: 2\n", None).map(|fault| fault.0),
+        Some(2)
+    );
+    assert!(find_fault("[cat, -, !tag, a]", None).is_some());
+    assert_eq!(parse_to_json("# nothing\n"), Some(Value::Null));
 }
 
 #[test]
@@ -125,11 +134,11 @@ fn a_rejected_node_is_located() {
         (14, true, 5, 14, Fault::Number),
         (16, true, 5, 25, Fault::Number),
     ] {
-        let found = fault(text, Some(RejectedNode { node, as_text }));
+        let found = find_fault(text, Some(RejectedNode { node, as_text }));
         assert_eq!(found, Some((line, column, format!("{cause:?}"))), "node {node}");
     }
     let (node, as_text) = (99, false);
-    assert_eq!(fault(text, Some(RejectedNode { node, as_text })), None);
+    assert_eq!(find_fault(text, Some(RejectedNode { node, as_text })), None);
 }
 
 #[test]
@@ -155,7 +164,7 @@ fn each_bound_is_named_when_it_is_exceeded() {
         ),
     ] {
         assert_eq!(
-            fault(&text, None).map(|fault| fault.2).as_deref(),
+            find_fault(&text, None).map(|fault| fault.2).as_deref(),
             expected,
             "{text:.40}"
         );

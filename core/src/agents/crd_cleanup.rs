@@ -24,16 +24,16 @@ pub(super) fn defined_kind(object: &Object) -> Option<KindId> {
 }
 
 /// Deletes a CRD's instances, and removes its cleanup finalizer if none remain.
-pub(super) fn clean(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
+pub(super) fn clean_up_crd(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
     let target = Target::object(key, cluster.kinds.get(key.kind).preferred());
     let response = send(Request {
         target,
         verb: Verb::Get,
     });
-    let Some(definition) = response.as_object() else {
+    let Some(crd) = response.as_object() else {
         return;
     };
-    let Some(kind) = kind_to_clean(definition) else {
+    let Some(kind) = kind_to_clean(crd) else {
         return;
     };
     let instances = Target {
@@ -42,7 +42,7 @@ pub(super) fn clean(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
         namespace: Name::EMPTY,
         name: Name::EMPTY,
     };
-    for namespace in namespaces_of(instances, send) {
+    for namespace in namespaces_with_instances(instances, send) {
         let target = Target {
             namespace,
             ..instances
@@ -52,15 +52,15 @@ pub(super) fn clean(cluster: &Cluster, key: ObjectKey, send: SendRequest<'_>) {
             verb: Verb::DeleteCollection(DeleteOptions::default()),
         });
     }
-    if namespaces_of(instances, send).is_empty() {
+    if namespaces_with_instances(instances, send).is_empty() {
         send(Request {
             target,
-            verb: remove_finalizer_patch(&definition.meta, Name::CUSTOM_RESOURCE_CLEANUP),
+            verb: remove_finalizer_patch(&crd.meta, Name::CUSTOM_RESOURCE_CLEANUP),
         });
     }
 }
 
-fn namespaces_of(instances: Target, send: SendRequest<'_>) -> SortedSet<Name> {
+fn namespaces_with_instances(instances: Target, send: SendRequest<'_>) -> SortedSet<Name> {
     match send(Request {
         target: instances,
         verb: Verb::List,

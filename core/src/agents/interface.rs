@@ -5,13 +5,13 @@ use crate::object::Time;
 use alloc::vec::Vec;
 
 impl Controller for Agents {
-    fn on_write(&mut self, event: &WatchEvent, loaded: bool, cx: &mut Context<'_>) {
-        let arrives = if loaded {
+    fn on_write(&mut self, event: &WatchEvent, is_initial: bool, cx: &mut Context<'_>) {
+        let arrival_time = if is_initial {
             cx.now
         } else {
             cx.now + cx.config.watch_latency
         };
-        self.observe(cx.cluster, cx.config, event, arrives, loaded);
+        self.observe(cx.cluster, cx.config, event, arrival_time, is_initial);
     }
 
     fn actions(&self, now: Time, limit: usize) -> Vec<Action> {

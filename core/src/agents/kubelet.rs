@@ -7,22 +7,23 @@ use crate::object::{Duration, Facts, Name, Object, ObjectKey, Time};
 /// Returns the time at which the kubelet finishes stopping a terminating pod, or `None` if the kubelet will not confirm
 /// the deletion.
 ///
-/// The kubelet uses the whole grace period, starting when the event `arrives`. For a pod that was `loaded` already
-/// terminating, the grace period ends at its `deletionTimestamp`.
-pub(super) fn stop_time(pod: &Object, config: &Config, arrives: Time, loaded: bool) -> Option<Time> {
+/// The kubelet uses the whole grace period, starting at `arrival_time`, when it receives the watch event. If
+/// `is_initial` is set, the pod was already terminating in the initial state, and the grace period ends at its
+/// `deletionTimestamp`.
+pub(super) fn stop_time(pod: &Object, config: &Config, arrival_time: Time, is_initial: bool) -> Option<Time> {
     let Facts::Pod(facts) = &pod.facts else {
         return None;
     };
     // If heartbeats are simulated, a node can fail or recover later, so the node is checked when the timer fires.
-    let silent = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
-    let silent = silent || config.unconfirmed_pods.contains(&pod.meta.uid);
-    if facts.node == Name::EMPTY || silent || pod.meta.grace_period_is_zero() {
+    let is_unresponsive = !config.nodes.has_kubelets() && config.silent_nodes.contains(&facts.node);
+    let is_unresponsive = is_unresponsive || config.unconfirmed_pods.contains(&pod.meta.uid);
+    if facts.node == Name::EMPTY || is_unresponsive || pod.meta.grace_period_is_zero() {
         return None;
     }
-    if loaded {
-        return Some(pod.meta.deletion_timestamp?.max(arrives));
+    if is_initial {
+        return Some(pod.meta.deletion_timestamp?.max(arrival_time));
     }
-    Some(arrives + Duration::from_secs(pod.meta.deletion_grace_period_s?))
+    Some(arrival_time + Duration::from_secs(pod.meta.deletion_grace_period_s?))
 }
 
 /// Sends the kubelet's final DELETE, with a grace period of 0 and a UID precondition.

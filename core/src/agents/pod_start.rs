@@ -25,7 +25,7 @@ pub(super) struct NodeHooks<'a> {
     /// Chooses a node for an unscheduled pod.
     pub(super) choose_node: &'a mut dyn FnMut(&PodFacts) -> Option<Name>,
     /// Returns whether a node's kubelet is not responding.
-    pub(super) is_silent: &'a dyn Fn(Name) -> bool,
+    pub(super) is_unresponsive: &'a dyn Fn(Name) -> bool,
 }
 
 /// Returns whether a pod is pending, is not terminating, and has no Ready condition yet.
@@ -60,7 +60,7 @@ pub(super) fn start(
     if pod.meta.uid != uid || !needs_start(pod) {
         return StartOutcome::Done;
     }
-    let (Facts::Pod(facts), Some(ready)) = (&pod.facts, cluster.names.find("Ready")) else {
+    let (Facts::Pod(facts), Some(ready_type)) = (&pod.facts, cluster.names.find("Ready")) else {
         return StartOutcome::Done;
     };
     let node = match facts.node {
@@ -70,20 +70,20 @@ pub(super) fn start(
     let Some(node) = node else {
         return StartOutcome::Unschedulable;
     };
-    let is_node_down = (nodes.is_silent)(node);
-    let mut started = PodFacts {
+    let is_node_down = (nodes.is_unresponsive)(node);
+    let mut updated_facts = PodFacts {
         node,
         ..facts.clone()
     };
     if !is_node_down {
-        started.phase = PodPhase::Running;
-        started.detail = Some(Arc::new(with_ready(facts, ready, now)));
+        updated_facts.phase = PodPhase::Running;
+        updated_facts.detail = Some(Arc::new(with_ready_condition(facts, ready_type, now)));
     }
-    if started != *facts {
+    if updated_facts != *facts {
         send(Request {
             target,
             verb: Verb::UpdateStatus(Box::new(Object {
-                facts: Facts::Pod(started),
+                facts: Facts::Pod(updated_facts),
                 ..Object::clone(pod)
             })),
         });
@@ -95,11 +95,11 @@ pub(super) fn start(
     }
 }
 
-fn with_ready(facts: &PodFacts, ready: Name, now: Time) -> PodDetail {
+fn with_ready_condition(facts: &PodFacts, ready_type: Name, now: Time) -> PodDetail {
     let detail = facts.detail.as_deref().cloned().unwrap_or_default();
     let mut conditions: Vec<PodCondition> = detail.conditions.to_vec();
     conditions.push(PodCondition {
-        kind: ready,
+        kind: ready_type,
         status: ConditionStatus::True,
         reason: Name::EMPTY,
         message: Name::EMPTY,

@@ -67,9 +67,9 @@ impl Scheduler {
                     .iter()
                     .all(|taint| is_schedulable_with(pod, taint, names))
         };
-        let skipped = (0..count).find(|offset| accepts(&self.nodes[(start + offset) % count]))?;
-        self.cursor += 1 + skipped as u64;
-        Some(self.nodes[(start + skipped) % count].node)
+        let skipped_count = (0..count).find(|offset| accepts(&self.nodes[(start + offset) % count]))?;
+        self.cursor += 1 + skipped_count as u64;
+        Some(self.nodes[(start + skipped_count) % count].node)
     }
 }
 

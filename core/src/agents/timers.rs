@@ -28,64 +28,68 @@ pub struct Agents {
 }
 
 impl Agents {
-    /// Sets timers in response to a watch event that the agents receive at `arrives`.
+    /// Sets timers in response to a watch event that the agents receive at `arrival_time`.
     ///
-    /// `loaded` means that the object is part of the initial state, so any grace period began before the scenario.
+    /// `is_initial` means that the object is part of the initial state, so any grace period began before the scenario.
     pub fn observe(
         &mut self,
         cluster: &Cluster,
         config: &Config,
         event: &WatchEvent,
-        arrives: Time,
-        loaded: bool,
+        arrival_time: Time,
+        is_initial: bool,
     ) {
         let object = &event.object;
         if config.pod_start.is_some() && is_node(cluster, object) {
             self.scheduler.observe(event.change, object);
-            self.resume(Name::EMPTY, arrives);
+            self.resume(Name::EMPTY, arrival_time);
         }
         if event.change == Change::Deleted {
-            if let Some(&definition) = self.terminating_crds.get(&object.kind) {
-                self.set_timer(Agent::CrdCleanup(definition), arrives, Name::EMPTY);
+            if let Some(&crd_key) = self.terminating_crds.get(&object.kind) {
+                self.set_timer(Agent::CrdCleanup(crd_key), arrival_time, Name::EMPTY);
             }
             if let Some(kind) = crd_cleanup::defined_kind(object) {
                 self.terminating_crds.remove(&kind);
             }
             return;
         }
-        if let Some(after) = config.pod_start
+        if let Some(delay) = config.pod_start
             && cluster.kinds.get(object.kind).graceful
             && pod_start::needs_start(object)
-            && !(loaded && config.is_snapshot())
+            && !(is_initial && config.is_snapshot())
             && (event.change == Change::Added && config.runs_reconcilers()
                 || !self.is_suspended(Agent::PodStart(object.key())))
         {
-            self.set_timer(Agent::PodStart(object.key()), arrives + after, object.meta.uid);
+            self.set_timer(
+                Agent::PodStart(object.key()),
+                arrival_time + delay,
+                object.meta.uid,
+            );
         }
         if !object.meta.is_deleting() {
             return;
         }
         if config.kubelet
             && cluster.kinds.get(object.kind).graceful
-            && let Some(due) = kubelet::stop_time(object, config, arrives, loaded)
+            && let Some(due) = kubelet::stop_time(object, config, arrival_time, is_initial)
         {
             self.set_timer(Agent::Kubelet(object.key()), due, object.meta.uid);
         }
-        for &(finalizer, after) in &config.finalizer_controllers {
+        for &(finalizer, delay) in &config.finalizer_controllers {
             if object.meta.has_finalizer(finalizer) {
                 self.set_timer(
                     Agent::Finalizer {
                         key: object.key(),
                         finalizer,
                     },
-                    arrives + after,
+                    arrival_time + delay,
                     object.meta.uid,
                 );
             }
         }
         if let Some(kind) = crd_cleanup::kind_to_clean(object) {
             self.terminating_crds.insert(kind, object.key());
-            self.set_timer(Agent::CrdCleanup(object.key()), arrives, object.meta.uid);
+            self.set_timer(Agent::CrdCleanup(object.key()), arrival_time, object.meta.uid);
         }
     }
 
@@ -97,11 +101,11 @@ impl Agents {
     }
 
     fn set_timer(&mut self, agent: Agent, due: Time, uid: Name) {
-        if let Some(&(earlier, sequence, timer_uid)) = self.timers.get(&agent) {
-            if earlier <= due && (timer_uid == uid || uid == Name::EMPTY) {
+        if let Some(&(existing_due, sequence, timer_uid)) = self.timers.get(&agent) {
+            if existing_due <= due && (timer_uid == uid || uid == Name::EMPTY) {
                 return;
             }
-            self.due.remove(&(earlier, sequence));
+            self.due.remove(&(existing_due, sequence));
         }
         self.sequence += 1;
         self.due.insert((due, self.sequence), agent);
@@ -162,13 +166,13 @@ impl Agents {
         self.due.iter().map(|(&(due, _), &agent)| (due, agent))
     }
 
-    /// Runs `agent`, or returns `false` if it has no timer. `is_silent` reports whether a node's kubelet is down.
+    /// Runs `agent`, or returns `false` if it has no timer. `is_unresponsive` reports whether a node's kubelet is down.
     pub fn wake(
         &mut self,
         cluster: &Cluster,
         agent: Agent,
         now: Time,
-        is_silent: &dyn Fn(Name) -> bool,
+        is_unresponsive: &dyn Fn(Name) -> bool,
         send: SendRequest<'_>,
     ) -> bool {
         let Some((due, sequence, uid)) = self.timers.remove(&agent) else {
@@ -180,11 +184,11 @@ impl Agents {
             Agent::Finalizer { key, finalizer } => {
                 finalizer_controller::remove_finalizer(cluster, key, uid, finalizer, send)
             }
-            Agent::CrdCleanup(key) => crd_cleanup::clean(cluster, key, send),
+            Agent::CrdCleanup(key) => crd_cleanup::clean_up_crd(cluster, key, send),
             Agent::PodStart(key) => {
                 let nodes = NodeHooks {
                     choose_node: &mut |pod| self.scheduler.choose_node(cluster, pod),
-                    is_silent,
+                    is_unresponsive,
                 };
                 let node = match pod_start::start(cluster, key, uid, nodes, now, send) {
                     StartOutcome::Done => return true,

@@ -13,17 +13,17 @@ use alloc::vec::Vec;
 /// verdict that depends on such an owner reports [`Assumption::OwnerExists`](super::Assumption::OwnerExists).
 pub fn assumed_owners(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Object>> {
     let seen_kinds: Set<KindId> = objects.iter().map(|object| object.kind).collect();
-    let (dumped, mut assumed) = (Uids::of(objects), Set::default());
+    let (dumped_uids, mut assumed_uids) = (Uids::from_objects(objects), Set::default());
     let mut placeholders = Vec::new();
     for object in objects {
         let references = object.meta.owner_references.iter();
-        for reference in references.filter(|reference| !dumped.contains(&reference.uid)) {
+        for reference in references.filter(|reference| !dumped_uids.contains(&reference.uid)) {
             let Some(kind) = cluster.kinds.served(reference.api_version, reference.kind) else {
                 continue;
             };
             let namespaced = cluster.kinds.get(kind).is_namespaced();
-            let impossible = namespaced && object.meta.namespace == Name::EMPTY;
-            if seen_kinds.contains(&kind) || impossible || !assumed.insert(reference.uid) {
+            let is_scope_mismatch = namespaced && object.meta.namespace == Name::EMPTY;
+            if seen_kinds.contains(&kind) || is_scope_mismatch || !assumed_uids.insert(reference.uid) {
                 continue;
             }
             placeholders.push(Arc::new(Object {
@@ -53,10 +53,10 @@ const OVERDUE_AFTER: Duration = Duration::from_secs(60);
 /// Returns the UIDs of the pods whose grace period ended long before the dump was taken. Their kubelets are assumed
 /// never to confirm their termination.
 pub fn unconfirmed_pods<'a>(objects: impl Iterator<Item = &'a Object>) -> Set<Name> {
-    let overdue = |pod: &&Object| {
-        let ended = pod.meta.deletion_timestamp;
+    let is_overdue = |pod: &&Object| {
+        let grace_period_end = pod.meta.deletion_timestamp;
         let awaits_kubelet = matches!(pod.facts, Facts::Pod(_)) && !pod.meta.grace_period_is_zero();
-        awaits_kubelet && ended.is_some_and(|at| at + OVERDUE_AFTER < Time::START)
+        awaits_kubelet && grace_period_end.is_some_and(|at| at + OVERDUE_AFTER < Time::START)
     };
-    objects.filter(overdue).map(|pod| pod.meta.uid).collect()
+    objects.filter(is_overdue).map(|pod| pod.meta.uid).collect()
 }

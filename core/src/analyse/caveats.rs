@@ -2,11 +2,11 @@
 
 use super::endangered_data::add_endangered_claims;
 use super::outages::outages;
-use super::{Cascade, Fate, Impact, Verdict};
+use super::{Cascade, Impact, ObjectOutcome, Verdict};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE, POD, STATEFUL_SET, VOLUME};
 use crate::controllers::limits::{self, Changes};
-use crate::controllers::references::{Purpose, is_missing_config_map, required};
+use crate::controllers::references::{Purpose, is_missing_config_map, required_objects};
 use crate::controllers::startup::{self, StartupBlocker};
 use crate::controllers::{Exemption, ReconcileContext, operators, pods, stateful_set, volumes};
 use crate::model::Rule;
@@ -167,50 +167,54 @@ impl Caveat {
 }
 
 /// Adds the caveats, outages and limits of a finished run to `impact`.
-pub(super) fn assess(world: &mut World, impact: &mut Impact) {
+pub(super) fn assess_impact(world: &mut World, impact: &mut Impact) {
     let mut concerns = Set::default();
-    let (question, schedules) = (&impact.forecast.question, world.config().pod_start.is_some());
+    let (query, starts_pods) = (&impact.forecast.question, world.config().pod_start.is_some());
     let controllers = world.config().selected().unwrap_or_default();
-    (impact.outages, impact.limits) = world.inspect(|cx| {
-        for verdict in impact.caused() {
+    (impact.outages, impact.limits) = world.with_reconcile_context(|cx| {
+        for verdict in impact.relevant_verdicts() {
             let key = verdict.object.key();
-            if schedules && verdict.fate == Fate::Created {
+            if starts_pods && verdict.fate == ObjectOutcome::Created {
                 concerns.extend(startup_concern(cx, key).map(|concern| (concern, key)));
-                for (needed, _) in required(cx, &verdict.object, Some(Purpose::Startup)) {
-                    if cx.is_absent(needed)
-                        && cx.gone_since(needed).is_none()
-                        && !is_missing_config_map(cx, needed)
+                for (required_key, _) in required_objects(cx, &verdict.object, Some(Purpose::Startup)) {
+                    if cx.is_absent(required_key)
+                        && cx.gone_since(required_key).is_none()
+                        && !is_missing_config_map(cx, required_key)
                     {
-                        concerns.insert((Concern::ConfigurationAssumed, needed));
+                        concerns.insert((Concern::ConfigurationAssumed, required_key));
                     }
                 }
             }
-            let orphans = question.cascade == Cascade::Orphan && question.delete.contains(&key);
-            collect_concerns(cx, verdict, orphans, &mut concerns);
+            let orphans_dependents = query.cascade == Cascade::Orphan && query.delete.contains(&key);
+            collect_concerns(cx, verdict, orphans_dependents, &mut concerns);
         }
-        let with_fate = |fates: &'static [Fate]| {
+        let objects_with_outcome = |outcomes: &'static [ObjectOutcome]| {
             impact
-                .caused()
-                .filter(move |verdict| fates.contains(&verdict.fate))
+                .relevant_verdicts()
+                .filter(move |verdict| outcomes.contains(&verdict.fate))
                 .map(|verdict| &*verdict.object)
         };
         let (mut deleted, mut created) = (
-            with_fate(&[Fate::Deleted, Fate::Deleting, Fate::Stuck]),
-            with_fate(&[Fate::Created]),
+            objects_with_outcome(&[
+                ObjectOutcome::Deleted,
+                ObjectOutcome::Deleting,
+                ObjectOutcome::Stuck,
+            ]),
+            objects_with_outcome(&[ObjectOutcome::Created]),
         );
-        let changes = Changes::new(cx, &question.delete, &mut deleted, &mut created);
+        let changes = Changes::new(cx, &query.delete, &mut deleted, &mut created);
         add_endangered_claims(cx, &changes, &mut concerns);
         (
             outages(cx, &changes, controllers),
-            limits::affecting(cx, &changes),
+            limits::relevant_limits(cx, &changes),
         )
     });
-    let ignored = !controllers.is_wildcard()
+    let ignores_node_controllers = !controllers.is_wildcard()
         && (controllers.contains("nodelifecycle") || controllers.contains("tainteviction"));
-    let about = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
+    let object_caveats = concerns.drain().map(|(concern, key)| Caveat::About(concern, key));
     impact
         .caveats
-        .extend(about.chain(ignored.then_some(Caveat::NodeControllersIgnored)));
+        .extend(object_caveats.chain(ignores_node_controllers.then_some(Caveat::NodeControllersIgnored)));
 }
 
 /// Why a new pod is still pending at the end of the run.
@@ -227,22 +231,25 @@ fn startup_concern(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<Conc
     })
 }
 
-/// Adds the concerns that follow from one verdict. `orphans` means that the user deletes the verdict's object with the
-/// Orphan policy. The return value has no meaning: it only allows early returns with `?`.
+/// Adds the concerns that follow from one verdict. `orphans_dependents` means that the user deletes the verdict's
+/// object with the Orphan policy. The return value has no meaning: it only allows early returns with `?`.
 fn collect_concerns(
     cx: &mut ReconcileContext<'_>,
     verdict: &Verdict,
-    orphans: bool,
+    orphans_dependents: bool,
     concerns: &mut Set<(Concern, ObjectKey)>,
 ) -> Option<()> {
     let (object, key, gaps) = (&*verdict.object, verdict.object.key(), cx.gaps?);
-    if verdict.follows(Rule("CTL-23"))
+    if verdict.cites_rule(Rule("CTL-23"))
         && cx.get(key).is_some()
         && cx.fields(object)["status"]["lostBackend"] == true
     {
         concerns.insert((Concern::DiscoveryBroken, key));
     }
-    if !matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck) {
+    if !matches!(
+        verdict.fate,
+        ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+    ) {
         return None;
     }
     if cx.is(key.kind, NAMESPACE) && gaps.assumed.contains(&object.meta.uid) {
@@ -253,10 +260,13 @@ fn collect_concerns(
     {
         concerns.insert((Concern::DependentsMissing, key));
     }
-    if !orphans && gaps.incomplete.contains(&object.meta.uid) && cx.fields(object)["spec"].is_object() {
+    if !orphans_dependents
+        && gaps.incomplete.contains(&object.meta.uid)
+        && cx.fields(object)["spec"].is_object()
+    {
         concerns.insert((Concern::DependentsMissing, key));
     }
-    if !orphans && cx.is(key.kind, STATEFUL_SET) {
+    if !orphans_dependents && cx.is(key.kind, STATEFUL_SET) {
         concerns.extend(
             stateful_set::missing_claims(cx, object)
                 .into_iter()
@@ -279,11 +289,13 @@ fn collect_concerns(
         }
         for volume in cx.list(VOLUME, None) {
             let fields = cx.fields(volume);
-            let destroyed = fields["spec"]["persistentVolumeReclaimPolicy"] != "Retain"
+            let is_destroyed_on_release = fields["spec"]["persistentVolumeReclaimPolicy"] != "Retain"
                 && fields["status"]["phase"] == "Bound";
             let claim = cx
                 .referenced_key(CLAIM, &fields["spec"]["claimRef"])
-                .filter(|claim| destroyed && claim.namespace == key.name && cx.last_known(*claim).is_none());
+                .filter(|claim| {
+                    is_destroyed_on_release && claim.namespace == key.name && cx.last_known(*claim).is_none()
+                });
             concerns.extend(claim.map(|claim| (Concern::VolumeUnknown, claim)));
         }
     }
@@ -320,8 +332,10 @@ fn collect_concerns(
 /// Returns the concern about the data of a claim that is deleted or terminating, if there is one.
 pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Option<Concern> {
     let namespace = claim.meta.namespace;
-    let remaining = cx.get(claim.key()).filter(|now| now.meta.uid == claim.meta.uid);
-    if remaining.is_some_and(|now| cx.has_finalizer(now, volumes::CLAIM_FINALIZER))
+    let remaining_claim = cx
+        .get(claim.key())
+        .filter(|stored| stored.meta.uid == claim.meta.uid);
+    if remaining_claim.is_some_and(|stored| cx.has_finalizer(stored, volumes::CLAIM_FINALIZER))
         && (cx.gaps?.missing_pods.contains(&namespace)
             || cx
                 .list(POD, Some(namespace))
@@ -341,7 +355,7 @@ pub(super) fn claim_concern(cx: &mut ReconcileContext<'_>, claim: &Object) -> Op
     match volume["spec"]["persistentVolumeReclaimPolicy"].as_str() {
         None => Some(Concern::VolumeUnknown),
         Some("Retain") => None,
-        Some(_) if remaining.is_some() => Some(Concern::DataLossDeferred),
+        Some(_) if remaining_claim.is_some() => Some(Concern::DataLossDeferred),
         Some(_) => matches!(volume["status"]["phase"].as_str(), None | Some("Bound"))
             .then_some(Concern::VolumeNotReclaimed),
     }

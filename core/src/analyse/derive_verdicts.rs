@@ -2,9 +2,9 @@
 
 use super::object_id::{ObjectId, Uids};
 use super::ownership::{owner_of, rootless_objects};
-use super::run::{RunView, since};
+use super::run::{RunView, relative_time};
 use super::run_log::{ObjectHistory, RunLog};
-use super::{Assumption, Baseline, ExplanationStep, Fate, Reason, Verdict, WaitsFor};
+use super::{Assumption, Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
 use crate::job::Pace;
 use crate::model::Identity;
 use crate::object::{Facts, KindSource, Name, Object, ObjectKey, OwnerReference, Time};
@@ -19,28 +19,31 @@ const MAX_EXPLANATION_DEPTH: usize = 12;
 
 /// Returns the verdicts for all initial and created objects, except untouched ones.
 /// Times are relative to `time_origin`.
-pub(super) async fn verdicts(
+pub(super) async fn derive_verdicts(
     run: &RunView<'_>,
     time_origin: Time,
     baseline: Option<&Baseline>,
     pace: &mut Pace,
 ) -> Vec<Verdict> {
     let RunView {
-        start,
+        initial_objects,
         world,
         log,
         assumed_uids,
         quiescent,
         ..
     } = *run;
-    let initial_uids = Uids::of(start);
-    pace.spend(start.len()).await;
+    let initial_uids = Uids::from_objects(initial_objects);
+    pace.spend(initial_objects.len()).await;
     let is_initial = |id: &ObjectId| {
-        initial_uids.contains(&id.uid) && start.iter().any(|object| ObjectId::of(object) == *id)
+        initial_uids.contains(&id.uid)
+            && initial_objects
+                .iter()
+                .any(|object| ObjectId::from_object(object) == *id)
     };
     let mut created: Vec<Arc<Object>> = log
         .ids()
-        .filter_map(|id| log.get(id)?.created.clone().filter(|_| !is_initial(&id)))
+        .filter_map(|id| log.get(id)?.created_object.clone().filter(|_| !is_initial(&id)))
         .collect();
     sort_by_key(&mut created, |object| object.meta.resource_version);
     let final_state = FinalState {
@@ -56,30 +59,36 @@ pub(super) async fn verdicts(
         },
         quiescent,
     };
-    let blocking = blocking_dependents(world);
+    let blocking_by_owner = blocking_dependents(world);
     let mut verdicts = Vec::new();
-    for object in start.iter().chain(&created) {
+    for object in initial_objects.iter().chain(&created) {
         pace.spend(2).await;
-        let requested = |entry: &ObjectHistory| entry.why.iter().any(|step| step.reason == Reason::Requested);
-        if assumed_uids.contains(&object.meta.uid) && !final_state.entry(object).is_some_and(requested) {
+        let is_requested = |history: &ObjectHistory| {
+            history
+                .explanation
+                .iter()
+                .any(|step| step.reason == Reason::Requested)
+        };
+        if assumed_uids.contains(&object.meta.uid) && !final_state.history(object).is_some_and(is_requested) {
             continue;
         }
-        let (fate, at) = final_state.fate(object);
-        if fate == Fate::Untouched {
+        let (outcome, at) = final_state.outcome(object);
+        if outcome == ObjectOutcome::Untouched {
             continue;
         }
         pace.spend(16).await;
-        let baseline_fate = baseline.and_then(|baseline| baseline.fates.get(&ObjectId::of(object)));
-        let mut why = final_state.why(object, time_origin);
-        why.shrink_to_fit();
+        let baseline_outcome =
+            baseline.and_then(|baseline| baseline.outcomes.get(&ObjectId::from_object(object)));
+        let mut explanation = final_state.explanation(object, time_origin);
+        explanation.shrink_to_fit();
         verdicts.push(Verdict {
             object: object.clone(),
-            fate,
-            at: at.map(|at| since(time_origin, at)),
-            why,
-            waits_for: final_state.waits_for(object, fate, &blocking),
-            assumes: final_state.assumes(object, fate),
-            anyway: baseline_fate.is_some_and(|(baseline_fate, _)| *baseline_fate == fate),
+            fate: outcome,
+            at: at.map(|at| relative_time(time_origin, at)),
+            why: explanation,
+            waits_for: final_state.waits_for(object, outcome, &blocking_by_owner),
+            assumes: final_state.assumptions(object, outcome),
+            anyway: baseline_outcome.is_some_and(|(baseline_outcome, _)| *baseline_outcome == outcome),
         });
     }
     if world.config().is_snapshot() {
@@ -103,8 +112,8 @@ struct FinalState<'a> {
 }
 
 impl FinalState<'_> {
-    fn entry(&self, object: &Object) -> Option<&ObjectHistory> {
-        self.log.get(ObjectId::of(object))
+    fn history(&self, object: &Object) -> Option<&ObjectHistory> {
+        self.log.get(ObjectId::from_object(object))
     }
 
     /// Returns the currently stored version of the object, or `None` if it was removed or replaced.
@@ -113,38 +122,45 @@ impl FinalState<'_> {
         (stored.meta.uid == object.meta.uid).then_some(stored)
     }
 
-    fn fate(&self, object: &Object) -> (Fate, Option<Time>) {
-        let entry = self.entry(object);
-        let Some(now) = self.stored(object) else {
-            return (Fate::Deleted, entry.and_then(|entry| entry.removed_at));
+    fn outcome(&self, object: &Object) -> (ObjectOutcome, Option<Time>) {
+        let history = self.history(object);
+        let Some(stored) = self.stored(object) else {
+            return (
+                ObjectOutcome::Deleted,
+                history.and_then(|history| history.removed_at),
+            );
         };
-        if now.meta.is_deleting() {
+        if stored.meta.is_deleting() {
             return if self.quiescent {
-                (Fate::Stuck, None)
+                (ObjectOutcome::Stuck, None)
             } else {
-                (Fate::Deleting, self.kubelet_deadlines.get(&object.key()).copied())
+                (
+                    ObjectOutcome::Deleting,
+                    self.kubelet_deadlines.get(&object.key()).copied(),
+                )
             };
         }
-        if let Some(at) = entry.and_then(|entry| entry.reference_removed_at) {
-            return (Fate::Orphaned, Some(at));
+        if let Some(at) = history.and_then(|history| history.reference_removed_at) {
+            return (ObjectOutcome::Orphaned, Some(at));
         }
-        let kept = entry.is_some_and(|entry| entry.kept_at.is_some());
-        if (!kept && self.collection_obstacle(now).is_some()) || self.rootless_objects.contains(&object.key())
+        let was_kept = history.is_some_and(|history| history.kept_at.is_some());
+        if (!was_kept && self.collection_obstacle(stored).is_some())
+            || self.rootless_objects.contains(&object.key())
         {
-            return (Fate::Uncollectable, None);
+            return (ObjectOutcome::Uncollectable, None);
         }
-        let Some(entry) = entry else {
-            return (Fate::Untouched, None);
+        let Some(history) = history else {
+            return (ObjectOutcome::Untouched, None);
         };
-        if entry.created.is_some() {
-            return (Fate::Created, entry.created_at);
+        if history.created_object.is_some() {
+            return (ObjectOutcome::Created, history.created_at);
         }
-        if let Some(at) = entry.kept_at {
-            return (Fate::Kept, Some(at));
+        if let Some(at) = history.kept_at {
+            return (ObjectOutcome::Kept, Some(at));
         }
-        match entry.written_at {
-            Some(at) => (Fate::Changed, Some(at)),
-            None => (Fate::Untouched, None),
+        match history.written_at {
+            Some(at) => (ObjectOutcome::Changed, Some(at)),
+            None => (ObjectOutcome::Untouched, None),
         }
     }
 
@@ -153,8 +169,11 @@ impl FinalState<'_> {
     /// Uses the result of the collector's last attempt on the object. If no obstacle was recorded, for example because
     /// the collector only looked up the missing owner, inspects the object's owner references.
     fn collection_obstacle(&self, object: &Object) -> Option<(Reason, OwnerReference)> {
-        if let Some(blocked) = self.entry(object).and_then(|entry| entry.blocked) {
-            return Some(blocked);
+        if let Some(recorded_obstacle) = self
+            .history(object)
+            .and_then(|history| history.collection_obstacle)
+        {
+            return Some(recorded_obstacle);
         }
         let kinds = &self.world.cluster().kinds;
         let namespace = object.meta.namespace;
@@ -174,39 +193,39 @@ impl FinalState<'_> {
     }
 
     /// Returns the object's own explanation, followed by that of the first owner that caused its deletion, and so on.
-    fn why(&self, object: &Object, time_origin: Time) -> Vec<ExplanationStep> {
+    fn explanation(&self, object: &Object, time_origin: Time) -> Vec<ExplanationStep> {
         let kinds = &self.world.cluster().kinds;
         let mut chain: Vec<ExplanationStep> = Vec::new();
         let mut seen: Vec<ObjectId> = Vec::with_capacity(MAX_EXPLANATION_DEPTH);
-        let mut next: Option<(ObjectId, Option<Identity>)> = Some((ObjectId::of(object), None));
-        while let Some((id, of)) = next.take() {
+        let mut next: Option<(ObjectId, Option<Identity>)> = Some((ObjectId::from_object(object), None));
+        while let Some((id, subject)) = next.take() {
             if seen.len() == MAX_EXPLANATION_DEPTH || seen.contains(&id) {
                 break;
             }
             seen.push(id);
-            let Some(entry) = self.log.get(id) else {
+            let Some(history) = self.log.get(id) else {
                 break;
             };
-            let from = chain.len();
-            chain.extend(entry.why.iter().map(|step| ExplanationStep {
-                of,
-                at: since(time_origin, step.at),
+            let first_new_step = chain.len();
+            chain.extend(history.explanation.iter().map(|step| ExplanationStep {
+                of: subject,
+                at: relative_time(time_origin, step.at),
                 ..step.clone()
             }));
             if let Some(cause) = self.world.cause_of(id.uid)
-                && let Some(first) = chain[from..]
+                && let Some(reconciler_step) = chain[first_new_step..]
                     .iter_mut()
                     .find(|step| step.rule.is_reconciler_rule())
             {
-                first.refs.push(self.identity(cause));
+                reconciler_step.refs.push(self.identity(cause));
             }
             let is_caused_by_owner =
                 |step: &&ExplanationStep| matches!(step.reason, Reason::OwnersAbsent | Reason::OwnerWaits);
-            next = chain[from..]
+            next = chain[first_new_step..]
                 .iter()
                 .find(is_caused_by_owner)
                 .and_then(|step| step.refs.first())
-                .and_then(|owner| Some((ObjectId::of_identity(kinds, owner)?, Some(*owner))));
+                .and_then(|owner| Some((ObjectId::from_identity(kinds, owner)?, Some(*owner))));
         }
         let obstacle = if chain.is_empty() {
             self.collection_obstacle(object)
@@ -234,11 +253,11 @@ impl FinalState<'_> {
     fn waits_for(
         &self,
         object: &Object,
-        fate: Fate,
-        blocking: &Map<Name, Vec<Arc<Object>>>,
+        outcome: ObjectOutcome,
+        blocking_by_owner: &Map<Name, Vec<Arc<Object>>>,
     ) -> Vec<WaitsFor> {
         let mut waits = Vec::new();
-        if fate == Fate::Uncollectable {
+        if outcome == ObjectOutcome::Uncollectable {
             if let Some((Reason::UnmappedOwner, reference)) = self.collection_obstacle(object) {
                 let OwnerReference {
                     api_version, kind, ..
@@ -247,34 +266,39 @@ impl FinalState<'_> {
             }
             return waits;
         }
-        let Some(now) = self.stored(object).filter(|now| now.meta.is_deleting()) else {
+        let Some(stored) = self.stored(object).filter(|stored| stored.meta.is_deleting()) else {
             return waits;
         };
-        for &finalizer in &now.meta.finalizers {
+        for &finalizer in &stored.meta.finalizers {
             match finalizer {
-                Name::FOREGROUND_DELETION if blocking.contains_key(&object.meta.uid) => {
-                    let dependents = blocking[&object.meta.uid].iter();
+                Name::FOREGROUND_DELETION if blocking_by_owner.contains_key(&object.meta.uid) => {
+                    let dependents = blocking_by_owner[&object.meta.uid].iter();
                     waits.extend(dependents.map(|dependent| WaitsFor::Dependent(self.identity(dependent))));
                 }
                 _ => waits.push(WaitsFor::Finalizer(finalizer)),
             }
             // For the CRD cleanup and `orphan` finalizers, also add the objects that prevent the finalizer's removal.
             if finalizer == Name::CUSTOM_RESOURCE_CLEANUP {
-                let instances = self.instances(now);
+                let instances = self.instances(stored);
                 waits.extend(instances.map(|instance| WaitsFor::Instance(self.identity(instance))));
             } else if finalizer == Name::ORPHAN {
-                let refusals = self.entry(object).into_iter().flat_map(|entry| &entry.refusals);
-                waits.extend(refusals.map(|refusal| WaitsFor::Refusal(refusal.dependent)));
+                let rejected_patches = self
+                    .history(object)
+                    .into_iter()
+                    .flat_map(|history| &history.rejected_patches);
+                waits.extend(
+                    rejected_patches.map(|rejected_patch| WaitsFor::Refusal(rejected_patch.dependent)),
+                );
             }
         }
-        if !now.meta.grace_period_is_zero() {
-            waits.push(match &now.facts {
+        if !stored.meta.grace_period_is_zero() {
+            waits.push(match &stored.facts {
                 Facts::Pod(pod) if pod.node == Name::EMPTY => WaitsFor::NoNode,
                 Facts::Pod(pod) if self.world.is_silent(pod.node) => WaitsFor::SilentNode(pod.node),
                 _ => WaitsFor::Kubelet,
             });
         }
-        if let Facts::Namespace(facts) = &now.facts
+        if let Facts::Namespace(facts) = &stored.facts
             && !facts.spec_finalizers.is_empty()
         {
             waits.push(WaitsFor::NamespaceContent);
@@ -296,54 +320,57 @@ impl FinalState<'_> {
         Identity::of(object, kind.preferred(), kind.kind)
     }
 
-    fn assumes(&self, object: &Object, fate: Fate) -> Vec<Assumption> {
+    fn assumptions(&self, object: &Object, outcome: ObjectOutcome) -> Vec<Assumption> {
         let kinds = &self.world.cluster().kinds;
-        let mut assumes = SortedSet::new();
+        let mut assumptions = SortedSet::new();
         if kinds.get(object.kind).known_from == KindSource::Objects {
-            assumes.insert(Assumption::KindFromObjects(object.kind));
+            assumptions.insert(Assumption::KindFromObjects(object.kind));
         }
         for reference in &object.meta.owner_references {
             let (kind, name, uid) = (reference.kind, reference.name, reference.uid);
-            let guessed = &self.world.config().guessed_owners;
-            if guessed.contains(&(object.meta.uid, uid)) {
-                assumes.insert(Assumption::OwnerGuessed { kind, name, uid });
+            let guessed_owners = &self.world.config().guessed_owners;
+            if guessed_owners.contains(&(object.meta.uid, uid)) {
+                assumptions.insert(Assumption::OwnerGuessed { kind, name, uid });
             }
             let crd_deleted = self.initial_uids.contains(&uid)
                 && kinds
                     .known(reference.api_version, kind)
                     .is_some_and(|id| !kinds.get(id).is_served());
             if kinds.served(reference.api_version, kind).is_none() && !crd_deleted {
-                assumes.insert(Assumption::KindNotServed {
+                assumptions.insert(Assumption::KindNotServed {
                     api_version: reference.api_version,
                     kind,
                 });
             } else if self.assumed_uids.contains(&uid) {
-                assumes.insert(Assumption::OwnerExists { kind, name, uid });
+                assumptions.insert(Assumption::OwnerExists { kind, name, uid });
             } else if !self.initial_uids.contains(&uid) && self.initial_uids.contains(&object.meta.uid) {
-                assumes.insert(Assumption::OwnerOutside { kind, name, uid });
+                assumptions.insert(Assumption::OwnerOutside { kind, name, uid });
             }
         }
-        let now = self.stored(object);
-        if fate == Fate::Stuck {
-            for &finalizer in now.into_iter().flat_map(|now| &now.meta.finalizers) {
+        let stored = self.stored(object);
+        if outcome == ObjectOutcome::Stuck {
+            for &finalizer in stored.into_iter().flat_map(|stored| &stored.meta.finalizers) {
                 let is_built_in = [
                     Name::FOREGROUND_DELETION,
                     Name::ORPHAN,
                     Name::CUSTOM_RESOURCE_CLEANUP,
                 ]
                 .contains(&finalizer);
-                let simulated = crate::controllers::is_removed_by(
+                let is_simulated = crate::controllers::is_finalizer_handled(
                     self.world.config(),
                     self.world.cluster().names.text(finalizer),
                 );
-                if !is_built_in && !simulated {
-                    assumes.insert(Assumption::FinalizerStays(finalizer));
+                if !is_built_in && !is_simulated {
+                    assumptions.insert(Assumption::FinalizerStays(finalizer));
                 }
             }
         }
         if let Facts::Pod(facts) = &object.facts {
             let graceful = facts.node != Name::EMPTY && !facts.phase.is_finished();
-            let is_deleted = matches!(fate, Fate::Deleted | Fate::Deleting | Fate::Stuck);
+            let is_deleted = matches!(
+                outcome,
+                ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+            );
             let config = self.world.config();
             let kubelet_responds = config.kubelet && !self.world.is_silent(facts.node);
             if graceful
@@ -351,16 +378,16 @@ impl FinalState<'_> {
                 && kubelet_responds
                 && !config.unconfirmed_pods.contains(&object.meta.uid)
             {
-                let requested_s = self.entry(object).and_then(|entry| entry.grace_s);
+                let requested_s = self.history(object).and_then(|history| history.grace_s);
                 let grace_s = requested_s.or(object.meta.deletion_grace_period_s);
-                assumes.insert(Assumption::PodUsesGrace(
+                assumptions.insert(Assumption::PodUsesGrace(
                     grace_s.unwrap_or(facts.termination_grace_period_s),
                 ));
             } else if graceful && is_deleted {
-                assumes.insert(Assumption::NoKubelet);
+                assumptions.insert(Assumption::NoKubelet);
             }
         }
-        assumes.into_iter().collect()
+        assumptions.into_iter().collect()
     }
 }
 
@@ -374,24 +401,27 @@ fn kubelet_deadlines(world: &World) -> Map<ObjectKey, Time> {
 
 /// For the uid of each object with the foreground finalizer, the objects with a blocking reference to it.
 fn blocking_dependents(world: &World) -> Map<Name, Vec<Arc<Object>>> {
-    let mut blocking: Map<Name, Vec<Arc<Object>>> = Map::default();
-    let waiting = world
+    let mut blocking_by_owner: Map<Name, Vec<Arc<Object>>> = Map::default();
+    let waiting_owners = world
         .api()
         .objects()
         .filter(|object| object.meta.has_finalizer(Name::FOREGROUND_DELETION));
-    let waiting: Set<Name> = waiting.map(|object| object.meta.uid).collect();
-    if waiting.is_empty() {
-        return blocking;
+    let waiting_uids: Set<Name> = waiting_owners.map(|object| object.meta.uid).collect();
+    if waiting_uids.is_empty() {
+        return blocking_by_owner;
     }
     for object in world.api().objects() {
         for reference in object
             .meta
             .owner_references
             .iter()
-            .filter(|reference| reference.blocks() && waiting.contains(&reference.uid))
+            .filter(|reference| reference.blocks() && waiting_uids.contains(&reference.uid))
         {
-            blocking.entry(reference.uid).or_default().push(object.clone());
+            blocking_by_owner
+                .entry(reference.uid)
+                .or_default()
+                .push(object.clone());
         }
     }
-    blocking
+    blocking_by_owner
 }

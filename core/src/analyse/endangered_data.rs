@@ -76,12 +76,12 @@ fn stranded_claim(cx: &mut ReconcileContext<'_>, volume: &Object, nodes: &[&Obje
     let is_network_storage = !fields["spec"]["local"].is_object()
         && select(terms, "matchFields").is_empty()
         && select(terms, "matchExpressions.key").iter().all(is_zonal);
-    let matches = |node: &Object| placement::matches_terms(cx, selector, node);
+    let matches_affinity = |node: &Object| placement::matches_terms(cx, selector, node);
     let is_stranded = !is_network_storage
-        && nodes.iter().copied().any(matches)
+        && nodes.iter().copied().any(matches_affinity)
         && !cx
             .list(NODE, None)
-            .any(|node| !node.meta.is_deleting() && matches(node));
+            .any(|node| !node.meta.is_deleting() && matches_affinity(node));
     cx.referenced_key(CLAIM, &fields["spec"]["claimRef"])
         .filter(|_| is_stranded)
 }

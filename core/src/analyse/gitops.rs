@@ -1,8 +1,8 @@
-//! Reports what Argo CD and Flux leave in place, and which data would be lost if they deleted those objects anyway.
+//! Reports what Argo CD and Flux leave in place, and which data would be lost if they did delete those objects.
 
 use super::caveats::{Caveat, Concern, claim_concern};
 use super::ownership::owner_of;
-use super::{Fate, ForecastRun, Impact};
+use super::{ForecastRun, Impact, ObjectOutcome};
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, NAMESPACE};
 use crate::controllers::{Exemption, ReconcileContext, operators};
@@ -14,14 +14,17 @@ use alloc::vec::Vec;
 /// The caveats of the Argo CD and Flux objects that a finished run has deleted.
 pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
     let (mut caveats, mut seen, mut possibly_deleted) = (Vec::new(), Set::default(), Vec::new());
-    world.inspect(|cx| {
-        for verdict in impact.caused() {
+    world.with_reconcile_context(|cx| {
+        for verdict in impact.relevant_verdicts() {
             let (object, key) = (&verdict.object, verdict.object.key());
-            if verdict.follows(Rule("CTL-34")) && verdict.fate == Fate::Orphaned {
+            if verdict.cites_rule(Rule("CTL-34")) && verdict.fate == ObjectOutcome::Orphaned {
                 caveats.push(Caveat::About(Concern::ApplicationReleased, key));
             }
             if object.meta.finalizers.is_empty()
-                || !matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck)
+                || !matches!(
+                    verdict.fate,
+                    ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+                )
                 || !seen.insert(key)
             {
                 continue;
@@ -46,8 +49,8 @@ pub(super) fn caveats(world: &mut World, impact: &Impact) -> Vec<Caveat> {
 impl ForecastRun {
     /// A [`Caveat::Exempt`] for each terminating object that Argo CD refuses to finalize.
     #[doc(hidden)]
-    pub fn blocked_by_operators(&self) -> Vec<Caveat> {
-        self.world().clone().inspect(|cx| {
+    pub fn blocked_finalization_caveats(&self) -> Vec<Caveat> {
+        self.world().clone().with_reconcile_context(|cx| {
             let terminating = cx.objects().filter(|object| object.meta.is_deleting());
             let mut caveats: Vec<Caveat> = terminating.flat_map(|object| exemptions(cx, object)).collect();
             caveats.retain(|caveat| matches!(caveat, Caveat::Exempt(exemption, ..) if exemption.blocks()));
@@ -76,11 +79,11 @@ fn exemptions(cx: &mut ReconcileContext<'_>, owner: &Object) -> Vec<Caveat> {
     caveats
 }
 
-/// The claims whose data may be destroyed if `deleted` are deleted.
-fn claims_deleted_with(world: &mut World, mut deleted: Vec<ObjectKey>) -> Vec<ObjectKey> {
+/// The claims whose data may be destroyed if the objects in `deleted_keys` are deleted.
+fn claims_deleted_with(world: &mut World, mut deleted_keys: Vec<ObjectKey>) -> Vec<ObjectKey> {
     let (mut keys, mut namespaces, mut kinds) = (Set::default(), Set::<Name>::default(), Vec::new());
-    let mut claims = world.inspect(|cx| {
-        while let Some(key) = deleted.pop() {
+    let mut claims = world.with_reconcile_context(|cx| {
+        while let Some(key) = deleted_keys.pop() {
             let Some(object) = cx.get(key).filter(|_| keys.insert(key)) else {
                 continue;
             };
@@ -90,15 +93,15 @@ fn claims_deleted_with(world: &mut World, mut deleted: Vec<ObjectKey>) -> Vec<Ob
             if let Facts::Crd(CrdFacts { defines }) = object.facts {
                 kinds.extend(defines);
             }
-            if let Some(nested) = operators::inventory(cx, object) {
-                deleted.extend(nested.objects.into_iter().map(Object::key));
+            if let Some(nested_inventory) = operators::inventory(cx, object) {
+                deleted_keys.extend(nested_inventory.objects.into_iter().map(Object::key));
             }
         }
         let claims = cx.list(CLAIM, None).filter(|claim| !claim.meta.is_deleting());
-        let destructible = claims.filter(|claim| claim_concern(cx, claim).is_some());
-        destructible.map(Object::key).collect::<Vec<_>>()
+        let claims_at_risk = claims.filter(|claim| claim_concern(cx, claim).is_some());
+        claims_at_risk.map(Object::key).collect::<Vec<_>>()
     });
-    let (api, known) = (world.api(), &world.cluster().kinds);
+    let (api, known_kinds) = (world.api(), &world.cluster().kinds);
     claims.retain(|&claim| {
         let (mut ancestors, mut seen) = (alloc::vec![claim], Set::default());
         while let Some(key) = ancestors.pop() {
@@ -106,8 +109,12 @@ fn claims_deleted_with(world: &mut World, mut deleted: Vec<ObjectKey>) -> Vec<Ob
                 return true;
             }
             let object = api.get(&key).filter(|_| seen.insert(key));
-            for reference in object.into_iter().flat_map(|one| &one.meta.owner_references) {
-                ancestors.extend(owner_of(known, api, reference, key.namespace).map(|owner| owner.key()));
+            for reference in object
+                .into_iter()
+                .flat_map(|object| &object.meta.owner_references)
+            {
+                ancestors
+                    .extend(owner_of(known_kinds, api, reference, key.namespace).map(|owner| owner.key()));
             }
         }
         false

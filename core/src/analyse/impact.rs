@@ -1,13 +1,13 @@
 //! The full impact of a deletion: the forecast, what happens after operators remove their finalizers, and caveats.
 
-use super::caveats::{Caveat, assess};
+use super::caveats::{Caveat, assess_impact};
 use super::object_id::ObjectId;
-use super::operators::{abandoned, removed_operators};
-use super::{Baseline, Fate, Forecast, ForecastRun, Outage, Reason, Verdict};
+use super::operators::{removed_operator_caveats, unfinalizable_uids};
+use super::{Baseline, Forecast, ForecastRun, ObjectOutcome, Outage, Reason, Verdict};
 use crate::Map;
 use crate::controllers::kinds::NAMESPACE;
 use crate::controllers::operators::is_operator_finalizer;
-use crate::job::{Job, Pace, Repeatable, SLICE_STEPS};
+use crate::job::{Job, Pace, RestartableJob, SLICE_STEPS};
 use crate::model::{Cluster, Rule};
 use crate::object::{Name, ObjectKey};
 use alloc::vec::Vec;
@@ -20,7 +20,7 @@ pub struct Impact {
     pub cluster: Cluster,
     /// What the built-in controllers do.
     pub forecast: Forecast,
-    /// The objects whose fate is different once operators have removed their finalizers.
+    /// The verdicts of the objects whose outcome is different once operators have removed their finalizers.
     pub if_finalized: Vec<Verdict>,
     /// Warnings, and assumptions about what the snapshot does not show.
     pub caveats: Vec<Caveat>,
@@ -52,7 +52,7 @@ impl Impact {
     }
 
     /// Returns the relevant verdicts of `forecast` and `if_finalized`.
-    pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
+    pub fn relevant_verdicts(&self) -> impl Iterator<Item = &Verdict> {
         self.forecast
             .verdicts
             .iter()
@@ -66,9 +66,9 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
         return true;
     }
     // A released volume (CTL-14) is relevant if its claim is.
-    let release = verdict.why.iter().find(|step| step.rule == Rule("CTL-14"));
-    let claim = release.and_then(|step| ObjectId::of_identity(&cluster.kinds, step.refs.first()?));
-    let removed = claim.is_some() || matches!(verdict.fate, Fate::Deleted | Fate::Stuck);
+    let release_step = verdict.why.iter().find(|step| step.rule == Rule("CTL-14"));
+    let claim = release_step.and_then(|step| ObjectId::from_identity(&cluster.kinds, step.refs.first()?));
+    let is_removed = claim.is_some() || matches!(verdict.fate, ObjectOutcome::Deleted | ObjectOutcome::Stuck);
     let key = claim.map_or(verdict.object.key(), |claim| claim.key);
     // The deletion of a target was accepted if the target has a verdict.
     let is_accepted = |target: &ObjectKey| {
@@ -79,7 +79,7 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
     };
     forecast.question.delete.iter().any(|target| {
         [key, verdict.object.key()].contains(target)
-            || removed
+            || is_removed
                 && target.name == key.namespace
                 && cluster.is_kind(target.kind, NAMESPACE)
                 && is_accepted(target)
@@ -89,27 +89,27 @@ pub(super) fn is_relevant(cluster: &Cluster, forecast: &Forecast, verdict: &Verd
 impl Verdict {
     /// Whether this is a PersistentVolume whose storage is deleted or scrubbed.
     pub fn destroys_data(&self) -> bool {
-        self.follows(Rule("CTL-15")) || self.follows(Rule("CTL-16"))
+        self.cites_rule(Rule("CTL-15")) || self.cites_rule(Rule("CTL-16"))
     }
 
     /// Whether this is a PersistentVolume that loses its claim and keeps its data.
     pub fn releases_volume(&self) -> bool {
-        self.follows(Rule("CTL-14")) && !self.destroys_data()
+        self.cites_rule(Rule("CTL-14")) && !self.destroys_data()
     }
 
-    /// Whether the object is [`Fate::Orphaned`], but still has one of its owners.
+    /// Whether the outcome is [`ObjectOutcome::Orphaned`], but the object still has one of its owners.
     #[doc(hidden)]
     pub fn keeps_an_owner(&self) -> bool {
-        if self.fate != Fate::Orphaned {
+        if self.fate != ObjectOutcome::Orphaned {
             return false;
         }
         let references = self.object.meta.owner_references.iter();
         let mut owners: Vec<Name> = references.map(|owner| owner.uid).collect();
         for step in self.why.iter().filter(|step| step.of.is_none()) {
-            let is_named = |uid: &Name| step.refs.iter().any(|owner| owner.uid == *uid);
+            let is_cited = |uid: &Name| step.refs.iter().any(|owner| owner.uid == *uid);
             match step.reason {
-                Reason::ReferencesStripped => owners.retain(is_named),
-                Reason::OrphanedByOwner | Reason::RECONCILED => owners.retain(|uid| !is_named(uid)),
+                Reason::ReferencesStripped => owners.retain(is_cited),
+                Reason::OrphanedByOwner | Reason::RECONCILED => owners.retain(|uid| !is_cited(uid)),
                 _ => {}
             }
         }
@@ -117,7 +117,7 @@ impl Verdict {
     }
 
     /// Whether the explanation cites `rule` for the object itself, as opposed to one of its owners.
-    pub(super) fn follows(&self, rule: Rule) -> bool {
+    pub(super) fn cites_rule(&self, rule: Rule) -> bool {
         self.why.iter().any(|step| step.of.is_none() && step.rule == rule)
     }
 }
@@ -131,7 +131,7 @@ pub struct ImpactRun {
     /// The forecast of the first stage, while the second stage runs.
     first_stage: Option<Forecast>,
     /// The job that derives the forecast once a stage has finished.
-    verdicts: Repeatable<Forecast>,
+    forecast_job: RestartableJob<Forecast>,
 }
 
 impl ImpactRun {
@@ -140,7 +140,7 @@ impl ImpactRun {
         ImpactRun {
             run,
             first_stage: None,
-            verdicts: Repeatable::default(),
+            forecast_job: RestartableJob::default(),
         }
     }
 
@@ -155,43 +155,54 @@ impl ImpactRun {
         if self.run.unshare() || !self.run.advance(steps.min(SLICE_STEPS)) {
             return None;
         }
-        let mut latest = self.verdicts.advance(|| {
+        let mut latest_forecast = self.forecast_job.advance(|| {
             let (run, baseline) = (self.run.clone(), baseline.cloned());
             Job::new(async move {
                 run.finish_in_slices(baseline.as_ref(), &mut Pace::default())
                     .await
             })
         })?;
-        super::net_effect::add_claim_users(self.run.resume(), &mut latest.verdicts);
+        super::net_effect::add_claim_users(self.run.resume(), &mut latest_forecast.verdicts);
         let (forecast, if_finalized) = match self.first_stage.take() {
-            Some(first) => {
-                let before: Map<Name, Fate> = first
+            Some(first_forecast) => {
+                let first_outcomes: Map<Name, ObjectOutcome> = first_forecast
                     .verdicts
                     .iter()
                     .map(|verdict| (verdict.object.meta.uid, verdict.fate))
                     .collect();
-                let differs = |verdict: &Verdict| {
+                let has_new_outcome = |verdict: &Verdict| {
                     !verdict.anyway
-                        && verdict.fate != Fate::Kept
-                        && before.get(&verdict.object.meta.uid) != Some(&verdict.fate)
+                        && verdict.fate != ObjectOutcome::Kept
+                        && first_outcomes.get(&verdict.object.meta.uid) != Some(&verdict.fate)
                 };
-                (first, latest.verdicts.into_iter().filter(differs).collect())
+                (
+                    first_forecast,
+                    latest_forecast
+                        .verdicts
+                        .into_iter()
+                        .filter(has_new_outcome)
+                        .collect(),
+                )
             }
-            None if self.waits_for_operators(&latest) => {
-                let abandoned = abandoned(self.run.view().start, self.run.world(), &latest);
-                self.run.resume().start_operators(abandoned);
-                self.first_stage = Some(latest);
+            None if self.waits_for_operators(&latest_forecast) => {
+                let unfinalizable_uids = unfinalizable_uids(
+                    self.run.view().initial_objects,
+                    self.run.world(),
+                    &latest_forecast,
+                );
+                self.run.resume().start_operators(unfinalizable_uids);
+                self.first_stage = Some(latest_forecast);
                 return None;
             }
-            None => (latest, Vec::new()),
+            None => (latest_forecast, Vec::new()),
         };
         let mut impact = Impact {
             if_finalized,
             ..Impact::new(self.run.initial_cluster(), forecast)
         };
         if self.run.world().config().is_snapshot() {
-            impact.caveats = removed_operators(self.run.view().start, &impact);
-            assess(self.run.resume(), &mut impact);
+            impact.caveats = removed_operator_caveats(self.run.view().initial_objects, &impact);
+            assess_impact(self.run.resume(), &mut impact);
             let exemptions = super::gitops::caveats(self.run.resume(), &impact);
             impact.caveats.extend(exemptions);
             impact.cluster = self.run.initial_cluster();
@@ -205,11 +216,10 @@ impl ImpactRun {
 
     fn waits_for_operators(&self, forecast: &Forecast) -> bool {
         let world = self.run.world();
-        let stuck = forecast
-            .verdicts
-            .iter()
-            .filter(|verdict| verdict.fate == Fate::Stuck && is_relevant(world.cluster(), forecast, verdict));
-        let mut finalizers = stuck.flat_map(|verdict| &verdict.object.meta.finalizers);
+        let stuck_verdicts = forecast.verdicts.iter().filter(|verdict| {
+            verdict.fate == ObjectOutcome::Stuck && is_relevant(world.cluster(), forecast, verdict)
+        });
+        let mut finalizers = stuck_verdicts.flat_map(|verdict| &verdict.object.meta.finalizers);
         world.config().is_snapshot()
             && finalizers.any(|finalizer| is_operator_finalizer(world.cluster().names.text(*finalizer)))
     }

@@ -25,5 +25,6 @@ pub use observer::Observer;
 pub use outages::Outage;
 pub use run::{Baseline, ForecastLimits, ForecastRun, baseline, delete_request, forecast, warm_up};
 pub use verdict::{
-    Assumption, Cascade, ExplanationStep, Fate, Forecast, Question, Reason, Refusal, Verdict, WaitsFor,
+    Assumption, Cascade, ExplanationStep, Forecast, ForecastQuery, ObjectOutcome, Reason, RejectedPatch,
+    Verdict, WaitsFor,
 };

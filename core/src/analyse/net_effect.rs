@@ -1,7 +1,7 @@
 //! Reduces the verdicts of a run on a snapshot to its net effect: status updates and short-lived objects are omitted.
 
 use super::object_id::{ObjectId, Uids};
-use super::{Baseline, ExplanationStep, Fate, Reason, Verdict, WaitsFor};
+use super::{Baseline, ExplanationStep, ObjectOutcome, Reason, Verdict, WaitsFor};
 use crate::model::{Identity, Rule};
 use crate::object::{KindId, Name, Object};
 use crate::sim::World;
@@ -19,38 +19,39 @@ pub(super) fn origin(object: &Object, initial_uids: &Uids) -> Origin {
     (object.kind, object.meta.namespace, owner)
 }
 
-/// Removes the verdicts that have no net effect. Sets the fate of new objects to [`Fate::Created`], and that of adopted
-/// objects to [`Fate::Changed`]. `initial_uids` has the UIDs of the objects that existed at the start.
+/// Removes the verdicts that have no net effect. Sets the outcome of new objects to [`ObjectOutcome::Created`], and
+/// that of adopted objects to [`ObjectOutcome::Changed`]. `initial_uids` has the UIDs of the objects that existed at
+/// the start.
 pub(super) fn reduce(
     verdicts: &mut Vec<Verdict>,
     world: &World,
     initial_uids: &Uids,
     baseline: Option<&Baseline>,
 ) {
-    let mut expected = baseline
-        .map(|baseline| baseline.created.clone())
+    let mut baseline_counts = baseline
+        .map(|baseline| baseline.created_counts.clone())
         .unwrap_or_default();
     verdicts.retain_mut(|verdict| {
         // Omit an object that the garbage collector also keeps in the baseline, the run without the deletion. The
         // collector checks some owners when it starts, which is unrelated to the deletion.
-        if verdict.fate == Fate::Kept && verdict.anyway {
+        if verdict.fate == ObjectOutcome::Kept && verdict.anyway {
             return false;
         }
-        if verdict.fate != Fate::Kept {
+        if verdict.fate != ObjectOutcome::Kept {
             verdict.why.retain(|step| step.reason != Reason::SolidOwner);
         }
         let before = verdict.object.clone();
         let stored = world
             .api()
             .get(&before.key())
-            .filter(|now| ObjectId::of(now) == ObjectId::of(&before));
-        let Some(now) = stored else {
+            .filter(|current| ObjectId::from_object(current) == ObjectId::from_object(&before));
+        let Some(current) = stored else {
             return initial_uids.contains(&before.meta.uid);
         };
-        let mut explain = |rule| {
+        let mut add_explanation = |rule| {
             if !verdict.why.iter().any(|step| step.rule.is_reconciler_rule()) {
                 let refs = Vec::from_iter(
-                    controller_of(now).map(|owner| Identity::of_reference(owner, now.meta.namespace)),
+                    controller_of(current).map(|owner| Identity::of_reference(owner, current.meta.namespace)),
                 );
                 verdict.why.push(ExplanationStep {
                     of: None,
@@ -62,26 +63,26 @@ pub(super) fn reduce(
             }
         };
         if !initial_uids.contains(&before.meta.uid) {
-            explain(Rule("CTL-1"));
-            verdict.fate = Fate::Created;
-            let count = expected.entry(origin(&before, initial_uids)).or_default();
+            add_explanation(Rule("CTL-1"));
+            verdict.fate = ObjectOutcome::Created;
+            let count = baseline_counts.entry(origin(&before, initial_uids)).or_default();
             verdict.anyway = *count > 0;
             *count = count.saturating_sub(1);
             return true;
         }
-        let adopted = controller_of(now).is_some_and(|owner| {
+        let is_adopted = controller_of(current).is_some_and(|owner| {
             !before
                 .meta
                 .owner_references
                 .iter()
                 .any(|old| old.uid == owner.uid)
         });
-        if adopted && !now.meta.is_deleting() {
-            explain(Rule("CTL-2"));
-            verdict.fate = Fate::Changed;
+        if is_adopted && !current.meta.is_deleting() {
+            add_explanation(Rule("CTL-2"));
+            verdict.fate = ObjectOutcome::Changed;
         }
-        let (old, new) = (&before.meta, &now.meta);
-        verdict.fate != Fate::Changed
+        let (old, new) = (&before.meta, &current.meta);
+        verdict.fate != ObjectOutcome::Changed
             || (&old.owner_references, &old.finalizers, &old.labels)
                 != (&new.owner_references, &new.finalizers, &new.labels)
             || verdict.why.iter().any(|step| step.rule.is_reconciler_rule())
@@ -91,12 +92,14 @@ pub(super) fn reduce(
 /// Adds the pods that use a stuck claim to what the claim waits for.
 pub(super) fn add_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
     use crate::controllers::kinds::{CLAIM, POD};
-    use crate::controllers::volumes::{mounts, uses};
-    world.inspect(|cx| {
-        let stuck = verdicts
+    use crate::controllers::volumes::{mounts, pod_uses_claim};
+    world.with_reconcile_context(|cx| {
+        let stuck_claims = verdicts
             .iter_mut()
-            .filter(|verdict| verdict.fate == Fate::Stuck && cx.is(verdict.object.kind, CLAIM));
-        let mut claims: crate::Map<_, _> = stuck.map(|verdict| (verdict.object.key(), verdict)).collect();
+            .filter(|verdict| verdict.fate == ObjectOutcome::Stuck && cx.is(verdict.object.kind, CLAIM));
+        let mut claims: crate::Map<_, _> = stuck_claims
+            .map(|verdict| (verdict.object.key(), verdict))
+            .collect();
         if claims.is_empty() {
             return;
         }
@@ -104,7 +107,7 @@ pub(super) fn add_claim_users(world: &mut World, verdicts: &mut [Verdict]) {
             for mount in mounts(cx, pod) {
                 if let Some(claim) = claims
                     .get_mut(&mount.claim)
-                    .filter(|claim| uses(cx, pod, &claim.object))
+                    .filter(|claim| pod_uses_claim(cx, pod, &claim.object))
                 {
                     claim
                         .waits_for

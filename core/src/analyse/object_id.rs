@@ -9,7 +9,7 @@ use alloc::sync::Arc;
 pub(super) struct Uids(BitSet);
 
 impl Uids {
-    pub(super) fn of(objects: &[Arc<Object>]) -> Self {
+    pub(super) fn from_objects(objects: &[Arc<Object>]) -> Self {
         let mut uids = BitSet::default();
         for object in objects {
             uids.insert(object.meta.uid.index());
@@ -31,7 +31,7 @@ pub(super) struct ObjectId {
 }
 
 impl ObjectId {
-    pub(super) fn of(object: &Object) -> Self {
+    pub(super) fn from_object(object: &Object) -> Self {
         ObjectId {
             key: object.key(),
             uid: object.meta.uid,
@@ -40,7 +40,7 @@ impl ObjectId {
 
     /// Resolves an identity from the garbage collector, or returns `None` for an unknown kind. The collector gives an
     /// owner the namespace of its dependent, so the namespace is cleared for cluster-scoped kinds.
-    pub(super) fn of_identity(kinds: &Kinds, identity: &Identity) -> Option<Self> {
+    pub(super) fn from_identity(kinds: &Kinds, identity: &Identity) -> Option<Self> {
         let kind = kinds.known(identity.api_version, identity.kind)?;
         let namespace = if kinds.get(kind).is_namespaced() {
             identity.namespace

@@ -1,4 +1,4 @@
-use super::derive_verdicts::verdicts;
+use super::derive_verdicts::derive_verdicts;
 use super::object_id::ObjectId;
 use super::run::RunView;
 use super::run_log::RunLog;
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 /// Records the steps of a world that the caller drives, and derives a verdict for each object.
 #[derive(Clone, Debug)]
 pub struct Observer {
-    start: Vec<Arc<Object>>,
+    initial_objects: Vec<Arc<Object>>,
     log: RunLog,
     assumed_uids: Set<Name>,
 }
@@ -22,7 +22,7 @@ impl Observer {
     /// Starts observing from the objects that are currently stored in `world`.
     pub fn new(world: &World) -> Self {
         Observer {
-            start: world.api().objects().cloned().collect(),
+            initial_objects: world.api().objects().cloned().collect(),
             log: RunLog::default(),
             assumed_uids: world.gaps().map(|gaps| gaps.assumed.clone()).unwrap_or_default(),
         }
@@ -37,7 +37,7 @@ impl Observer {
     /// will change any more.
     pub fn verdicts(&self, world: &World, quiescent: bool, baseline: Option<&Baseline>) -> Vec<Verdict> {
         let run = RunView {
-            start: &self.start,
+            initial_objects: &self.initial_objects,
             initial_cluster: world.cluster(),
             assumed_uids: &self.assumed_uids,
             world,
@@ -45,17 +45,17 @@ impl Observer {
             started_at: Time::START,
             quiescent,
         };
-        complete(verdicts(&run, Time::START, baseline, &mut Pace::default()))
+        complete(derive_verdicts(&run, Time::START, baseline, &mut Pace::default()))
     }
 
     /// When the object was last written during the run.
     #[doc(hidden)]
     pub fn last_write(&self, object: &Object) -> Option<Time> {
-        self.log.get(ObjectId::of(object))?.written_at
+        self.log.get(ObjectId::from_object(object))?.written_at
     }
 
     /// Returns the objects that were stored when observation started.
-    pub fn start(&self) -> &[Arc<Object>] {
-        &self.start
+    pub fn initial_objects(&self) -> &[Arc<Object>] {
+        &self.initial_objects
     }
 }

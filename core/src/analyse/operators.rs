@@ -2,7 +2,7 @@
 //! from ownership and from names.
 
 use super::ownership::owner_of;
-use super::{Caveat, Fate, Forecast, Impact};
+use super::{Caveat, Forecast, Impact, ObjectOutcome};
 use crate::controllers::kinds::{DAEMON_SET, DEPLOYMENT, STATEFUL_SET};
 use crate::controllers::operators::is_operator_finalizer;
 use crate::model::Cluster;
@@ -37,14 +37,20 @@ fn is_workload(cluster: &Cluster, object: &Object) -> bool {
 }
 
 /// For each custom kind, the workloads that share an owner with the kind's CRD, as in a Crossplane package.
-fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<KindId, Vec<&'a Object>> {
-    let mut owned: Map<Name, Vec<&Object>> = Map::default();
-    for workload in start.iter().filter(|object| is_workload(cluster, object)) {
+fn packaged_operators<'a>(
+    cluster: &Cluster,
+    initial_objects: &'a [Arc<Object>],
+) -> Map<KindId, Vec<&'a Object>> {
+    let mut workloads_by_owner: Map<Name, Vec<&Object>> = Map::default();
+    for workload in initial_objects
+        .iter()
+        .filter(|object| is_workload(cluster, object))
+    {
         for owner in &workload.meta.owner_references {
-            owned.entry(owner.uid).or_default().push(workload);
+            workloads_by_owner.entry(owner.uid).or_default().push(workload);
         }
     }
-    let operators = start.iter().filter_map(|crd| {
+    let operators = initial_objects.iter().filter_map(|crd| {
         let Facts::Crd(CrdFacts { defines: Some(kind) }) = crd.facts else {
             return None;
         };
@@ -53,7 +59,7 @@ fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<Ki
             crd.meta
                 .owner_references
                 .iter()
-                .find_map(|owner| owned.get(&owner.uid))?
+                .find_map(|owner| workloads_by_owner.get(&owner.uid))?
                 .clone(),
         ))
     });
@@ -62,40 +68,56 @@ fn packaged_operators<'a>(cluster: &Cluster, start: &'a [Arc<Object>]) -> Map<Ki
 
 /// Returns the UIDs of the objects that no operator will finalize: those that are stuck even without the deletion, and
 /// those whose [`packaged_operators`] are all being removed.
-pub(super) fn abandoned(start: &[Arc<Object>], world: &World, forecast: &Forecast) -> Set<Name> {
+pub(super) fn unfinalizable_uids(
+    initial_objects: &[Arc<Object>],
+    world: &World,
+    forecast: &Forecast,
+) -> Set<Name> {
     let is_removed = |workload: &&Object| {
-        world.api().get(&workload.key()).is_none_or(|now| {
-            let mut owners = now.meta.owner_references.iter().map(|reference| {
-                owner_of(&world.cluster().kinds, world.api(), reference, now.meta.namespace)
+        world.api().get(&workload.key()).is_none_or(|stored| {
+            let mut owners = stored.meta.owner_references.iter().map(|reference| {
+                owner_of(
+                    &world.cluster().kinds,
+                    world.api(),
+                    reference,
+                    stored.meta.namespace,
+                )
             });
-            now.meta.is_deleting()
+            stored.meta.is_deleting()
                 || owners.len() > 0 && owners.all(|owner| owner.is_none_or(|owner| owner.meta.is_deleting()))
         })
     };
-    let mut operators = packaged_operators(world.cluster(), start);
+    let mut operators = packaged_operators(world.cluster(), initial_objects);
     operators.retain(|_, workloads| workloads.iter().all(is_removed));
-    let stuck = forecast
+    let stuck_objects = forecast
         .verdicts
         .iter()
         .filter(|verdict| {
-            verdict.fate == Fate::Stuck && !super::impact::is_relevant(world.cluster(), forecast, verdict)
+            verdict.fate == ObjectOutcome::Stuck
+                && !super::impact::is_relevant(world.cluster(), forecast, verdict)
         })
         .map(|verdict| &verdict.object);
-    stuck
-        .chain(start.iter().filter(|object| operators.contains_key(&object.kind)))
+    stuck_objects
+        .chain(
+            initial_objects
+                .iter()
+                .filter(|object| operators.contains_key(&object.kind)),
+        )
         .map(|object| object.meta.uid)
         .collect()
 }
 
 /// Warnings for the operators that are deleted together with objects they must finalize.
-pub(super) fn removed_operators(start: &[Arc<Object>], impact: &Impact) -> Vec<Caveat> {
+pub(super) fn removed_operator_caveats(initial_objects: &[Arc<Object>], impact: &Impact) -> Vec<Caveat> {
     let cluster = &impact.cluster;
-    let mut waiting: Map<(KindId, Name), &Arc<Object>> = Map::default();
+    let mut objects_by_finalizer: Map<(KindId, Name), &Arc<Object>> = Map::default();
     let mut workloads: Map<Name, &Arc<Object>> = Map::default();
-    for verdict in impact
-        .caused()
-        .filter(|verdict| matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck))
-    {
+    for verdict in impact.relevant_verdicts().filter(|verdict| {
+        matches!(
+            verdict.fate,
+            ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+        )
+    }) {
         let object = &verdict.object;
         for &finalizer in object
             .meta
@@ -103,36 +125,40 @@ pub(super) fn removed_operators(start: &[Arc<Object>], impact: &Impact) -> Vec<C
             .iter()
             .filter(|finalizer| is_operator_finalizer(cluster.names.text(**finalizer)))
         {
-            waiting.entry((object.kind, finalizer)).or_insert(object);
+            objects_by_finalizer
+                .entry((object.kind, finalizer))
+                .or_insert(object);
         }
         if is_workload(cluster, object) {
             workloads.insert(object.meta.uid, object);
         }
     }
-    if waiting.is_empty() {
+    if objects_by_finalizer.is_empty() {
         return Vec::new();
     }
-    let packaged_operators = packaged_operators(cluster, start);
-    let warnings = waiting.iter().filter_map(|(&(kind, finalizer), &object)| {
-        let operator = match packaged_operators.get(&kind) {
-            Some(known) => known
-                .iter()
-                .find_map(|workload| workloads.get(&workload.meta.uid)),
-            None => workloads
-                .values()
-                .find(|workload| is_named_for(cluster, workload, kind, finalizer)),
-        };
-        Some(Caveat::OperatorRemoved {
-            operator: Arc::clone(operator?),
-            object: object.clone(),
-            finalizer,
-        })
-    });
+    let packaged_operators = packaged_operators(cluster, initial_objects);
+    let warnings = objects_by_finalizer
+        .iter()
+        .filter_map(|(&(kind, finalizer), &object)| {
+            let operator = match packaged_operators.get(&kind) {
+                Some(candidates) => candidates
+                    .iter()
+                    .find_map(|workload| workloads.get(&workload.meta.uid)),
+                None => workloads
+                    .values()
+                    .find(|workload| name_suggests_operator(cluster, workload, kind, finalizer)),
+            };
+            Some(Caveat::OperatorRemoved {
+                operator: Arc::clone(operator?),
+                object: object.clone(),
+                finalizer,
+            })
+        });
     warnings.collect()
 }
 
 /// Whether the workload's name suggests that it is the operator of this kind or finalizer.
-fn is_named_for(cluster: &Cluster, workload: &Object, kind: KindId, finalizer: Name) -> bool {
+fn name_suggests_operator(cluster: &Cluster, workload: &Object, kind: KindId, finalizer: Name) -> bool {
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
     let (name, finalizer) = (names.text(workload.meta.name), names.text(finalizer));
     if workload
@@ -150,13 +176,13 @@ fn is_named_for(cluster: &Cluster, workload: &Object, kind: KindId, finalizer: N
         .iter()
         .any(|word| name.contains(word));
     let domain = finalizer.split('/').next().unwrap_or_default();
-    let words = domain
+    let keywords = domain
         .split('.')
         .chain(names.text(kind.group).split('.'))
-        .filter(|word| !GENERIC_DOMAIN_LABELS.contains(word));
-    let mentions =
-        |word: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", word.to_lowercase()));
-    words
+        .filter(|keyword| !GENERIC_DOMAIN_LABELS.contains(keyword));
+    let name_contains =
+        |keyword: &str| alloc::format!("-{name}-").contains(&alloc::format!("-{}-", keyword.to_lowercase()));
+    keywords
         .chain(kind.custom.then(|| names.text(kind.kind)))
-        .any(|word| name == word || is_operator && mentions(word))
+        .any(|keyword| name == keyword || is_operator && name_contains(keyword))
 }

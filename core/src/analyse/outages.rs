@@ -3,7 +3,7 @@
 use crate::Set;
 use crate::controllers::kinds::{CLAIM, DEPLOYMENT, JOB, POD, REPLICA_SET};
 use crate::controllers::limits::{Changes, workload_of};
-use crate::controllers::references::{self, Purpose, WORKLOADS};
+use crate::controllers::references::{self, Purpose, WORKLOAD_KINDS};
 use crate::controllers::{ControllerSet, ReconcileContext, items, job, pods, text};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
@@ -34,7 +34,12 @@ impl Outage {
         }
     }
 
-    fn of_reference(object: ObjectKey, purpose: Purpose, missing: ObjectKey, is_deleted: bool) -> Self {
+    fn for_missing_reference(
+        object: ObjectKey,
+        purpose: Purpose,
+        missing: ObjectKey,
+        is_deleted: bool,
+    ) -> Self {
         let reason = match purpose {
             Purpose::Admission => "pods-refused",
             Purpose::Scheduling => "pods-unschedulable",
@@ -59,9 +64,8 @@ pub(super) fn outages(
     controllers: ControllerSet,
 ) -> Vec<Outage> {
     let mut outages = Vec::new();
-    // `listed` has the namespaces whose pods this loop has already examined. `serving` has the workloads in those
-    // namespaces that have a ready pod.
-    let (mut listed, mut serving) = (Set::default(), Set::default());
+    // `serving_workloads` has the workloads in `examined_namespaces` that have a ready pod.
+    let (mut examined_namespaces, mut serving_workloads) = (Set::default(), Set::default());
     for (&key, workload) in changes.disrupted.iter() {
         if cx.is(key.kind, JOB) {
             let (before, after) = (cx.initial_fields(workload.object), cx.fields(workload.object));
@@ -70,25 +74,28 @@ pub(super) fn outages(
                 outages.push(Outage::new(key, "job-fails"));
             }
         } else if workload.loses_ready_pod && !workload.is_incomplete && is_simulated(cx, key, controllers) {
-            if listed.insert(key.namespace) {
-                let ready = cx
+            if examined_namespaces.insert(key.namespace) {
+                let ready_pods = cx
                     .list(POD, Some(key.namespace))
                     .filter(|pod| pods::is_healthy(pod));
-                serving.extend(ready.filter_map(|pod| workload_of(cx, pod)));
+                serving_workloads.extend(ready_pods.filter_map(|pod| workload_of(cx, pod)));
             }
-            if !serving.contains(&key) && cx.fields(workload.object)["spec"]["replicas"] != 0 {
+            if !serving_workloads.contains(&key) && cx.fields(workload.object)["spec"]["replicas"] != 0 {
                 outages.push(Outage::new(key, "no-ready-pod"));
             }
         }
         if uses_references(cx, workload.object) {
             let missing = references::missing_for_admission(cx, workload.object).into_iter();
-            let never_dumped = missing.filter(|missing| cx.last_known(*missing).is_none());
+            let missing_from_dump = missing.filter(|missing| cx.last_known(*missing).is_none());
             outages.extend(
-                never_dumped.map(|missing| Outage::of_reference(key, Purpose::Admission, missing, false)),
+                missing_from_dump
+                    .map(|missing| Outage::for_missing_reference(key, Purpose::Admission, missing, false)),
             );
-            for (missing, purpose) in references::required(cx, workload.object, Some(Purpose::Startup)) {
+            for (missing, purpose) in
+                references::required_objects(cx, workload.object, Some(Purpose::Startup))
+            {
                 if references::is_missing_config_map(cx, missing) {
-                    outages.push(Outage::of_reference(key, purpose, missing, false));
+                    outages.push(Outage::for_missing_reference(key, purpose, missing, false));
                 }
             }
         }
@@ -98,18 +105,18 @@ pub(super) fn outages(
 }
 
 fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, outages: &mut Vec<Outage>) {
-    let referable = changes
+    let reference_targets = changes
         .removed
         .iter()
         .filter(|object| references::can_be_referenced(cx, object));
-    let removed: Set<ObjectKey> = referable.map(|object| object.key()).collect();
-    let mut namespaces: Set<Name> = removed.iter().map(|key| key.namespace).collect();
+    let removed_keys: Set<ObjectKey> = reference_targets.map(|object| object.key()).collect();
+    let mut namespaces: Set<Name> = removed_keys.iter().map(|key| key.namespace).collect();
     if namespaces.contains(&Name::EMPTY) {
         namespaces.retain(|namespace| *namespace == Name::EMPTY);
     }
     let mut reported = Set::default();
     for &namespace in namespaces.iter() {
-        for kind in WORKLOADS.into_iter().chain([CLAIM]) {
+        for kind in WORKLOAD_KINDS.into_iter().chain([CLAIM]) {
             for object in cx.list(kind, Some(namespace).filter(|name| *name != Name::EMPTY)) {
                 if !uses_references(cx, object) {
                     continue;
@@ -119,9 +126,9 @@ fn add_broken_references(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, o
                     .self_or_controller(object, DEPLOYMENT)
                     .filter(|key| cx.active(*key).is_some());
                 let referrer = referrer.unwrap_or(object.key());
-                for (missing, purpose) in references::required(cx, object, None) {
-                    if removed.contains(&missing) && reported.insert((referrer, missing)) {
-                        outages.push(Outage::of_reference(referrer, purpose, missing, true));
+                for (missing, purpose) in references::required_objects(cx, object, None) {
+                    if removed_keys.contains(&missing) && reported.insert((referrer, missing)) {
+                        outages.push(Outage::for_missing_reference(referrer, purpose, missing, true));
                     }
                 }
             }

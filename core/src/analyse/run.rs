@@ -1,11 +1,11 @@
 //! Runs the simulation for a forecast or a diagnosis.
 
-use super::derive_verdicts::verdicts;
+use super::derive_verdicts::derive_verdicts;
 use super::diagnosis::{Coverage, Diagnosis, diagnose};
 use super::net_effect::{Origin, origin};
 use super::object_id::{ObjectId, Uids};
 use super::run_log::RunLog;
-use super::{Fate, Forecast, Question};
+use super::{Forecast, ForecastQuery, ObjectOutcome};
 use crate::job::{Pace, SLICE_STEPS, complete};
 use crate::model::{Cluster, DeleteOptions, Request, Target, Verb};
 use crate::object::{Duration, Name, Object, ObjectKey, Time};
@@ -22,9 +22,9 @@ use alloc::vec::Vec;
 /// forecast.
 #[derive(Clone, Debug)]
 pub struct ForecastRun {
-    question: Question,
+    query: ForecastQuery,
     /// The objects at the start of the run.
-    start: Arc<[Arc<Object>]>,
+    initial_objects: Arc<[Arc<Object>]>,
     /// The names and kinds at the start. The run can delete CRDs, which changes the world's kinds.
     initial_cluster: Cluster,
     /// The UIDs of the placeholders for owners that are assumed to exist.
@@ -38,7 +38,7 @@ pub struct ForecastRun {
     /// When the delete requests were sent, or `None` while the run is settling.
     requested_at: Option<Time>,
     /// The targets that were already terminating and were not changed by their delete request.
-    unchanged: Vec<ObjectKey>,
+    unchanged_targets: Vec<ObjectKey>,
     /// `None` while the run continues.
     end: Option<RunEnd>,
     /// The number of parts of the world that [`ForecastRun::unshare`] has copied since the last step.
@@ -74,9 +74,9 @@ impl Default for ForecastLimits {
 /// would also occur without the deletion.
 #[derive(Clone, Debug, Default)]
 pub struct Baseline {
-    pub(super) fates: Arc<Map<ObjectId, (Fate, Option<Time>)>>,
+    pub(super) outcomes: Arc<Map<ObjectId, (ObjectOutcome, Option<Time>)>>,
     /// The number of created objects for each [`Origin`].
-    pub(super) created: Map<Origin, usize>,
+    pub(super) created_counts: Map<Origin, usize>,
 }
 
 /// Delivers every informer's initial list and builds the ownership graph, as in a garbage collector that is already
@@ -92,11 +92,11 @@ pub fn warm_up(world: &mut World) -> u64 {
     steps
 }
 
-/// Returns the request that `kubectl delete` sends for an object, with the propagation policy of `question`.
-pub fn delete_request(world: &World, key: ObjectKey, question: &Question) -> Request {
+/// Returns the request that `kubectl delete` sends for an object, with the propagation policy of `query`.
+pub fn delete_request(world: &World, key: ObjectKey, query: &ForecastQuery) -> Request {
     let target = Target::object(key, world.cluster().kinds.get(key.kind).preferred());
     let options = DeleteOptions {
-        policy: question.cascade.policy(),
+        policy: query.cascade.policy(),
         ..DeleteOptions::default()
     };
     Request {
@@ -108,19 +108,19 @@ pub fn delete_request(world: &World, key: ObjectKey, question: &Question) -> Req
 impl ForecastRun {
     /// Starts a run on a clone of `world`, which should have been passed to [`warm_up`]. `assumed_uids` identifies the
     /// placeholders from [`assumed_owners`](super::assumed_owners).
-    pub fn new(world: &World, question: Question, assumed_uids: Set<Name>, limits: ForecastLimits) -> Self {
-        Self::from_world(world.clone(), question, assumed_uids, limits)
+    pub fn new(world: &World, query: ForecastQuery, assumed_uids: Set<Name>, limits: ForecastLimits) -> Self {
+        Self::from_world(world.clone(), query, assumed_uids, limits)
     }
 
     /// Like [`ForecastRun::new`], but takes ownership of the world.
     pub fn from_world(
         world: World,
-        question: Question,
+        query: ForecastQuery,
         assumed_uids: Set<Name>,
         limits: ForecastLimits,
     ) -> Self {
         ForecastRun {
-            start: world.api().objects().cloned().collect(),
+            initial_objects: world.api().objects().cloned().collect(),
             initial_cluster: world.cluster().clone(),
             assumed_uids,
             log: Arc::default(),
@@ -128,10 +128,10 @@ impl ForecastRun {
             limits,
             started_at: world.now(),
             requested_at: None,
-            unchanged: Vec::new(),
+            unchanged_targets: Vec::new(),
             end: None,
             copied_parts: 0,
-            question,
+            query,
             world,
         }
     }
@@ -139,18 +139,18 @@ impl ForecastRun {
     /// Starts a run in which the user deletes nothing. Times are relative to the current time of `world`, whether or
     /// not the controllers are idle.
     pub fn from_now(world: World, assumed_uids: Set<Name>) -> Self {
-        let question = Question {
+        let query = ForecastQuery {
             delete: Vec::new(),
             cascade: super::Cascade::Background,
         };
         ForecastRun {
             requested_at: Some(world.now()),
-            ..Self::from_world(world, question, assumed_uids, ForecastLimits::default())
+            ..Self::from_world(world, query, assumed_uids, ForecastLimits::default())
         }
     }
 
     /// Lets the controllers process their initial work, and stops before the delete requests. Use
-    /// [`ForecastRun::with_question`] to start several forecasts from that state.
+    /// [`ForecastRun::with_query`] to start several forecasts from that state.
     pub fn settle(&mut self) {
         while !self.settle_for(u64::MAX) {}
     }
@@ -170,7 +170,7 @@ impl ForecastRun {
     /// part. The next step would otherwise copy all shared parts at once, so callers that work in [slices](crate::job)
     /// call this until it returns `false`.
     pub fn unshare(&mut self) -> bool {
-        let is_idle = self.end.is_some() || self.question.delete.is_empty() && self.world.is_quiescent();
+        let is_idle = self.end.is_some() || self.query.delete.is_empty() && self.world.is_quiescent();
         // Limit the number of copies between two steps. If the caller clones the run after each slice, the copied parts
         // become shared again, and the copying would never end.
         let has_copied = !is_idle && self.copied_parts < 16 && self.world.unshare();
@@ -178,14 +178,14 @@ impl ForecastRun {
         has_copied
     }
 
-    /// Returns a clone of the run with another question. The delete requests must not have been sent yet.
-    pub fn with_question(&self, question: Question) -> Self {
+    /// Returns a clone of the run with another query. The delete requests must not have been sent yet.
+    pub fn with_query(&self, query: ForecastQuery) -> Self {
         debug_assert!(
             self.requested_at.is_none(),
             "the delete requests were already sent"
         );
         ForecastRun {
-            question,
+            query,
             ..self.clone()
         }
     }
@@ -207,14 +207,14 @@ impl ForecastRun {
     fn send_deletes(&mut self) {
         // Wait until the garbage collector's rate limiter has regained the tokens used while settling. In a real
         // cluster, an idle collector has a full token bucket.
-        let refill = self.world.throttle().fills_in(self.world.now());
-        if refill > Duration::ZERO && !self.question.delete.is_empty() {
-            let full = self.world.now() + refill;
-            self.apply(&Action::Fault(Fault::Sleep(full)));
+        let refill_duration = self.world.throttle().fills_in(self.world.now());
+        if refill_duration > Duration::ZERO && !self.query.delete.is_empty() {
+            let refilled_at = self.world.now() + refill_duration;
+            self.apply(&Action::Fault(Fault::Sleep(refilled_at)));
         }
         self.requested_at = Some(self.world.now());
-        for key in self.question.delete.clone() {
-            let request = delete_request(&self.world, key, &self.question);
+        for key in self.query.delete.clone() {
+            let request = delete_request(&self.world, key, &self.query);
             let was_deleting = self
                 .world
                 .api()
@@ -223,60 +223,55 @@ impl ForecastRun {
             let version_before = self.world.api().last_version();
             self.apply(&Action::Client(Box::new(request)));
             if was_deleting && self.world.api().last_version() == version_before {
-                self.unchanged.push(key);
+                self.unchanged_targets.push(key);
             }
         }
     }
 
     /// Takes a step that the caller chose, and lets a finished run continue. Returns `None` if the step is rejected.
     pub fn apply(&mut self, action: &Action) -> Option<Vec<Effect>> {
-        let mut fx = Effects::default();
-        self.world.apply_with(action, &mut fx).ok()?;
+        let mut effects = Effects::default();
+        self.world.apply_with(action, &mut effects).ok()?;
         let kinds = &self.world.cluster().kinds;
-        Arc::make_mut(&mut self.log).record(kinds, fx.as_slice(), self.world.now());
+        Arc::make_mut(&mut self.log).record(kinds, effects.as_slice(), self.world.now());
         self.steps += 1;
         self.end = None;
         self.copied_parts = 0;
-        Some(fx.take())
+        Some(effects.take())
     }
 
     /// The objects at the start of the run, without the assumed ones.
     pub fn objects(&self) -> impl Iterator<Item = &Arc<Object>> {
-        self.start
+        self.initial_objects
             .iter()
             .filter(|object| !self.assumed_uids.contains(&object.meta.uid))
     }
 
     /// A run from the same initial objects, before the controllers have seen them.
     pub(super) async fn restarted(&self, pace: &mut Pace) -> Self {
-        let mut world = self.world.emptied(self.initial_cluster());
-        world.load_in_slices(self.start.to_vec(), pace).await;
-        Self::from_world(
-            world,
-            self.question.clone(),
-            self.assumed_uids.clone(),
-            self.limits,
-        )
+        let mut world = self.world.empty_copy(self.initial_cluster());
+        world.load_in_slices(self.initial_objects.to_vec(), pace).await;
+        Self::from_world(world, self.query.clone(), self.assumed_uids.clone(), self.limits)
     }
 
     fn next_step(&mut self) {
-        let waited = self.world.now() - self.requested_at.unwrap_or(self.started_at);
-        if self.steps >= self.limits.steps || waited > self.limits.until - Time::START {
+        let elapsed = self.world.now() - self.requested_at.unwrap_or(self.started_at);
+        if self.steps >= self.limits.steps || elapsed > self.limits.until - Time::START {
             self.end = Some(RunEnd::Stopped);
             return;
         }
         match self.world.next(Schedule::Fair) {
             None => self.end = Some(RunEnd::Quiescent),
             Some(action) => {
-                let idle = (action == Action::Advance)
+                let idle_until = (action == Action::Advance)
                     .then(|| self.world.idle_until())
                     .flatten();
-                let action = idle.map_or(action, |until| Action::Fault(Fault::Sleep(until)));
-                self.world.gc_mut().skip_no_ops(true);
+                let action = idle_until.map_or(action, |until| Action::Fault(Fault::Sleep(until)));
+                self.world.gc_mut().set_skips_no_ops(true);
                 if self.apply(&action).is_none() {
                     self.end = Some(RunEnd::Stopped);
                 }
-                self.world.gc_mut().skip_no_ops(false);
+                self.world.gc_mut().set_skips_no_ops(false);
             }
         }
     }
@@ -323,9 +318,9 @@ impl ForecastRun {
         let quiescent = self.end == Some(RunEnd::Quiescent);
         let requested_at = self.requested_at.unwrap_or(self.world.now());
         Forecast {
-            question: self.question.clone(),
-            verdicts: verdicts(&self.view(), requested_at, baseline, pace).await,
-            end: since(
+            question: self.query.clone(),
+            verdicts: derive_verdicts(&self.view(), requested_at, baseline, pace).await,
+            end: relative_time(
                 requested_at,
                 if quiescent {
                     self.world.last_write()
@@ -334,7 +329,7 @@ impl ForecastRun {
                 },
             ),
             quiescent,
-            unchanged: self.unchanged.clone(),
+            unchanged: self.unchanged_targets.clone(),
             steps: self.steps,
             digest: self.world.digest_in_slices(pace).await,
         }
@@ -360,7 +355,7 @@ impl ForecastRun {
     /// [`ForecastRun::diagnosis`] for a [`Job`](crate::job::Job).
     pub async fn diagnosis_in_slices(&self, coverage: Coverage, pace: &mut Pace) -> Diagnosis {
         debug_assert!(
-            self.question.delete.is_empty(),
+            self.query.delete.is_empty(),
             "a diagnosis must not delete anything"
         );
         diagnose(self, coverage, pace).await
@@ -368,7 +363,7 @@ impl ForecastRun {
 
     pub(super) fn view(&self) -> RunView<'_> {
         RunView {
-            start: &self.start,
+            initial_objects: &self.initial_objects,
             initial_cluster: &self.initial_cluster,
             assumed_uids: &self.assumed_uids,
             world: &self.world,
@@ -378,7 +373,7 @@ impl ForecastRun {
         }
     }
 
-    /// Returns the baseline for other runs. This run's question must have no objects to delete.
+    /// Returns the baseline for other runs. This run's query must have no objects to delete.
     pub fn baseline(&self) -> Baseline {
         complete(self.baseline_in_slices(&mut Pace::default()))
     }
@@ -386,18 +381,23 @@ impl ForecastRun {
     /// [`ForecastRun::baseline`] for a [`Job`](crate::job::Job).
     pub async fn baseline_in_slices(&self, pace: &mut Pace) -> Baseline {
         let requested_at = self.requested_at.unwrap_or(self.world.now());
-        let verdicts = verdicts(&self.view(), requested_at, None, pace).await;
-        let fates = verdicts
+        let verdicts = derive_verdicts(&self.view(), requested_at, None, pace).await;
+        let outcomes = verdicts
             .iter()
-            .map(|verdict| (ObjectId::of(&verdict.object), (verdict.fate, verdict.at)));
-        let initial_uids = Uids::of(&self.start);
-        let mut created: Map<Origin, usize> = Map::default();
-        for verdict in verdicts.iter().filter(|verdict| verdict.fate == Fate::Created) {
-            *created.entry(origin(&verdict.object, &initial_uids)).or_default() += 1;
+            .map(|verdict| (ObjectId::from_object(&verdict.object), (verdict.fate, verdict.at)));
+        let initial_uids = Uids::from_objects(&self.initial_objects);
+        let mut created_counts: Map<Origin, usize> = Map::default();
+        for verdict in verdicts
+            .iter()
+            .filter(|verdict| verdict.fate == ObjectOutcome::Created)
+        {
+            *created_counts
+                .entry(origin(&verdict.object, &initial_uids))
+                .or_default() += 1;
         }
         Baseline {
-            created,
-            fates: Arc::new(fates.collect()),
+            created_counts,
+            outcomes: Arc::new(outcomes.collect()),
         }
     }
 }
@@ -405,7 +405,7 @@ impl ForecastRun {
 /// A borrowed view of a run, for deriving verdicts and diagnoses.
 pub(super) struct RunView<'a> {
     /// The objects at the start of the run.
-    pub(super) start: &'a [Arc<Object>],
+    pub(super) initial_objects: &'a [Arc<Object>],
     pub(super) initial_cluster: &'a Cluster,
     pub(super) assumed_uids: &'a Set<Name>,
     pub(super) world: &'a World,
@@ -415,17 +415,17 @@ pub(super) struct RunView<'a> {
 }
 
 /// Returns `at` relative to `origin`, or 0 if `at` is before `origin`.
-pub(super) fn since(origin: Time, at: Time) -> Time {
+pub(super) fn relative_time(origin: Time, at: Time) -> Time {
     Time::START.max(Time::START + (at - origin))
 }
 
 /// Runs `world` to the end without deleting anything, and returns the result as a baseline.
 pub fn baseline(world: &World, assumed_uids: &Set<Name>, limits: ForecastLimits) -> Baseline {
-    let question = Question {
+    let query = ForecastQuery {
         delete: Vec::new(),
         cascade: super::Cascade::Background,
     };
-    let mut run = ForecastRun::new(world, question, assumed_uids.clone(), limits);
+    let mut run = ForecastRun::new(world, query, assumed_uids.clone(), limits);
     while !run.advance(u64::MAX) {}
     run.baseline()
 }
@@ -433,11 +433,11 @@ pub fn baseline(world: &World, assumed_uids: &Set<Name>, limits: ForecastLimits)
 /// Runs a forecast to the end with the default limits.
 pub fn forecast(
     world: &World,
-    question: Question,
+    query: ForecastQuery,
     assumed_uids: &Set<Name>,
     baseline: Option<&Baseline>,
 ) -> Forecast {
-    let mut run = ForecastRun::new(world, question, assumed_uids.clone(), ForecastLimits::default());
+    let mut run = ForecastRun::new(world, query, assumed_uids.clone(), ForecastLimits::default());
     while !run.advance(u64::MAX) {}
     run.finish(baseline)
 }

@@ -1,7 +1,7 @@
 //! Records what happens to each object during a run.
 
 use super::object_id::ObjectId;
-use super::{ExplanationStep, Reason, Refusal};
+use super::{ExplanationStep, Reason, RejectedPatch};
 use crate::Map;
 use crate::model::{Change, Identity, Verb};
 use crate::object::{Kinds, Name, Object, OwnerReference, Time};
@@ -12,9 +12,9 @@ use alloc::vec::Vec;
 /// The history of each object in a run, derived only from the effects of its steps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunLog {
-    entries: Map<ObjectId, ObjectHistory>,
+    histories: Map<ObjectId, ObjectHistory>,
     /// The owner references that the garbage collector classified in its current attempt.
-    classified: Vec<(OwnerReference, ReferenceClass, ClassReason)>,
+    classifications: Vec<(OwnerReference, ReferenceClass, ClassReason)>,
     /// The garbage collector's last decision in the current step, and the object that it applies to.
     last_decision: Option<(ObjectId, Decision)>,
 }
@@ -23,9 +23,9 @@ pub(super) struct RunLog {
 #[derive(Clone, Debug, Default)]
 pub(super) struct ObjectHistory {
     /// The explanation, in chronological order.
-    pub(super) why: Vec<ExplanationStep>,
+    pub(super) explanation: Vec<ExplanationStep>,
     /// The object as created, if the run created it.
-    pub(super) created: Option<Arc<Object>>,
+    pub(super) created_object: Option<Arc<Object>>,
     pub(super) created_at: Option<Time>,
     pub(super) removed_at: Option<Time>,
     /// When the object last lost an owner reference.
@@ -36,18 +36,18 @@ pub(super) struct ObjectHistory {
     /// When the garbage collector last decided to keep the object.
     pub(super) kept_at: Option<Time>,
     /// Why the garbage collector's last attempt failed, and the reference responsible.
-    pub(super) blocked: Option<(Reason, OwnerReference)>,
+    pub(super) collection_obstacle: Option<(Reason, OwnerReference)>,
     /// The rejected patches that prevent the garbage collector from orphaning the object's dependents.
-    pub(super) refusals: Vec<Refusal>,
+    pub(super) rejected_patches: Vec<RejectedPatch>,
 }
 
 impl RunLog {
     pub(super) fn get(&self, id: ObjectId) -> Option<&ObjectHistory> {
-        self.entries.get(&id)
+        self.histories.get(&id)
     }
 
     pub(super) fn ids(&self) -> impl Iterator<Item = ObjectId> {
-        self.entries.keys().copied()
+        self.histories.keys().copied()
     }
 
     /// Records the effects of one step. `kinds` resolves identities to objects.
@@ -58,27 +58,33 @@ impl RunLog {
                     change,
                     before,
                     after,
-                    by,
+                    by: actor,
                     rule,
                 } => {
-                    let mut by = *by;
+                    let mut actor = *actor;
                     if rule.is_reconciler_rule() {
-                        self.clear_kept(ObjectId::of(after));
-                        self.add_reason(ObjectId::of(after), *rule, Reason::RECONCILED, Vec::new(), at);
+                        self.clear_keep_decision(ObjectId::from_object(after));
+                        self.add_reason(
+                            ObjectId::from_object(after),
+                            *rule,
+                            Reason::RECONCILED,
+                            Vec::new(),
+                            at,
+                        );
                         // The reason was added above. Pass an actor for which `record_write` does not add a second one.
-                        by = Actor::FinalizerController;
+                        actor = Actor::FinalizerController;
                     }
-                    self.record_write(*change, before.as_ref(), after, by, at);
+                    self.record_write(*change, before.as_ref(), after, actor, at);
                 }
                 Effect::Classified {
                     item,
                     reference,
                     class,
-                    because,
+                    because: class_reason,
                     ..
-                } => self.record_classification(item, *reference, *class, *because),
+                } => self.record_classification(item, *reference, *class, *class_reason),
                 Effect::Decided { item, decision, rule } => {
-                    if let Some(id) = ObjectId::of_identity(kinds, item) {
+                    if let Some(id) = ObjectId::from_identity(kinds, item) {
                         self.record_decision(id, item, decision, *rule, at);
                     }
                 }
@@ -86,24 +92,24 @@ impl RunLog {
                 _ => {}
             }
         }
-        self.classified.clear();
+        self.classifications.clear();
         self.last_decision = None;
     }
 
-    fn entry(&mut self, id: ObjectId) -> &mut ObjectHistory {
-        self.entries.entry(id).or_default()
+    fn history_mut(&mut self, id: ObjectId) -> &mut ObjectHistory {
+        self.histories.entry(id).or_default()
     }
 
     /// Appends a reason to the object's explanation, unless it repeats a recent one.
     fn add_reason(&mut self, id: ObjectId, rule: Rule, reason: Reason, refs: Vec<Identity>, at: Time) {
-        let why = &mut self.entry(id).why;
-        let is_repeat = why.iter().rev().take(4).any(|recent| {
+        let explanation = &mut self.history_mut(id).explanation;
+        let is_repeat = explanation.iter().rev().take(4).any(|recent| {
             recent.reason == reason
                 && (recent.rule == rule || !rule.is_reconciler_rule())
                 && recent.refs == refs
         });
         if !is_repeat {
-            why.push(ExplanationStep {
+            explanation.push(ExplanationStep {
                 of: None,
                 rule,
                 reason,
@@ -113,11 +119,13 @@ impl RunLog {
         }
     }
 
-    /// Discards an earlier decision to keep the object, which no longer explains its fate.
-    fn clear_kept(&mut self, id: ObjectId) {
-        let entry = self.entry(id);
-        entry.kept_at = None;
-        entry.why.retain(|step| step.reason != Reason::SolidOwner);
+    /// Discards an earlier decision to keep the object, which no longer explains its outcome.
+    fn clear_keep_decision(&mut self, id: ObjectId) {
+        let history = self.history_mut(id);
+        history.kept_at = None;
+        history
+            .explanation
+            .retain(|step| step.reason != Reason::SolidOwner);
     }
 
     fn record_classification(
@@ -132,17 +140,17 @@ impl RunLog {
             .as_ref()
             .is_some_and(|(id, _)| id.uid != item.uid)
         {
-            self.classified.clear();
+            self.classifications.clear();
         }
-        self.classified.push((reference, class, class_reason));
+        self.classifications.push((reference, class, class_reason));
     }
 
     fn owners_of_class(&self, item: &Identity, class: ReferenceClass) -> Vec<Identity> {
-        let of_class = self
-            .classified
+        let matching = self
+            .classifications
             .iter()
-            .filter(|(_, classified_as, _)| *classified_as == class);
-        of_class
+            .filter(|(_, reference_class, _)| *reference_class == class);
+        matching
             .map(|(reference, ..)| Identity::of_reference(reference, item.namespace))
             .collect()
     }
@@ -151,25 +159,25 @@ impl RunLog {
         match decision {
             Decision::Keep => {
                 let owners = self.owners_of_class(item, ReferenceClass::Solid);
-                self.entry(id).kept_at = Some(at);
-                self.entry(id).blocked = None;
+                self.history_mut(id).kept_at = Some(at);
+                self.history_mut(id).collection_obstacle = None;
                 self.add_reason(id, rule, Reason::SolidOwner, owners, at);
             }
             Decision::StripReferences { .. } => {
-                self.clear_kept(id);
+                self.clear_keep_decision(id);
                 let owners = self.owners_of_class(item, ReferenceClass::Solid);
-                self.entry(id).blocked = None;
+                self.history_mut(id).collection_obstacle = None;
                 self.add_reason(id, rule, Reason::ReferencesStripped, owners, at);
             }
             Decision::Delete(_) => {
-                self.clear_kept(id);
-                let waiting = self.owners_of_class(item, ReferenceClass::Waiting);
-                self.entry(id).blocked = None;
-                if waiting.is_empty() {
-                    let absent = self.owners_of_class(item, ReferenceClass::Dangling);
-                    self.add_reason(id, rule, Reason::OwnersAbsent, absent, at);
+                self.clear_keep_decision(id);
+                let waiting_owners = self.owners_of_class(item, ReferenceClass::Waiting);
+                self.history_mut(id).collection_obstacle = None;
+                if waiting_owners.is_empty() {
+                    let absent_owners = self.owners_of_class(item, ReferenceClass::Dangling);
+                    self.add_reason(id, rule, Reason::OwnersAbsent, absent_owners, at);
                 } else {
-                    self.add_reason(id, rule, Reason::OwnerWaits, waiting, at);
+                    self.add_reason(id, rule, Reason::OwnerWaits, waiting_owners, at);
                 }
             }
             Decision::Unblock => self.add_reason(id, rule, Reason::CycleBroken, Vec::new(), at),
@@ -177,16 +185,16 @@ impl RunLog {
                 self.add_reason(id, rule, Reason::WaitsForDependents, Vec::new(), at)
             }
             Decision::UnmappedKind { reference } => {
-                self.entry(id).blocked = Some((Reason::UnmappedOwner, *reference));
+                self.history_mut(id).collection_obstacle = Some((Reason::UnmappedOwner, *reference));
                 let owner = Identity::of_reference(reference, item.namespace);
                 self.add_reason(id, rule, Reason::UnmappedOwner, alloc::vec![owner], at);
             }
             Decision::ScopeMismatch { reference } => {
-                self.entry(id).blocked = Some((Reason::ScopeMismatch, *reference));
+                self.history_mut(id).collection_obstacle = Some((Reason::ScopeMismatch, *reference));
                 let owner = Identity::of_reference(reference, item.namespace);
                 self.add_reason(id, rule, Reason::ScopeMismatch, alloc::vec![owner], at);
             }
-            Decision::OrphanDependents { .. } => self.entry(id).refusals.clear(),
+            Decision::OrphanDependents { .. } => self.history_mut(id).rejected_patches.clear(),
             Decision::RemoveFinalizer(_)
             | Decision::NoOwners
             | Decision::Unreadable
@@ -201,52 +209,52 @@ impl RunLog {
         change: Change,
         before: Option<&Arc<Object>>,
         after: &Arc<Object>,
-        by: Actor,
+        actor: Actor,
         at: Time,
     ) {
-        let id = ObjectId::of(after);
-        let entry = self.entry(id);
-        entry.written_at = Some(at);
+        let id = ObjectId::from_object(after);
+        let history = self.history_mut(id);
+        history.written_at = Some(at);
         match change {
             Change::Added => {
-                entry.created = Some(after.clone());
-                entry.created_at = Some(at);
+                history.created_object = Some(after.clone());
+                history.created_at = Some(at);
             }
             Change::Deleted => {
-                entry.removed_at = Some(at);
-                self.record_removal(id, by, before.map_or(after, |before| before), at);
+                history.removed_at = Some(at);
+                self.record_removal(id, actor, before.map_or(after, |before| before), at);
             }
             Change::Modified => {
                 let Some(before) = before else { return };
-                if lost_reference(before, after) {
-                    self.entry(id).reference_removed_at = Some(at);
-                    if by == Actor::GarbageCollector
+                if has_lost_reference(before, after) {
+                    self.history_mut(id).reference_removed_at = Some(at);
+                    if actor == Actor::GarbageCollector
                         && !matches!(self.last_decision, Some((decided_id, _)) if decided_id == id)
                     {
-                        let lost = before.meta.owner_references.iter();
-                        let lost = lost.filter(|reference| {
+                        let removed_references = before.meta.owner_references.iter();
+                        let removed_references = removed_references.filter(|reference| {
                             after
                                 .meta
                                 .owner_references
                                 .iter()
                                 .all(|remaining| remaining.uid != reference.uid)
                         });
-                        let owners = lost
+                        let owners = removed_references
                             .map(|reference| Identity::of_reference(reference, after.meta.namespace))
                             .collect();
                         self.add_reason(id, Rule("GC-55"), Reason::OrphanedByOwner, owners, at);
                     }
                 }
                 if !before.meta.is_deleting() && after.meta.is_deleting() {
-                    self.record_deletion_start(id, by, after, at);
+                    self.record_deletion_start(id, actor, after, at);
                 }
             }
         }
     }
 
-    fn record_deletion_start(&mut self, id: ObjectId, by: Actor, after: &Object, at: Time) {
-        self.record_delete_request(id, by, after, at);
-        self.entry(id).grace_s = after.meta.deletion_grace_period_s;
+    fn record_deletion_start(&mut self, id: ObjectId, actor: Actor, after: &Object, at: Time) {
+        self.record_delete_request(id, actor, after, at);
+        self.history_mut(id).grace_s = after.meta.deletion_grace_period_s;
         if !after.meta.grace_period_is_zero() {
             self.add_reason(id, Rule("API-12"), Reason::GracePeriod, Vec::new(), at);
         }
@@ -261,8 +269,8 @@ impl RunLog {
     }
 
     /// Records the reason for a deletion, based on the actor that requested it.
-    fn record_delete_request(&mut self, id: ObjectId, by: Actor, after: &Object, at: Time) {
-        let (rule, reason) = match by {
+    fn record_delete_request(&mut self, id: ObjectId, actor: Actor, after: &Object, at: Time) {
+        let (rule, reason) = match actor {
             Actor::Client => (Rule("API-13"), Reason::Requested),
             // Record nothing for the Namespace object itself: the controller finalizes it, but did not start its
             // deletion.
@@ -292,11 +300,13 @@ impl RunLog {
         self.add_reason(id, rule, reason, refs, at);
     }
 
-    /// Records the reason for a removal. `last` is the last stored version of the object.
-    fn record_removal(&mut self, id: ObjectId, by: Actor, last: &Object, at: Time) {
-        if !last.meta.is_deleting() || last.meta.finalizers.is_empty() && by != Actor::Kubelet {
-            self.record_delete_request(id, by, last, at);
-        } else if by == Actor::Kubelet {
+    /// Records the reason for a removal. `last_stored` is the last stored version of the object.
+    fn record_removal(&mut self, id: ObjectId, actor: Actor, last_stored: &Object, at: Time) {
+        if !last_stored.meta.is_deleting()
+            || last_stored.meta.finalizers.is_empty() && actor != Actor::Kubelet
+        {
+            self.record_delete_request(id, actor, last_stored, at);
+        } else if actor == Actor::Kubelet {
             self.add_reason(id, Rule("API-13"), Reason::GraceOver, Vec::new(), at);
         } else {
             self.add_reason(id, Rule("API-17"), Reason::LastFinalizerRemoved, Vec::new(), at);
@@ -304,8 +314,8 @@ impl RunLog {
     }
 
     fn record_call(&mut self, kinds: &Kinds, call: &Call, at: Time) {
-        let refused = call.response.as_status().filter(|_| !call.response.is_success());
-        let Some(status) = refused else { return };
+        let error_status = call.response.as_status().filter(|_| !call.response.is_success());
+        let Some(status) = error_status else { return };
         match (&call.request.verb, call.by) {
             (Verb::Delete(_), Actor::Client) if status.uid != Name::EMPTY => {
                 let id = ObjectId {
@@ -320,7 +330,7 @@ impl RunLog {
                 };
                 let owner = *owner;
                 let target = &call.request.target;
-                let refusal = Refusal {
+                let rejected_patch = RejectedPatch {
                     dependent: Identity {
                         api_version: target.api_version,
                         kind: kinds.get(target.kind).kind,
@@ -330,9 +340,9 @@ impl RunLog {
                     },
                     causes: status.causes.clone(),
                 };
-                let refusals = &mut self.entry(owner).refusals;
-                if !refusals.contains(&refusal) {
-                    refusals.push(refusal);
+                let rejected_patches = &mut self.history_mut(owner).rejected_patches;
+                if !rejected_patches.contains(&rejected_patch) {
+                    rejected_patches.push(rejected_patch);
                 }
             }
             _ => {}
@@ -340,7 +350,7 @@ impl RunLog {
     }
 }
 
-fn lost_reference(before: &Object, after: &Object) -> bool {
+fn has_lost_reference(before: &Object, after: &Object) -> bool {
     before.meta.owner_references.iter().any(|reference| {
         after
             .meta

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 
 /// The outcome for an object.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Fate {
+pub enum ObjectOutcome {
     /// The object was removed.
     Deleted,
     /// The object remains, but lost an owner reference.
@@ -28,7 +28,7 @@ pub enum Fate {
     Untouched,
 }
 
-/// One step in the explanation of a [`Fate`].
+/// One step in the explanation of an [`ObjectOutcome`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ExplanationStep {
     /// The owner that this step is about, or `None` for the object itself.
@@ -123,7 +123,7 @@ pub enum WaitsFor {
 
 /// A patch that the API server rejected as invalid (422), which prevents an owner from orphaning a dependent.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Refusal {
+pub struct RejectedPatch {
     pub dependent: Identity,
     /// The validation errors in the response (API-8).
     pub causes: Vec<Cause>,
@@ -160,23 +160,24 @@ pub enum Assumption {
     NoKubelet,
 }
 
-/// The fate of one object, with its explanation.
+/// The outcome for one object, with its explanation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
     /// The object as it was at the start, or as created.
     pub object: Arc<Object>,
-    pub fate: Fate,
-    /// When the fate takes effect. `None` if there is no such time, as for a stuck object.
+    /// The outcome for the object.
+    pub fate: ObjectOutcome,
+    /// When the outcome takes effect. `None` if there is no such time, as for a stuck object.
     pub at: Option<Time>,
-    /// The object's own events in chronological order, followed by those of its owner, and so on up to the target of
-    /// the deletion.
+    /// The explanation of the outcome: the object's own events in chronological order, followed by those of its owner,
+    /// and so on up to the target of the deletion.
     pub why: Vec<ExplanationStep>,
     /// What the object waits for at the end of the run.
     pub waits_for: Vec<WaitsFor>,
     /// The assumptions that the verdict depends on.
     pub assumes: Vec<Assumption>,
-    /// Whether the object has the same fate in the [`Baseline`](super::Baseline), which means that the deletion is not
-    /// the cause.
+    /// Whether the object has the same outcome in the [`Baseline`](super::Baseline), which means that the deletion is
+    /// not the cause.
     pub anyway: bool,
 }
 
@@ -215,17 +216,18 @@ impl Cascade {
 
 /// The deletion to forecast.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Question {
+pub struct ForecastQuery {
     /// The objects to delete, in order.
     pub delete: Vec<ObjectKey>,
     pub cascade: Cascade,
 }
 
-/// The predicted result of the deletion that a [`Question`] describes.
+/// The predicted result of the deletion that a [`ForecastQuery`] describes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Forecast {
-    pub question: Question,
-    /// Every object with a fate other than [`Fate::Untouched`], in the order of the dump.
+    /// The deletion that was simulated.
+    pub question: ForecastQuery,
+    /// Every object with an outcome other than [`ObjectOutcome::Untouched`], in the order of the dump.
     pub verdicts: Vec<Verdict>,
     /// The time of the last write, or the time at which a limit stopped the run.
     pub end: Time,

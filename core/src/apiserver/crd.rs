@@ -2,7 +2,7 @@
 
 use super::ApiServer;
 use super::server::{ApiResult, Context};
-use super::store::Link;
+use super::store::IndexKey;
 use crate::model::{DeleteOptions, Response, Rule};
 use crate::object::{Facts, KindId, Name, Object, Reason};
 use alloc::sync::Arc;
@@ -42,12 +42,12 @@ impl ApiServer {
 
     /// Rejects the creation of a custom resource whose CRD is terminating.
     pub(super) fn check_crd_not_terminating(&self, kind: KindId) -> ApiResult<()> {
-        let definitions = self.store.linked(Link::DefinitionOf(kind)).iter();
-        if definitions
+        let crd_keys = self.store.lookup_index(IndexKey::DefinitionOf(kind)).iter();
+        if crd_keys
             .filter_map(|key| self.get(key))
-            .any(|definition| definition.meta.is_deleting())
+            .any(|crd| crd.meta.is_deleting())
         {
-            return Err(Response::refused(Reason::MethodNotAllowed));
+            return Err(Response::failure(Reason::MethodNotAllowed));
         }
         Ok(())
     }

@@ -24,9 +24,9 @@ impl ApiServer {
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
-        sent: &Object,
+        body: &Object,
     ) -> ApiResult<Response> {
-        let mut object = sent.clone();
+        let mut object = body.clone();
         object.meta.name = target.name;
         let keep_timestamps = !cx.cluster.has(Switch::ApiCreateByPutClearsSystemFields);
         self.create_with(cx, target, &Create::new(object), keep_timestamps)
@@ -44,9 +44,12 @@ impl ApiServer {
         let mut object = create.object.clone();
         // The namespace in the request body must match the one in the URL, and is dropped if the URL has none
         // (upstream: `rest.EnsureObjectNamespaceMatchesRequestNamespace`).
-        let sent = object.meta.namespace;
-        if sent != Name::EMPTY && target.namespace != Name::EMPTY && sent != target.namespace {
-            return Err(Response::refused(Reason::BadRequest));
+        let body_namespace = object.meta.namespace;
+        if body_namespace != Name::EMPTY
+            && target.namespace != Name::EMPTY
+            && body_namespace != target.namespace
+        {
+            return Err(Response::failure(Reason::BadRequest));
         }
         object.kind = target.kind;
         object.meta.namespace = target.namespace;
@@ -55,23 +58,23 @@ impl ApiServer {
         if object.meta.name == Name::EMPTY && create.generate_name != Name::EMPTY {
             self.generate_name(cx, &mut object, create.generate_name);
         }
-        prepare(cx, &mut object, uid, &create.template_labels);
+        prepare_for_create(cx, &mut object, uid, &create.template_labels);
         if self.tolerations_defaulted {
             tolerations::add_default_tolerations(&mut object.facts);
         }
         if keep_timestamps {
-            let sent = &create.object.meta;
-            object.meta.creation_timestamp = sent.creation_timestamp.or(object.meta.creation_timestamp);
-            object.meta.deletion_timestamp = sent.deletion_timestamp;
-            object.meta.deletion_grace_period_s = sent.deletion_grace_period_s;
+            let body_meta = &create.object.meta;
+            object.meta.creation_timestamp = body_meta.creation_timestamp.or(object.meta.creation_timestamp);
+            object.meta.deletion_timestamp = body_meta.deletion_timestamp;
+            object.meta.deletion_grace_period_s = body_meta.deletion_grace_period_s;
         }
         let causes = validation::validate_create(cx.cluster, &object);
         if !causes.is_empty() {
-            return Err(Response::refused_because(Reason::Invalid, causes));
+            return Err(Response::failure_with_causes(Reason::Invalid, causes));
         }
         if self.get(&object.key()).is_some() {
             // If the existing object is terminating, only the error message differs (API-20).
-            return Err(Response::refused(Reason::AlreadyExists));
+            return Err(Response::failure(Reason::AlreadyExists));
         }
         self.check_quota(cx, &object)?;
         if create.dry_run {
@@ -89,14 +92,14 @@ impl ApiServer {
         }
         match self.namespace(cx.cluster, namespace) {
             None if self.namespaces_assumed => Ok(()),
-            None => Err(Response::refused(Reason::NotFound)),
+            None => Err(Response::failure(Reason::NotFound)),
             Some(found) => match &found.facts {
                 Facts::Namespace(facts) if facts.phase == NamespacePhase::Terminating => {
                     let cause = Cause {
                         reason: CauseReason::NamespaceTerminating,
                         field: Field::Namespace,
                     };
-                    Err(Response::refused_because(Reason::Forbidden, [cause].into()))
+                    Err(Response::failure_with_causes(Reason::Forbidden, [cause].into()))
                 }
                 _ => Ok(()),
             },
@@ -105,7 +108,12 @@ impl ApiServer {
 }
 
 /// Sets the system-managed fields, overriding what the client sent (upstream: `rest.BeforeCreate`).
-fn prepare(cx: &mut Context<'_>, object: &mut Object, uid: Name, template_labels: &List<(Name, Name)>) {
+fn prepare_for_create(
+    cx: &mut Context<'_>,
+    object: &mut Object,
+    uid: Name,
+    template_labels: &List<(Name, Name)>,
+) {
     let cluster = &mut *cx.cluster;
     let kind = cluster.kinds.get(object.kind);
     let meta = &mut object.meta;
@@ -127,7 +135,7 @@ fn prepare(cx: &mut Context<'_>, object: &mut Object, uid: Name, template_labels
     clear_status(&mut object.facts);
     let kind = cluster.kinds.get(object.kind);
     if kind.graceful {
-        let sent = match core::mem::take(&mut object.facts) {
+        let body_facts = match core::mem::take(&mut object.facts) {
             Facts::Pod(facts) => facts,
             _ => PodFacts {
                 node: Name::EMPTY,
@@ -138,10 +146,10 @@ fn prepare(cx: &mut Context<'_>, object: &mut Object, uid: Name, template_labels
         };
         object.facts = Facts::Pod(PodFacts {
             phase: PodPhase::Pending,
-            ..sent
+            ..body_facts
         });
     } else if namespace::is_namespace(cluster, object.kind) {
-        namespace::prepare(cluster, object);
+        namespace::prepare_for_create(cluster, object);
     }
 }
 

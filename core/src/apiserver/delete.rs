@@ -21,7 +21,7 @@ pub(super) fn status_code(options: &DeleteOptions, removed: bool) -> u16 {
 
 /// The result of the graceful deletion check (upstream: `BeforeDelete`; API-12).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Grace {
+enum GracefulDeletion {
     /// The kind has no graceful deletion, or the grace period is already 0.
     None,
     /// A grace period is running and this request does not shorten it, so nothing changes.
@@ -44,17 +44,17 @@ impl ApiServer {
         key: ObjectKey,
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
-        validate(cx, options)?;
-        let stored = self.stored(&key)?.clone();
+        validate_options(cx, options)?;
+        let stored = self.get_or_not_found(&key)?.clone();
         check_preconditions(&stored.meta, options)?;
-        let special = match stored.facts {
+        let kind_specific_response = match stored.facts {
             Facts::Crd(_) => self.delete_crd(cx, &stored, options),
             _ if namespace::is_namespace(cx.cluster, key.kind) => {
                 self.delete_namespace(cx, &stored, options)?
             }
             _ => None,
         };
-        match special {
+        match kind_specific_response {
             Some(response) => Ok(response),
             None => self.delete_generically(cx, &stored, options),
         }
@@ -67,18 +67,18 @@ impl ApiServer {
         target: &Target,
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
-        validate(cx, options)?;
-        let listed = self.list(&cx.cluster.names, target.kind, target.namespace);
-        let shared = !cx.cluster.has(Switch::ApiPrivateDeleteOptions);
+        validate_options(cx, options)?;
+        let objects = self.list(&cx.cluster.names, target.kind, target.namespace);
+        let shares_options = !cx.cluster.has(Switch::ApiPrivateDeleteOptions);
         let mut options = options.clone();
-        for object in &listed {
+        for object in &objects {
             match self.delete(cx, object.key(), &options) {
-                Ok(response) if shared => carry_over_grace_period(&mut options, object, &response),
+                Ok(response) if shares_options => carry_over_grace_period(&mut options, object, &response),
                 Err(error) if error.code != 404 => return Err(error),
                 Ok(_) | Err(_) => {}
             }
         }
-        Ok(Response::list(listed))
+        Ok(Response::list(objects))
     }
 
     fn delete_generically(
@@ -88,7 +88,7 @@ impl ApiServer {
         options: &DeleteOptions,
     ) -> ApiResult<Response> {
         let kind = cx.cluster.kinds.get(stored.kind);
-        let finalizers = collector_finalizers(kind, &stored.meta, options);
+        let finalizers = finalizers_for_policy(kind, &stored.meta, options);
         let meta = &stored.meta;
         let has_grace = kind.graceful && !(meta.is_deleting() && meta.grace_period_is_zero());
         if !has_grace && meta.finalizers.is_empty() && finalizers.is_none() {
@@ -97,18 +97,18 @@ impl ApiServer {
         let dry_run = options.is_dry_run();
         let mut object = Object::clone(stored);
         let grace = begin_graceful_deletion(cx, &mut object, options);
-        if grace == Grace::Pending {
+        if grace == GracefulDeletion::Pending {
             return Ok(Response::object(status_code(options, false), stored.clone()));
         }
         if let Some(finalizers) = finalizers {
             object.meta.finalizers = finalizers;
         }
         let has_finalizers = !object.meta.finalizers.is_empty();
-        let (rule, remains) = match grace {
-            Grace::Graceful(seconds) => (Rule("API-12"), has_finalizers || seconds > 0),
+        let (rule, object_remains) = match grace {
+            GracefulDeletion::Graceful(seconds) => (Rule("API-12"), has_finalizers || seconds > 0),
             _ => (Rule("API-14"), has_finalizers),
         };
-        if grace == Grace::None {
+        if grace == GracefulDeletion::None {
             if !has_finalizers {
                 return self.remove_without_update(cx, stored, options);
             }
@@ -119,12 +119,12 @@ impl ApiServer {
         } else {
             self.write(cx, object, rule)
         };
-        if remains || dry_run {
-            return Ok(Response::object(status_code(options, !remains), result));
+        if object_remains || dry_run {
+            return Ok(Response::object(status_code(options, !object_remains), result));
         }
         if options.resource_version.is_some() && !cx.cluster.has(Switch::ApiPreconditionFollowsWrite) {
             // The write above changed the resourceVersion, so the precondition no longer matches (API-6).
-            return Err(Response::refused(Reason::Conflict));
+            return Err(Response::failure(Reason::Conflict));
         }
         self.remove_from_storage(cx, stored, options)
     }
@@ -148,7 +148,7 @@ impl ApiServer {
             return Ok(Response::object(200, Arc::new(empty)));
         }
         if options.resource_version.is_some() {
-            return Err(Response::refused(Reason::Conflict));
+            return Err(Response::failure(Reason::Conflict));
         }
         self.remove_from_storage(cx, stored, options)
     }
@@ -177,20 +177,20 @@ impl ApiServer {
 }
 
 /// Validates `DeleteOptions` (API-5).
-fn validate(cx: &Context<'_>, options: &DeleteOptions) -> ApiResult<()> {
+fn validate_options(cx: &Context<'_>, options: &DeleteOptions) -> ApiResult<()> {
     if options.malformed {
         let reason = if cx.cluster.has(Switch::ApiBadDeleteOptions400) {
             Reason::BadRequest
         } else {
             Reason::InternalError
         };
-        return Err(Response::refused(reason));
+        return Err(Response::failure(reason));
     }
     let causes = validation::validate_delete_options(&cx.cluster.names, options);
     if causes.is_empty() {
         Ok(())
     } else {
-        Err(Response::refused_because(Reason::Invalid, causes))
+        Err(Response::failure_with_causes(Reason::Invalid, causes))
     }
 }
 
@@ -201,14 +201,18 @@ fn check_preconditions(meta: &ObjectMeta, options: &DeleteOptions) -> ApiResult<
         .resource_version
         .is_some_and(|version| version != meta.resource_version);
     if uid_mismatch || version_mismatch {
-        Err(Response::refused(Reason::Conflict))
+        Err(Response::failure(Reason::Conflict))
     } else {
         Ok(())
     }
 }
 
 /// Sets or shortens the grace period and `deletionTimestamp`, if the kind supports graceful deletion (API-12).
-fn begin_graceful_deletion(cx: &Context<'_>, object: &mut Object, options: &DeleteOptions) -> Grace {
+fn begin_graceful_deletion(
+    cx: &Context<'_>,
+    object: &mut Object,
+    options: &DeleteOptions,
+) -> GracefulDeletion {
     let kind = cx.cluster.kinds.get(object.kind);
     let negative_is_one = cx.cluster.has(Switch::ApiNegativeGraceIsOne);
     let one_if_negative = |seconds: i64| {
@@ -218,43 +222,49 @@ fn begin_graceful_deletion(cx: &Context<'_>, object: &mut Object, options: &Dele
             seconds
         }
     };
-    let requested = options.grace_period_s.map(one_if_negative);
+    let requested_seconds = options.grace_period_s.map(one_if_negative);
     let meta = &mut object.meta;
     meta.deletion_grace_period_s = meta.deletion_grace_period_s.map(one_if_negative);
     if !kind.graceful {
-        return Grace::None;
+        return GracefulDeletion::None;
     }
-    if let Some(deletion) = meta.deletion_timestamp {
-        let current = match meta.deletion_grace_period_s {
-            None | Some(0) => return Grace::None,
-            Some(current) => current,
+    if let Some(deadline) = meta.deletion_timestamp {
+        let current_seconds = match meta.deletion_grace_period_s {
+            None | Some(0) => return GracefulDeletion::None,
+            Some(current_seconds) => current_seconds,
         };
-        let Some(requested) = requested.filter(|&requested| requested < current) else {
-            return Grace::Pending;
+        let Some(requested_seconds) =
+            requested_seconds.filter(|&requested_seconds| requested_seconds < current_seconds)
+        else {
+            return GracefulDeletion::Pending;
         };
-        let earlier = deletion + Duration::from_secs(requested.saturating_sub(current));
-        let in_the_past = earlier < cx.now.as_stored() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
-        meta.deletion_timestamp = Some(if in_the_past { cx.now.as_stored() } else { earlier });
-        meta.deletion_grace_period_s = Some(if in_the_past && requested > 0 {
+        let new_deadline = deadline + Duration::from_secs(requested_seconds.saturating_sub(current_seconds));
+        let in_the_past = new_deadline < cx.now.as_stored() && cx.cluster.has(Switch::ApiGraceNeverIntoPast);
+        meta.deletion_timestamp = Some(if in_the_past {
+            cx.now.as_stored()
+        } else {
+            new_deadline
+        });
+        meta.deletion_grace_period_s = Some(if in_the_past && requested_seconds > 0 {
             1
         } else {
-            requested
+            requested_seconds
         });
-        return Grace::Graceful(requested);
+        return GracefulDeletion::Graceful(requested_seconds);
     }
-    let seconds = one_if_negative(pod_grace(object, requested));
+    let seconds = one_if_negative(pod_grace_period(object, requested_seconds));
     let meta = &mut object.meta;
     meta.deletion_timestamp = Some((cx.now + Duration::from_secs(seconds)).as_stored());
     meta.deletion_grace_period_s = Some(seconds);
     bump_generation(meta);
-    Grace::Graceful(seconds)
+    GracefulDeletion::Graceful(seconds)
 }
 
 /// The grace period for a pod's first DELETE. It is 0 if the pod is unscheduled or finished (API-22).
-fn pod_grace(object: &Object, requested: Option<i64>) -> i64 {
+fn pod_grace_period(object: &Object, requested_seconds: Option<i64>) -> i64 {
     match &object.facts {
         Facts::Pod(facts) if facts.node != Name::EMPTY && !facts.phase.is_finished() => {
-            requested.unwrap_or(facts.termination_grace_period_s)
+            requested_seconds.unwrap_or(facts.termination_grace_period_s)
         }
         _ => 0,
     }
@@ -296,17 +306,17 @@ fn bump_generation(meta: &mut ObjectMeta) {
 
 /// Applies the propagation policy to the finalizers (upstream: `deletionFinalizersForGarbageCollection`; API-10).
 /// Returns `None` if the set of finalizers is unchanged.
-fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions) -> Option<List<Name>> {
+fn finalizers_for_policy(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions) -> Option<List<Name>> {
     let gc_finalizers = [Name::ORPHAN, Name::FOREGROUND_DELETION];
-    let first = meta
+    let first_gc_finalizer = meta
         .finalizers
         .iter()
         .find(|finalizer| gc_finalizers.contains(finalizer));
-    let requested = match (
+    let requested_finalizer = match (
         kind.default_policy,
         options.orphan_dependents,
         options.policy,
-        first,
+        first_gc_finalizer,
     ) {
         (DefaultPolicy::Unsupported, ..) => None,
         (_, Some(orphan), ..) => orphan.then_some(Name::ORPHAN),
@@ -319,7 +329,7 @@ fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions)
     };
     let same_set = gc_finalizers
         .iter()
-        .all(|&finalizer| meta.has_finalizer(finalizer) == (requested == Some(finalizer)));
+        .all(|&finalizer| meta.has_finalizer(finalizer) == (requested_finalizer == Some(finalizer)));
     if same_set {
         return None;
     }
@@ -328,5 +338,5 @@ fn collector_finalizers(kind: &Kind, meta: &ObjectMeta, options: &DeleteOptions)
         .iter()
         .copied()
         .filter(|finalizer| !gc_finalizers.contains(finalizer));
-    Some(others.chain(requested).collect::<Vec<Name>>().into())
+    Some(others.chain(requested_finalizer).collect::<Vec<Name>>().into())
 }

@@ -29,12 +29,12 @@ impl ApiServer {
             namespace: Name::NODE_LEASE_NAMESPACE,
             name: node.meta.name,
         };
-        let renewed = Facts::Lease(LeaseFacts {
+        let lease_facts = Facts::Lease(LeaseFacts {
             renew_time: Some(Time(heartbeat.at.0.div_euclid(1_000).saturating_mul(1_000))),
         });
         let lease = match self.get(&key) {
             Some(lease) => Object {
-                facts: renewed,
+                facts: lease_facts,
                 ..Object::clone(lease)
             },
             None => {
@@ -58,7 +58,7 @@ impl ApiServer {
                         .collect(),
                         ..ObjectMeta::default()
                     },
-                    facts: renewed,
+                    facts: lease_facts,
                 }
             }
         };
@@ -84,8 +84,8 @@ impl ApiServer {
         let mut cx = Context {
             cluster: &mut *heartbeat.cluster,
             now: heartbeat.now,
-            by: Actor::Kubelet,
-            fx: &mut *heartbeat.fx,
+            actor: Actor::Kubelet,
+            effects: &mut *heartbeat.fx,
         };
         self.write(&mut cx, object, Rule("KL-1"));
     }
@@ -103,7 +103,7 @@ fn with_kubelet_conditions(
         Name::KUBELET_NOT_READY
     };
     let no_pressure = ConditionStatus::False;
-    let reported = [
+    let kubelet_conditions = [
         (Name::READY, ready, ready_reason),
         (
             Name::MEMORY_PRESSURE,
@@ -118,7 +118,7 @@ fn with_kubelet_conditions(
         (Name::PID_PRESSURE, no_pressure, Name::KUBELET_HAS_SUFFICIENT_PID),
     ];
     let mut conditions: Vec<NodeCondition> = stored.to_vec();
-    for (kind, status, reason) in reported {
+    for (kind, status, reason) in kubelet_conditions {
         let new = NodeCondition {
             kind,
             status,

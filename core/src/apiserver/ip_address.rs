@@ -1,6 +1,6 @@
 use super::ApiServer;
 use super::server::Context;
-use super::store::Link;
+use super::store::IndexKey;
 use crate::model::{Actor, DeleteOptions};
 use crate::object::{Name, Object, ObjectKey};
 use alloc::vec::Vec;
@@ -13,16 +13,16 @@ impl ApiServer {
         if kind.group != Name::EMPTY || cx.cluster.names.text(kind.kind) != "Service" {
             return;
         }
-        let link = Link::AddressOf {
+        let index_key = IndexKey::AddressOf {
             namespace: removed.meta.namespace,
             name: removed.meta.name,
         };
-        let addresses: Vec<ObjectKey> = self.store.linked(link).to_vec();
+        let addresses: Vec<ObjectKey> = self.store.lookup_index(index_key).to_vec();
         let mut cx = Context {
             cluster: cx.cluster,
             now: cx.now,
-            by: Actor::ApiServer,
-            fx: cx.fx,
+            actor: Actor::ApiServer,
+            effects: cx.effects,
         };
         for address in addresses {
             // A failed DELETE leaks the address. In a real cluster, the allocator's repair loop removes it later.

@@ -5,7 +5,7 @@ mod create;
 mod delete;
 mod generate_name;
 mod heartbeat;
-mod hold;
+mod injected_failure;
 mod ip_address;
 mod labels;
 mod namespace;
@@ -30,8 +30,8 @@ pub use crate::model::{
 };
 pub use crate::object::{Cause, CauseReason, Field, Reason, Status};
 pub use heartbeat::Heartbeat;
-pub use hold::HeldRequest;
-pub(crate) use hold::Hold;
+pub use injected_failure::FailingRequest;
+pub(crate) use injected_failure::InjectedFailure;
 pub use server::ApiServer;
 pub use validation::NameForm;
 

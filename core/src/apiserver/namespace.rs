@@ -9,7 +9,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Namespaces that cannot be deleted (NS-4).
-const IMMORTAL: [&str; 3] = ["default", "kube-public", "kube-system"];
+const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-public", "kube-system"];
 
 pub(super) fn is_namespace(cluster: &Cluster, kind: KindId) -> bool {
     let kind = cluster.kinds.get(kind);
@@ -22,10 +22,10 @@ pub(super) fn has_spec_finalizers(object: &Object) -> bool {
 }
 
 /// Initializes a new namespace with its name label, the `kubernetes` spec finalizer and the Active phase.
-pub(super) fn prepare(cluster: &mut Cluster, object: &mut Object) {
+pub(super) fn prepare_for_create(cluster: &mut Cluster, object: &mut Object) {
     set_name_label(cluster, object);
-    let sent = facts(object);
-    let mut spec_finalizers: Vec<Name> = sent.spec_finalizers.to_vec();
+    let body_facts = namespace_facts(object);
+    let mut spec_finalizers: Vec<Name> = body_facts.spec_finalizers.to_vec();
     if !spec_finalizers.contains(&Name::KUBERNETES) {
         spec_finalizers.push(Name::KUBERNETES);
     }
@@ -45,7 +45,7 @@ pub(super) fn set_name_label(cluster: &mut Cluster, object: &mut Object) {
     }
 }
 
-fn facts(object: &Object) -> Arc<NamespaceFacts> {
+fn namespace_facts(object: &Object) -> Arc<NamespaceFacts> {
     match &object.facts {
         Facts::Namespace(facts) => facts.clone(),
         _ => Arc::default(),
@@ -74,13 +74,13 @@ impl ApiServer {
         if stored.meta.is_deleting() {
             return Ok(has_spec_finalizers(stored).then(|| Response::object(code, stored.clone())));
         }
-        if IMMORTAL.contains(&cx.cluster.names.text(stored.meta.name)) {
-            return Err(Response::refused(Reason::Forbidden));
+        if IMMORTAL_NAMESPACES.contains(&cx.cluster.names.text(stored.meta.name)) {
+            return Err(Response::failure(Reason::Forbidden));
         }
         let mut object = Object::clone(stored);
         object.meta.deletion_timestamp = Some(cx.now.as_stored());
-        object.meta.finalizers = finalizers(&object.meta.finalizers, options);
-        let facts = facts(stored);
+        object.meta.finalizers = finalizers_for_policy(&object.meta.finalizers, options);
+        let facts = namespace_facts(stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {
             phase: NamespacePhase::Terminating,
             ..NamespaceFacts::clone(&facts)
@@ -103,7 +103,7 @@ impl ApiServer {
         let stored = self.namespace_for_update(cx, target, status.resource_version)?;
         let mut object = Object::clone(&stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {
-            spec_finalizers: facts(&stored).spec_finalizers.clone(),
+            spec_finalizers: namespace_facts(&stored).spec_finalizers.clone(),
             phase: status.phase,
             conditions: status.conditions.clone(),
         }));
@@ -122,7 +122,7 @@ impl ApiServer {
         let mut object = Object::clone(&stored);
         object.facts = Facts::Namespace(Arc::new(NamespaceFacts {
             spec_finalizers: finalize.spec_finalizers.clone(),
-            ..NamespaceFacts::clone(&facts(&stored))
+            ..NamespaceFacts::clone(&namespace_facts(&stored))
         }));
         self.update(cx, &stored, object, false, false, Rule("NS-11"))
     }
@@ -137,7 +137,7 @@ impl ApiServer {
             // The request body includes the namespace's UID, which acts as a precondition. Older Kubernetes versions
             // therefore return Conflict instead of NotFound.
             let not_found = cx.cluster.has(Switch::ApiPutMissingWithUidNotFound);
-            return Err(Response::refused(if not_found {
+            return Err(Response::failure(if not_found {
                 Reason::NotFound
             } else {
                 Reason::Conflict
@@ -145,7 +145,7 @@ impl ApiServer {
         };
         // An update without a resourceVersion is unconditional.
         if version != 0 && stored.meta.resource_version != version {
-            return Err(Response::refused(Reason::Conflict));
+            return Err(Response::failure(Reason::Conflict));
         }
         Ok(stored.clone())
     }
@@ -153,12 +153,12 @@ impl ApiServer {
 
 /// Applies the propagation policy to a namespace's own finalizers (NS-1). Unlike for other kinds,
 /// `orphanDependents: false` means Foreground.
-fn finalizers(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
+fn finalizers_for_policy(stored: &List<Name>, options: &DeleteOptions) -> List<Name> {
     let should_have = |finalizer: Name, orphan_dependents: bool, policy: Policy| {
         if let Some(orphan) = options.orphan_dependents {
             orphan == orphan_dependents
-        } else if let Some(given) = options.policy {
-            given == policy
+        } else if let Some(requested_policy) = options.policy {
+            requested_policy == policy
         } else {
             stored.contains(&finalizer)
         }

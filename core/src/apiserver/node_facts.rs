@@ -6,8 +6,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// Applies a node status update. Timestamps are truncated to seconds.
-pub(super) fn with_status(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
-    let conditions = sent.conditions.iter().map(|condition| NodeCondition {
+pub(super) fn with_status(stored: &NodeFacts, body: &NodeFacts) -> Facts {
+    let conditions = body.conditions.iter().map(|condition| NodeCondition {
         last_heartbeat: condition.last_heartbeat.map(Time::as_stored),
         last_transition: condition.last_transition.map(Time::as_stored),
         ..*condition
@@ -19,10 +19,10 @@ pub(super) fn with_status(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
 }
 
 /// Applies a node spec update, keeping the stored conditions.
-pub(super) fn with_spec(stored: &NodeFacts, sent: &NodeFacts) -> Facts {
+pub(super) fn with_spec(stored: &NodeFacts, body: &NodeFacts) -> Facts {
     Facts::Node(Arc::new(NodeFacts {
         conditions: stored.conditions.clone(),
-        ..sent.clone()
+        ..body.clone()
     }))
 }
 
@@ -40,7 +40,7 @@ pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
         Facts::Pod(pod) => {
             if let Some(condition) = patch.pod_condition.filter(|_| patch.status) {
                 let detail = Arc::make_mut(pod.detail.get_or_insert_default());
-                detail.conditions = merged(&detail.conditions, condition);
+                detail.conditions = with_condition(&detail.conditions, condition);
             }
         }
         _ => {}
@@ -48,7 +48,7 @@ pub(super) fn patch(facts: &mut Facts, patch: &Patch) {
 }
 
 /// Replaces the condition of the same type, or appends the new one.
-fn merged(conditions: &[PodCondition], new: PodCondition) -> List<PodCondition> {
+fn with_condition(conditions: &[PodCondition], new: PodCondition) -> List<PodCondition> {
     let mut merged: Vec<PodCondition> = conditions.to_vec();
     match merged.iter_mut().find(|condition| condition.kind == new.kind) {
         Some(condition) => *condition = new,

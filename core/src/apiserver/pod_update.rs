@@ -6,35 +6,35 @@ use alloc::sync::Arc;
 
 const DEFAULT_GRACE_PERIOD_S: i64 = 30;
 
-/// Applies the tolerations and the `pod-deletion-cost` annotation of `sent`, the request body. Returns `None` if the
-/// update is forbidden: it changes the node or the grace period, or removes a toleration.
+/// Applies the tolerations and the `pod-deletion-cost` annotation of the request `body`. Returns `None` if the update
+/// is forbidden: it changes the node or the grace period, or removes a toleration.
 ///
 /// Scenario files may omit most fields of a pod. So a body without a node keeps the stored node, and a body with no
 /// node, no tolerations and the default grace period keeps the whole stored spec.
-pub(super) fn with_spec(stored: &PodFacts, sent: &PodFacts, adds_defaults: bool) -> Option<Facts> {
+pub(super) fn with_spec(stored: &PodFacts, body: &PodFacts, adds_defaults: bool) -> Option<Facts> {
     let mut pod = stored.clone();
-    let has_spec = sent.node != Name::EMPTY
-        || sent.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
-        || !tolerations(sent).is_empty();
-    let mut admitted = Facts::Pod(sent.clone());
+    let has_spec = body.node != Name::EMPTY
+        || body.termination_grace_period_s != DEFAULT_GRACE_PERIOD_S
+        || !tolerations(body).is_empty();
+    let mut admitted = Facts::Pod(body.clone());
     add_default_tolerations(&mut admitted);
     if let (Facts::Pod(admitted), true) = (&admitted, has_spec) {
-        let is_valid = [Name::EMPTY, stored.node].contains(&sent.node)
-            && sent.termination_grace_period_s == stored.termination_grace_period_s
+        let is_valid = [Name::EMPTY, stored.node].contains(&body.node)
+            && body.termination_grace_period_s == stored.termination_grace_period_s
             && tolerations(stored)
                 .iter()
-                .all(|old| is_kept(old, tolerations(admitted)));
+                .all(|old| is_preserved(old, tolerations(admitted)));
         if !is_valid {
             return None;
         }
-        let new = tolerations(if adds_defaults { admitted } else { sent });
+        let new = tolerations(if adds_defaults { admitted } else { body });
         if new != tolerations(stored) {
             Arc::make_mut(pod.detail.get_or_insert_default()).tolerations = new.iter().copied().collect();
         }
     }
     let deletion_cost = |pod: &PodFacts| pod.detail.as_ref().map_or(0, |detail| detail.deletion_cost);
-    if deletion_cost(sent) != deletion_cost(stored) {
-        Arc::make_mut(pod.detail.get_or_insert_default()).deletion_cost = deletion_cost(sent);
+    if deletion_cost(body) != deletion_cost(stored) {
+        Arc::make_mut(pod.detail.get_or_insert_default()).deletion_cost = deletion_cost(body);
     }
     Some(Facts::Pod(pod))
 }
@@ -45,7 +45,7 @@ pub(super) fn tolerations(pod: &PodFacts) -> &[Toleration] {
 
 /// Whether `new` contains the toleration `old`. Only its `tolerationSeconds` may differ (upstream:
 /// `validateOnlyAddedTolerations`).
-fn is_kept(old: &Toleration, new: &[Toleration]) -> bool {
+fn is_preserved(old: &Toleration, new: &[Toleration]) -> bool {
     new.iter().any(|new| {
         *new == Toleration {
             seconds: new.seconds,

@@ -19,119 +19,119 @@ const CREATED_BY_PUT: [(&str, &str); 9] = [
 ];
 
 impl ApiServer {
-    /// Handles a PUT of an object or, if `status` is set, of its status subresource. A mismatched resourceVersion or
-    /// UID is a conflict (API-18).
+    /// Handles a PUT of an object or, if `is_status_update` is set, of its status subresource. A mismatched
+    /// resourceVersion or UID is a conflict (API-18).
     pub(super) fn put(
         &mut self,
         cx: &mut Context<'_>,
         target: &Target,
-        sent: &Object,
-        status: bool,
+        body: &Object,
+        is_status_update: bool,
     ) -> ApiResult<Response> {
         let Some(stored) = self.get(&target.key()).cloned() else {
             let kind = cx.cluster.kinds.get(target.kind);
             let names = &cx.cluster.names;
             let kind = (names.text(kind.group), names.text(kind.kind));
-            if !status && sent.meta.uid == Name::EMPTY && CREATED_BY_PUT.contains(&kind) {
-                return self.create_by_put(cx, target, sent);
+            if !is_status_update && body.meta.uid == Name::EMPTY && CREATED_BY_PUT.contains(&kind) {
+                return self.create_by_put(cx, target, body);
             }
             let conflict =
-                !cx.cluster.has(Switch::ApiPutMissingWithUidNotFound) && sent.meta.uid != Name::EMPTY;
-            return Err(Response::refused(if conflict {
+                !cx.cluster.has(Switch::ApiPutMissingWithUidNotFound) && body.meta.uid != Name::EMPTY;
+            return Err(Response::failure(if conflict {
                 Reason::Conflict
             } else {
                 Reason::NotFound
             }));
         };
-        let version = sent.meta.resource_version;
+        let version = body.meta.resource_version;
         let version_mismatch = version != 0 && version != stored.meta.resource_version;
-        let uid_mismatch = sent.meta.uid != Name::EMPTY && sent.meta.uid != stored.meta.uid;
+        let uid_mismatch = body.meta.uid != Name::EMPTY && body.meta.uid != stored.meta.uid;
         if version_mismatch || uid_mismatch {
-            return Err(Response::refused(Reason::Conflict));
+            return Err(Response::failure(Reason::Conflict));
         }
         let mut object = Object::clone(&stored);
-        if status {
-            object.facts = with_status(&stored.facts, &sent.facts);
+        if is_status_update {
+            object.facts = with_status(&stored.facts, &body.facts);
         } else {
-            object.meta.labels = sent.meta.labels.clone();
-            object.meta.finalizers = sent.meta.finalizers.clone();
-            object.meta.owner_references = references::deduplicated(cx.cluster, &sent.meta.owner_references);
-            object.facts = match (&stored.facts, &sent.facts) {
-                (Facts::Pod(stored), Facts::Pod(sent)) => {
-                    pod_update::with_spec(stored, sent, self.tolerations_defaulted)
-                        .ok_or_else(|| Response::refused(Reason::Invalid))?
+            object.meta.labels = body.meta.labels.clone();
+            object.meta.finalizers = body.meta.finalizers.clone();
+            object.meta.owner_references = references::deduplicated(cx.cluster, &body.meta.owner_references);
+            object.facts = match (&stored.facts, &body.facts) {
+                (Facts::Pod(stored), Facts::Pod(body)) => {
+                    pod_update::with_spec(stored, body, self.tolerations_defaulted)
+                        .ok_or_else(|| Response::failure(Reason::Invalid))?
                 }
-                (stored, sent) => with_spec(stored, sent),
+                (stored, body) => with_spec(stored, body),
             };
             object.meta.generation += i64::from(bumps_generation(cx.cluster, &stored.facts, &object.facts));
         }
         let causes = validation::validate_update(cx.cluster, &stored, &object);
         if !causes.is_empty() {
-            return Err(Response::refused_because(Reason::Invalid, causes));
+            return Err(Response::failure_with_causes(Reason::Invalid, causes));
         }
         self.update(cx, &stored, object, false, false, Rule("API-18"))
     }
 }
 
 /// Applies a status update, keeping the stored spec. For a Deployment this also updates the annotations (DP-3).
-fn with_status(stored: &Facts, sent: &Facts) -> Facts {
-    match (stored, sent) {
-        (Facts::ReplicaSet(stored), Facts::ReplicaSet(sent)) => {
+fn with_status(stored: &Facts, body: &Facts) -> Facts {
+    match (stored, body) {
+        (Facts::ReplicaSet(stored), Facts::ReplicaSet(body)) => {
             Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
                 spec: stored.spec.clone(),
-                ..ReplicaSetFacts::clone(sent)
+                ..ReplicaSetFacts::clone(body)
             }))
         }
-        (Facts::Deployment(stored), Facts::Deployment(sent)) => {
+        (Facts::Deployment(stored), Facts::Deployment(body)) => {
             Facts::Deployment(Arc::new(DeploymentFacts {
                 spec: stored.spec.clone(),
-                ..DeploymentFacts::clone(sent)
+                ..DeploymentFacts::clone(body)
             }))
         }
-        (Facts::RevisedSet(stored), Facts::RevisedSet(sent)) => {
+        (Facts::RevisedSet(stored), Facts::RevisedSet(body)) => {
             Facts::RevisedSet(Arc::new(RevisionOwnerFacts {
                 spec: stored.spec.clone(),
-                status: sent.status,
+                status: body.status,
             }))
         }
-        (Facts::Pod(stored), Facts::Pod(sent)) => {
+        (Facts::Pod(stored), Facts::Pod(body)) => {
             let mut pod = stored.clone();
-            pod.phase = sent.phase;
+            pod.phase = body.phase;
             if pod.node == Name::EMPTY {
                 // The first status update also binds the pod.
-                pod.node = sent.node;
+                pod.node = body.node;
             }
-            pod.detail.clone_from(&sent.detail);
+            pod.detail.clone_from(&body.detail);
             Facts::Pod(pod)
         }
-        (Facts::Node(stored), Facts::Node(sent)) => node_facts::with_status(stored, sent),
+        (Facts::Node(stored), Facts::Node(body)) => node_facts::with_status(stored, body),
         _ => stored.clone(),
     }
 }
 
 /// Applies a spec update, keeping the stored status.
-fn with_spec(stored: &Facts, sent: &Facts) -> Facts {
-    match (stored, sent) {
-        (Facts::ReplicaSet(stored), Facts::ReplicaSet(sent)) => {
+fn with_spec(stored: &Facts, body: &Facts) -> Facts {
+    match (stored, body) {
+        (Facts::ReplicaSet(stored), Facts::ReplicaSet(body)) => {
             Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
                 status: stored.status.clone(),
-                ..ReplicaSetFacts::clone(sent)
+                ..ReplicaSetFacts::clone(body)
             }))
         }
-        (Facts::Deployment(stored), Facts::Deployment(sent)) => {
+        (Facts::Deployment(stored), Facts::Deployment(body)) => {
             Facts::Deployment(Arc::new(DeploymentFacts {
                 status: stored.status.clone(),
-                ..DeploymentFacts::clone(sent)
+                ..DeploymentFacts::clone(body)
             }))
         }
-        (Facts::RevisedSet(stored), Facts::RevisedSet(sent)) => {
+        (Facts::RevisedSet(stored), Facts::RevisedSet(body)) => {
             Facts::RevisedSet(Arc::new(RevisionOwnerFacts {
-                spec: sent.spec.clone(),
+                spec: body.spec.clone(),
                 status: stored.status,
             }))
         }
-        (Facts::Revision(_), Facts::Revision(_)) | (_, Facts::Lease(_)) => sent.clone(),
-        (Facts::Node(stored), Facts::Node(sent)) => node_facts::with_spec(stored, sent),
+        (Facts::Revision(_), Facts::Revision(_)) | (_, Facts::Lease(_)) => body.clone(),
+        (Facts::Node(stored), Facts::Node(body)) => node_facts::with_spec(stored, body),
         _ => stored.clone(),
     }
 }

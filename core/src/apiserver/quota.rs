@@ -33,7 +33,7 @@ impl ApiServer {
         if used < limit as usize {
             Ok(())
         } else {
-            Err(Response::refused(Reason::Forbidden))
+            Err(Response::failure(Reason::Forbidden))
         }
     }
 }

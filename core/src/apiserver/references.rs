@@ -25,10 +25,10 @@ pub(super) fn deduplicated(cluster: &Cluster, references: &List<OwnerReference>)
     }
 }
 
-pub(super) fn patched(references: &List<OwnerReference>, patch: &OwnerPatch) -> List<OwnerReference> {
+pub(super) fn apply_patch(references: &List<OwnerReference>, patch: &OwnerPatch) -> List<OwnerReference> {
     match patch {
         OwnerPatch::Replace(new) => new.clone(),
-        OwnerPatch::Merge(directives) => merged(references, directives),
+        OwnerPatch::Merge(directives) => strategic_merge(references, directives),
     }
 }
 
@@ -36,31 +36,31 @@ pub(super) fn patched(references: &List<OwnerReference>, patch: &OwnerPatch) -> 
 ///
 /// Entries that the patch lists follow the patch's order (GC-59). The others keep their order, and each stays ahead of
 /// the first listed entry that came after it in `references`.
-fn merged(references: &List<OwnerReference>, directives: &[OwnerDirective]) -> List<OwnerReference> {
-    let mut deleted = Set::default();
-    let mut listed: Vec<OwnerReference> = Vec::new();
+fn strategic_merge(references: &List<OwnerReference>, directives: &[OwnerDirective]) -> List<OwnerReference> {
+    let mut deleted_uids = Set::default();
+    let mut patch_entries: Vec<OwnerReference> = Vec::new();
     for directive in directives {
         match directive {
-            OwnerDirective::Delete(uid) => drop(deleted.insert(*uid)),
-            OwnerDirective::Set(reference) => listed.push(*reference),
+            OwnerDirective::Delete(uid) => drop(deleted_uids.insert(*uid)),
+            OwnerDirective::Set(reference) => patch_entries.push(*reference),
         }
     }
     let live: Vec<OwnerReference> = references
         .iter()
-        .filter(|reference| !deleted.contains(&reference.uid))
+        .filter(|reference| !deleted_uids.contains(&reference.uid))
         .copied()
         .collect();
-    if listed.is_empty() {
+    if patch_entries.is_empty() {
         return live.into();
     }
     let mut entries = live.clone();
-    for reference in &listed {
+    for reference in &patch_entries {
         match entries.iter_mut().find(|entry| entry.uid == reference.uid) {
             Some(entry) => overlay(entry, reference),
             None => entries.push(*reference),
         }
     }
-    let rank = |uid: Name| listed.iter().position(|reference| reference.uid == uid);
+    let rank = |uid: Name| patch_entries.iter().position(|reference| reference.uid == uid);
     let (mut from_patch, unpatched): (Vec<_>, Vec<_>) =
         entries.into_iter().partition(|entry| rank(entry.uid).is_some());
     sort_by_key(&mut from_patch, |entry| rank(entry.uid));
@@ -90,18 +90,18 @@ fn interleaved(
     live: &[OwnerReference],
 ) -> Vec<OwnerReference> {
     let position = |entry: &OwnerReference| live.iter().position(|other| other.uid == entry.uid);
-    let mut all = Vec::with_capacity(unpatched.len() + from_patch.len());
+    let mut merged = Vec::with_capacity(unpatched.len() + from_patch.len());
     let (mut left, mut right) = (unpatched.iter().peekable(), from_patch.iter().peekable());
     loop {
         let unpatched_first = match (left.peek(), right.peek()) {
-            (None, None) => return all,
+            (None, None) => return merged,
             (Some(_), None) => true,
             (None, Some(_)) => false,
             (Some(unpatched_entry), Some(patch_entry)) => {
                 matches!((position(unpatched_entry), position(patch_entry)), (Some(a), Some(b)) if a < b)
             }
         };
-        all.extend(if unpatched_first {
+        merged.extend(if unpatched_first {
             left.next()
         } else {
             right.next()

@@ -18,7 +18,7 @@ pub struct ApiServer {
     /// The maximum number of unfinished pods, for each namespace that has a limit.
     pub(super) quotas: SortedMap<Name, u32>,
     /// The requests that are made to fail, by the object that they target.
-    pub(crate) holds: Arc<crate::Map<ObjectKey, Vec<super::Hold>>>,
+    pub(crate) injected_failures: Arc<crate::Map<ObjectKey, Vec<super::InjectedFailure>>>,
     pub(super) store: Arc<Store>,
     pub(super) last_version: u64,
     /// The watch events since the last call to [`ApiServer::take_log`].
@@ -30,28 +30,33 @@ pub(super) struct Context<'a> {
     pub(super) cluster: &'a mut Cluster,
     pub(super) now: Time,
     /// The sender of the request.
-    pub(super) by: Actor,
+    pub(super) actor: Actor,
     /// Receives the effects of the request.
-    pub(super) fx: &'a mut Effects,
+    pub(super) effects: &'a mut Effects,
 }
 
 /// The result of a request handler. `Err` contains the error response.
 pub(super) type ApiResult<T> = Result<T, Response>;
 
 impl ApiServer {
-    /// Handles a request from the actor `by`. Each write is appended to the watch log and reported in `fx`.
+    /// Handles a request from `actor`. Each write is appended to the watch log and reported in `effects`.
     pub fn handle(
         &mut self,
         cluster: &mut Cluster,
         now: Time,
-        by: Actor,
+        actor: Actor,
         request: &Request,
-        fx: &mut Effects,
+        effects: &mut Effects,
     ) -> Response {
-        if self.is_held(cluster, by, request) {
-            return Response::refused(Reason::InternalError);
+        if self.has_injected_failure(cluster, actor, request) {
+            return Response::failure(Reason::InternalError);
         }
-        let mut cx = Context { cluster, now, by, fx };
+        let mut cx = Context {
+            cluster,
+            now,
+            actor,
+            effects,
+        };
         let result = route(cx.cluster, request).and_then(|()| self.dispatch(&mut cx, request));
         result.unwrap_or_else(|error| error)
     }
@@ -59,7 +64,10 @@ impl ApiServer {
     fn dispatch(&mut self, cx: &mut Context<'_>, request: &Request) -> ApiResult<Response> {
         let target = &request.target;
         match &request.verb {
-            Verb::Get => Ok(Response::object(200, self.stored(&target.key())?.clone())),
+            Verb::Get => Ok(Response::object(
+                200,
+                self.get_or_not_found(&target.key())?.clone(),
+            )),
             Verb::List => Ok(Response::list(self.list(
                 &cx.cluster.names,
                 target.kind,
@@ -112,7 +120,7 @@ impl ApiServer {
 
     /// The stored objects of one kind, in an order that depends only on the history of writes.
     pub fn of_kind(&self, kind: KindId) -> impl Iterator<Item = &Arc<Object>> {
-        self.store.of_kind(kind)
+        self.store.objects_of_kind(kind)
     }
 
     /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key
@@ -155,8 +163,8 @@ impl ApiServer {
         ))
     }
 
-    pub(super) fn stored(&self, key: &ObjectKey) -> ApiResult<&Arc<Object>> {
-        self.get(key).ok_or_else(|| Response::refused(Reason::NotFound))
+    pub(super) fn get_or_not_found(&self, key: &ObjectKey) -> ApiResult<&Arc<Object>> {
+        self.get(key).ok_or_else(|| Response::failure(Reason::NotFound))
     }
 
     /// Stores `object` with a new resourceVersion.
@@ -181,7 +189,7 @@ impl ApiServer {
         rule: Rule,
     ) -> ApiResult<Arc<Object>> {
         let Some(before) = self.store_mut().remove(key) else {
-            return Err(Response::refused(Reason::NotFound));
+            return Err(Response::failure(Reason::NotFound));
         };
         let mut object = Object::clone(&before);
         object.meta.resource_version = self.next_version();
@@ -204,17 +212,17 @@ impl ApiServer {
         after: Arc<Object>,
         rule: Rule,
     ) {
-        let by = cx.by;
+        let actor = cx.actor;
         self.log.push(WatchEvent {
             change,
             object: after.clone(),
             at: cx.now,
         });
-        cx.fx.push(|| Effect::Written {
+        cx.effects.push(|| Effect::Written {
             change,
             before,
             after,
-            by,
+            by: actor,
             rule,
         });
     }
@@ -236,14 +244,14 @@ fn route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
     let is_namespace = namespace::is_namespace(cluster, kind);
     let namespaced = info.is_namespaced();
     let in_namespace = namespace != Name::EMPTY;
-    let exists = match request.verb {
+    let path_exists = match request.verb {
         Verb::List | Verb::Create(_) | Verb::DeleteCollection(_) => namespaced || !in_namespace,
         Verb::UpdateNamespaceStatus(_) | Verb::Finalize(_) => is_namespace && !in_namespace,
         Verb::Get | Verb::Patch(_) | Verb::Update(_) | Verb::UpdateStatus(_) | Verb::Delete(_) => {
             namespaced == in_namespace
         }
     };
-    if !(served && exists) {
+    if !(served && path_exists) {
         return Err(Response::no_such_path());
     }
     let allowed = match request.verb {
@@ -255,6 +263,6 @@ fn route(cluster: &Cluster, request: &Request) -> ApiResult<()> {
     if allowed {
         Ok(())
     } else {
-        Err(Response::refused(Reason::MethodNotAllowed))
+        Err(Response::failure(Reason::MethodNotAllowed))
     }
 }

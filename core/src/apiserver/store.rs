@@ -10,15 +10,15 @@ use alloc::vec::Vec;
 pub(super) struct Store {
     slots: Vec<Slot>,
     /// The indexes of the empty slots.
-    free: Vec<u32>,
+    free_slots: Vec<u32>,
     by_key: Map<ObjectKey, u32>,
     /// The slots of each collection, which is one kind in one namespace.
     collections: Vec<Vec<u32>>,
-    collection_of: Map<(KindId, Name), u32>,
+    collection_by_key: Map<(KindId, Name), u32>,
     /// The collections of each kind, indexed by [`KindId`].
-    of_kind: Vec<Vec<u32>>,
-    /// The secondary index.
-    links: Map<Link, Vec<ObjectKey>>,
+    collections_by_kind: Vec<Vec<u32>>,
+    /// The keys of the objects that have each [`IndexKey`].
+    secondary_index: Map<IndexKey, Vec<ObjectKey>>,
 }
 
 #[derive(Clone, Debug)]
@@ -31,17 +31,17 @@ struct Slot {
 
 /// A secondary index key, for objects that the API server itself must look up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Link {
+pub(super) enum IndexKey {
     /// The CRD that defines this kind.
     DefinitionOf(KindId),
     /// An IPAddress that belongs to this Service.
     AddressOf { namespace: Name, name: Name },
 }
 
-fn link_of(object: &Object) -> Option<Link> {
+fn index_key_of(object: &Object) -> Option<IndexKey> {
     match object.facts {
-        Facts::Crd(facts) => facts.defines.map(Link::DefinitionOf),
-        Facts::IpAddress(facts) => Some(Link::AddressOf {
+        Facts::Crd(facts) => facts.defines.map(IndexKey::DefinitionOf),
+        Facts::IpAddress(facts) => Some(IndexKey::AddressOf {
             namespace: facts.parent_namespace,
             name: facts.parent_name,
         }),
@@ -57,7 +57,7 @@ fn link_of(object: &Object) -> Option<Link> {
     }
 }
 
-fn index(length: usize) -> u32 {
+fn to_index(length: usize) -> u32 {
     u32::try_from(length).expect("the number of objects fits in a u32")
 }
 
@@ -72,11 +72,11 @@ impl Store {
                 None
             }
         };
-        let (new, old) = (link_of(&object), before.as_deref().and_then(link_of));
+        let (new, old) = (index_key_of(&object), before.as_deref().and_then(index_key_of));
         if new != old {
-            self.unlink(old, &key);
-            if let Some(link) = new {
-                self.links.entry(link).or_default().push(key);
+            self.remove_from_index(old, &key);
+            if let Some(index_key) = new {
+                self.secondary_index.entry(index_key).or_default().push(key);
             }
         }
         before
@@ -91,11 +91,11 @@ impl Store {
         let position = position as usize;
         let collection = &mut self.collections[collection as usize];
         collection.swap_remove(position);
-        if let Some(&moved) = collection.get(position) {
-            self.slots[moved as usize].position = index(position);
+        if let Some(&moved_slot) = collection.get(position) {
+            self.slots[moved_slot as usize].position = to_index(position);
         }
-        self.free.push(slot);
-        self.unlink(link_of(&removed), key);
+        self.free_slots.push(slot);
+        self.remove_from_index(index_key_of(&removed), key);
         Some(removed)
     }
 
@@ -121,81 +121,85 @@ impl Store {
     }
 
     /// The objects of one kind, in an order that depends only on the history of writes.
-    pub(super) fn of_kind(&self, kind: KindId) -> impl Iterator<Item = &Arc<Object>> {
-        let collections = self.of_kind.get(kind.0 as usize).into_iter().flatten();
-        collections.flat_map(|&collection| self.of_collection(collection))
+    pub(super) fn objects_of_kind(&self, kind: KindId) -> impl Iterator<Item = &Arc<Object>> {
+        let collections = self
+            .collections_by_kind
+            .get(kind.0 as usize)
+            .into_iter()
+            .flatten();
+        collections.flat_map(|&collection| self.objects_in_collection(collection))
     }
 
     /// The objects of one kind in `namespace`, or in all namespaces if `namespace` is the empty name, in etcd key
     /// order.
     pub(super) fn list(&self, names: &Names, kind: KindId, namespace: Name) -> Vec<Arc<Object>> {
-        let mut listed: Vec<Arc<Object>> = if namespace == Name::EMPTY {
-            self.of_kind(kind).cloned().collect()
+        let mut objects: Vec<Arc<Object>> = if namespace == Name::EMPTY {
+            self.objects_of_kind(kind).cloned().collect()
         } else {
-            let collection = self.collection_of.get(&(kind, namespace)).into_iter();
+            let collection = self.collection_by_key.get(&(kind, namespace)).into_iter();
             collection
-                .flat_map(|&collection| self.of_collection(collection))
+                .flat_map(|&collection| self.objects_in_collection(collection))
                 .cloned()
                 .collect()
         };
-        sort_by(&mut listed, |left, right| {
+        sort_by(&mut objects, |left, right| {
             etcd_key(names, left).cmp(etcd_key(names, right))
         });
-        listed
+        objects
     }
 
-    /// The keys indexed under `link`, in insertion order.
-    pub(super) fn linked(&self, link: Link) -> &[ObjectKey] {
-        self.links.get(&link).map_or(&[], Vec::as_slice)
+    /// The keys indexed under `index_key`, in insertion order.
+    pub(super) fn lookup_index(&self, index_key: IndexKey) -> &[ObjectKey] {
+        self.secondary_index.get(&index_key).map_or(&[], Vec::as_slice)
     }
 
     fn insert_new(&mut self, key: ObjectKey, object: Arc<Object>) {
-        let collection = self.collection(key.kind, key.namespace);
-        let members = &mut self.collections[collection as usize];
+        let collection = self.get_or_create_collection(key.kind, key.namespace);
+        let collection_slots = &mut self.collections[collection as usize];
         let slot = Slot {
             object: Some(object),
             collection,
-            position: index(members.len()),
+            position: to_index(collection_slots.len()),
         };
-        let number = match self.free.pop() {
-            Some(free) => {
-                self.slots[free as usize] = slot;
-                free
+        let slot_index = match self.free_slots.pop() {
+            Some(free_slot) => {
+                self.slots[free_slot as usize] = slot;
+                free_slot
             }
             None => {
                 self.slots.push(slot);
-                index(self.slots.len() - 1)
+                to_index(self.slots.len() - 1)
             }
         };
-        members.push(number);
-        self.by_key.insert(key, number);
+        collection_slots.push(slot_index);
+        self.by_key.insert(key, slot_index);
     }
 
-    fn collection(&mut self, kind: KindId, namespace: Name) -> u32 {
-        let new = index(self.collections.len());
-        let collection = *self.collection_of.entry((kind, namespace)).or_insert(new);
+    fn get_or_create_collection(&mut self, kind: KindId, namespace: Name) -> u32 {
+        let new = to_index(self.collections.len());
+        let collection = *self.collection_by_key.entry((kind, namespace)).or_insert(new);
         if collection == new {
             self.collections.push(Vec::new());
             let kind = kind.0 as usize;
-            if self.of_kind.len() <= kind {
-                self.of_kind.resize(kind + 1, Vec::new());
+            if self.collections_by_kind.len() <= kind {
+                self.collections_by_kind.resize(kind + 1, Vec::new());
             }
-            self.of_kind[kind].push(new);
+            self.collections_by_kind[kind].push(new);
         }
         collection
     }
 
-    fn of_collection(&self, collection: u32) -> impl Iterator<Item = &Arc<Object>> {
+    fn objects_in_collection(&self, collection: u32) -> impl Iterator<Item = &Arc<Object>> {
         let slots = self.collections[collection as usize].iter();
         slots.filter_map(|&slot| self.slots[slot as usize].object.as_ref())
     }
 
-    fn unlink(&mut self, link: Option<Link>, key: &ObjectKey) {
-        let Some(link) = link else { return };
-        if let Some(keys) = self.links.get_mut(&link) {
-            keys.retain(|linked| linked != key);
+    fn remove_from_index(&mut self, index_key: Option<IndexKey>, key: &ObjectKey) {
+        let Some(index_key) = index_key else { return };
+        if let Some(keys) = self.secondary_index.get_mut(&index_key) {
+            keys.retain(|other| other != key);
             if keys.is_empty() {
-                self.links.remove(&link);
+                self.secondary_index.remove(&index_key);
             }
         }
     }
@@ -230,8 +234,8 @@ mod tests {
 
     fn paths(names: &Names, store: &Store, kind: u32, namespace: &str) -> Vec<String> {
         let namespace = names.find(namespace).expect("interned");
-        let listed = store.list(names, KindId(kind), namespace);
-        listed
+        let objects = store.list(names, KindId(kind), namespace);
+        objects
             .iter()
             .map(|object| String::from_utf8(etcd_key(names, object).collect()).expect("keys are UTF-8"))
             .collect()
@@ -268,16 +272,16 @@ mod tests {
                 assert!(store.remove(&key).is_none());
             }
             assert_eq!(store.objects().count(), 0);
-            assert_eq!(store.of_kind(KindId(0)).count(), 0);
+            assert_eq!(store.objects_of_kind(KindId(0)).count(), 0);
         }
         assert_eq!(store.slots.len(), 3);
     }
 
     #[test]
-    fn links_are_updated_on_write_and_removal() {
+    fn secondary_index_is_updated_on_write_and_removal() {
         let mut names = Names::default();
         let mut store = Store::default();
-        let of = |name| Link::AddressOf {
+        let address_of = |name| IndexKey::AddressOf {
             namespace: Name::EMPTY,
             name,
         };
@@ -290,9 +294,9 @@ mod tests {
             });
             store.insert(Arc::new(address.clone()));
         }
-        assert_eq!(store.linked(of(first)), []);
-        assert_eq!(store.linked(of(second)), [address.key()]);
+        assert_eq!(store.lookup_index(address_of(first)), []);
+        assert_eq!(store.lookup_index(address_of(second)), [address.key()]);
         store.remove(&address.key());
-        assert_eq!(store.linked(of(second)), []);
+        assert_eq!(store.lookup_index(address_of(second)), []);
     }
 }

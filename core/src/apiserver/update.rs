@@ -18,10 +18,10 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         if patch.form == PatchForm::Strategic && cx.cluster.kinds.get(target.kind).custom {
             // This is checked before the object is looked up (API-18).
-            return Err(Response::refused(Reason::UnsupportedMediaType));
+            return Err(Response::failure(Reason::UnsupportedMediaType));
         }
         self.check_namespace_for_update(cx, target.namespace)?;
-        let stored = self.stored(&target.key())?.clone();
+        let stored = self.get_or_not_found(&target.key())?.clone();
         // The patched name and namespace must match those in the URL. This is checked before any other field.
         let namespace_mismatch = patch
             .namespace
@@ -29,18 +29,18 @@ impl ApiServer {
         if patch.name.is_some_and(|name| name != target.name)
             || namespace_mismatch && target.namespace != Name::EMPTY
         {
-            return Err(Response::refused(Reason::BadRequest));
+            return Err(Response::failure(Reason::BadRequest));
         }
         if patch
             .resource_version
             .is_some_and(|version| version != stored.meta.resource_version)
         {
-            return Err(Response::refused(Reason::Conflict));
+            return Err(Response::failure(Reason::Conflict));
         }
-        let patched = patched(cx, &stored, patch);
+        let patched = apply_patch(cx, &stored, patch);
         let causes = validation::validate_update(cx.cluster, &stored, &patched);
         if !causes.is_empty() {
-            return Err(Response::refused_because(Reason::Invalid, causes));
+            return Err(Response::failure_with_causes(Reason::Invalid, causes));
         }
         self.update(cx, &stored, patched, patch.touches, patch.dry_run, Rule("API-18"))
     }
@@ -59,9 +59,9 @@ impl ApiServer {
     ) -> ApiResult<Response> {
         let should_remove =
             new.meta.finalizers.is_empty() && stored.meta.is_deleting() && stored.meta.grace_period_is_zero();
-        let blocked = namespace::has_spec_finalizers(&new);
+        let is_blocked = namespace::has_spec_finalizers(&new);
         let new = Arc::new(new);
-        if should_remove && !blocked {
+        if should_remove && !is_blocked {
             if !dry_run {
                 let rule = if namespace::is_namespace(cx.cluster, new.kind) {
                     Rule("NS-3")
@@ -87,14 +87,14 @@ impl ApiServer {
         let allows_missing = cx.cluster.has(Switch::ApiUpdateInMissingNamespace);
         let must_exist = !allows_missing && namespace != Name::EMPTY && !self.namespaces_assumed;
         if must_exist && self.namespace(cx.cluster, namespace).is_none() {
-            return Err(Response::refused(Reason::NotFound));
+            return Err(Response::failure(Reason::NotFound));
         }
         Ok(())
     }
 }
 
 /// Returns `stored` with the patch applied.
-fn patched(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
+fn apply_patch(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
     let mut object = stored.clone();
     let meta = &mut object.meta;
     if let Some(uid) = patch.uid.filter(|&uid| uid != Name::EMPTY) {
@@ -112,7 +112,7 @@ fn patched(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
     }
     // The status subresource ignores owner references.
     if let Some(references) = patch.owner_references.as_ref().filter(|_| !patch.status) {
-        meta.owner_references = references::patched(&meta.owner_references, references);
+        meta.owner_references = references::apply_patch(&meta.owner_references, references);
     }
     meta.owner_references = references::deduplicated(cx.cluster, &meta.owner_references);
     if !patch.labels.is_empty() {
@@ -131,14 +131,14 @@ fn patched(cx: &mut Context<'_>, stored: &Object, patch: &Patch) -> Object {
 }
 
 /// Merges finalizers as a strategic merge patch does: the result is the union, but an empty list clears them.
-fn merge_finalizers(stored: &List<Name>, listed: &List<Name>) -> List<Name> {
-    let mut all: Vec<Name> = Vec::new();
-    if !listed.is_empty() {
-        for &finalizer in stored.iter().chain(listed) {
-            if !all.contains(&finalizer) {
-                all.push(finalizer);
+fn merge_finalizers(stored: &List<Name>, patch_finalizers: &List<Name>) -> List<Name> {
+    let mut merged: Vec<Name> = Vec::new();
+    if !patch_finalizers.is_empty() {
+        for &finalizer in stored.iter().chain(patch_finalizers) {
+            if !merged.contains(&finalizer) {
+                merged.push(finalizer);
             }
         }
     }
-    all.into()
+    merged.into()
 }

@@ -73,7 +73,7 @@ pub enum NameForm {
 }
 
 impl NameForm {
-    pub fn of(names: &Names, kind: &crate::object::Kind) -> Self {
+    pub fn for_kind(names: &Names, kind: &crate::object::Kind) -> Self {
         match (names.text(kind.group), names.text(kind.kind)) {
             ("", "Namespace") => NameForm::Label,
             ("", "Service") | ("networking.k8s.io", "IPAddress") => NameForm::Unchecked,
@@ -104,7 +104,7 @@ impl NameForm {
 /// Validates a name's length and syntax.
 fn validate_name(cluster: &Cluster, kind: KindId, name: Name, causes: &mut Vec<Cause>) {
     let (names, text) = (&cluster.names, cluster.names.text(name));
-    let form = NameForm::of(names, cluster.kinds.get(kind));
+    let form = NameForm::for_kind(names, cluster.kinds.get(kind));
     if !form.has_valid_length(text) {
         causes.push(invalid(Field::NameLength));
     }
@@ -144,7 +144,7 @@ fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], c
     use CauseReason::{FieldValueInvalid, FieldValueRequired};
     let names = &cluster.names;
     let indexed = cluster.has(Switch::ApiOwnerReferenceIndexedCauses);
-    let missing = if indexed {
+    let missing_field_reason = if indexed {
         FieldValueRequired
     } else {
         FieldValueInvalid
@@ -157,7 +157,7 @@ fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], c
     for (index, reference) in references.iter().enumerate() {
         let api_version = field_path(index, Field::OwnerApiVersion, Field::AnyOwnerApiVersion);
         if reference.api_version == Name::EMPTY {
-            causes.push(cause(missing, api_version));
+            causes.push(cause(missing_field_reason, api_version));
         } else if !is_api_version(names.text(reference.api_version)) {
             causes.push(invalid(api_version));
         }
@@ -176,7 +176,7 @@ fn validate_owner_references(cluster: &Cluster, references: &[OwnerReference], c
             ),
         ] {
             if value == Name::EMPTY {
-                causes.push(cause(missing, field));
+                causes.push(cause(missing_field_reason, field));
             }
         }
         if reference.api_version == Name::V1 && reference.kind == Name::EVENT {
@@ -200,8 +200,8 @@ fn validate_finalizers(cluster: &Cluster, kind: KindId, finalizers: &[Name], cau
     let custom = cluster.kinds.get(kind).custom;
     for (index, &finalizer) in (0..).zip(finalizers) {
         let text = cluster.names.text(finalizer);
-        let standard = [Name::ORPHAN, Name::FOREGROUND_DELETION, Name::KUBERNETES].contains(&finalizer);
-        if !is_qualified_name(text) || !(custom || standard || text.contains('/')) {
+        let is_standard = [Name::ORPHAN, Name::FOREGROUND_DELETION, Name::KUBERNETES].contains(&finalizer);
+        if !is_qualified_name(text) || !(custom || is_standard || text.contains('/')) {
             causes.push(invalid(Field::Finalizer(index)));
         }
     }
@@ -263,8 +263,8 @@ fn has_subdomain_syntax(text: &str) -> bool {
 }
 
 fn has_dns_label_syntax(text: &str) -> bool {
-    let lower = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    matches_pattern(text, lower, |byte| byte == b'-')
+    let is_lowercase_alphanumeric = |byte: &u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
+    matches_pattern(text, is_lowercase_alphanumeric, |byte| byte == b'-')
 }
 
 /// Accepts a non-empty string of `outer` and `inner` bytes that starts and ends with an `outer` byte.
@@ -288,7 +288,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn api_versions() {
+    fn api_version_syntax_is_validated() {
         for good in ["v1", "apps/v1", "example.com/v1beta1"] {
             assert!(is_api_version(good), "{good}");
         }
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn name_formats() {
+    fn name_syntax_and_length_are_validated() {
         use NameForm::{Label, PathSegment, Subdomain, Unchecked};
         for (form, good, bad) in [
             (Subdomain, "a.b-c.9", "A"),
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn qualified_names() {
+    fn qualified_name_syntax_is_validated() {
         for good in [
             "orphan",
             "cleanup",

@@ -48,8 +48,8 @@ pub enum ExtendedAction {
 }
 
 impl ExtendedAction {
-    /// The [`Action`] that applies this to `target`.
-    pub fn on(self, target: Target, names: &mut Names) -> Action {
+    /// The [`Action`] that applies this extended action to `target`.
+    pub fn to_action(self, target: Target, names: &mut Names) -> Action {
         let (verb, generation) = match self {
             Self::Scale(replicas) => ("scale", replicas.into()),
         };

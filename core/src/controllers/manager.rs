@@ -58,7 +58,7 @@ impl Manager {
     }
 
     /// The controller that receives the events of the informers of `watcher`.
-    pub(crate) fn watching(&mut self, watcher: Watcher) -> &mut dyn Controller {
+    pub(crate) fn controller_for_watcher(&mut self, watcher: Watcher) -> &mut dyn Controller {
         match watcher {
             Watcher::GarbageCollector => &mut self.gc,
             Watcher::NamespaceController => &mut self.namespaces,
@@ -68,7 +68,7 @@ impl Manager {
     }
 
     /// The controller whose workers process `queue`.
-    pub(crate) fn serving(&self, queue: QueueName) -> &dyn Workers {
+    pub(crate) fn workers_for_queue(&self, queue: QueueName) -> &dyn Workers {
         match queue {
             QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => &self.gc,
             QueueName::Namespace => &self.namespaces,
@@ -76,7 +76,7 @@ impl Manager {
         }
     }
 
-    pub(crate) fn serving_mut(&mut self, queue: QueueName) -> &mut dyn Workers {
+    pub(crate) fn workers_for_queue_mut(&mut self, queue: QueueName) -> &mut dyn Workers {
         match queue {
             QueueName::GraphChanges | QueueName::AttemptToDelete | QueueName::AttemptToOrphan => &mut self.gc,
             QueueName::Namespace => &mut self.namespaces,

@@ -14,7 +14,7 @@ pub use builtin::operators::{Exemption, HELM_POLICY, is_operator_finalizer};
 #[doc(hidden)]
 pub use builtin::pods::{have_same_template, is_healthy};
 pub use builtin::{annotations_read, fields_read, needs_body};
-pub(crate) use builtin::{is_removed_by, operators, reconciler_named, stateful_set, volumes};
+pub(crate) use builtin::{is_finalizer_handled, operators, reconciler_named, stateful_set, volumes};
 pub(crate) use builtin::{job, placement, pods, references, startup};
 pub use limits::{LIMITS, Limit, rule_matches};
 pub(crate) use manager::Manager;

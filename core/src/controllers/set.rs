@@ -3,8 +3,8 @@
 use super::builtin::RECONCILERS;
 use crate::model::Config;
 
-/// Controllers that have a field of their own in [`Config`], and the wildcard.
-const FIXED: [&str; 8] = [
+/// The wildcard, and the names of the controllers that have their own field in [`Config`].
+const NON_RECONCILER_NAMES: [&str; 8] = [
     "*",
     "garbagecollector",
     "namespace",
@@ -15,14 +15,14 @@ const FIXED: [&str; 8] = [
     "deployment",
 ];
 
-static NAMES: [&str; FIXED.len() + RECONCILERS.len()] = {
-    let mut names = [""; FIXED.len() + RECONCILERS.len()];
+static NAMES: [&str; NON_RECONCILER_NAMES.len() + RECONCILERS.len()] = {
+    let mut names = [""; NON_RECONCILER_NAMES.len() + RECONCILERS.len()];
     let mut index = 0;
     while index < names.len() {
-        names[index] = if index < FIXED.len() {
-            FIXED[index]
+        names[index] = if index < NON_RECONCILER_NAMES.len() {
+            NON_RECONCILER_NAMES[index]
         } else {
-            RECONCILERS[index - FIXED.len()].name
+            RECONCILERS[index - NON_RECONCILER_NAMES.len()].name
         };
         index += 1;
     }
@@ -68,8 +68,8 @@ impl ControllerSet {
     /// Whether this set is equivalent to `*`: it has all controllers, or exactly the first 23. Earlier releases had
     /// only those 23, and their permalinks list them by name instead of using `*`.
     pub(crate) fn is_wildcard(self) -> bool {
-        const FIRST_RELEASED: u64 = (1 << 24) - 2;
-        self == Self::all() || self.0 == FIRST_RELEASED
+        const LEGACY_ALL_MASK: u64 = (1 << 24) - 2;
+        self == Self::all() || self.0 == LEGACY_ALL_MASK
     }
 
     /// Whether the named controller is selected.
@@ -89,20 +89,20 @@ impl Config {
     /// Enables exactly these controllers. `snapshot` is `true` if the initial objects are a snapshot, which may be
     /// incomplete, and `false` if they are the whole cluster.
     pub fn select(&mut self, controllers: ControllerSet, snapshot: bool) {
-        let on = |name| controllers.contains(name);
+        let is_selected = |name| controllers.contains(name);
         self.overrides.controllers = Some(controllers.0);
         self.overrides.snapshot = snapshot;
-        self.garbage_collector = on("garbagecollector");
-        self.namespace_controller = on("namespace");
-        self.kubelet = on("kubelet");
-        self.replica_set_controller = on("replicaset");
-        self.deployment_controller = on("deployment");
+        self.garbage_collector = is_selected("garbagecollector");
+        self.namespace_controller = is_selected("namespace");
+        self.kubelet = is_selected("kubelet");
+        self.replica_set_controller = is_selected("replicaset");
+        self.deployment_controller = is_selected("deployment");
         // These controllers stay off for a snapshot, which lacks the complete pod templates that revisions need and the
         // heartbeats that the node controllers need.
-        self.stateful_set_controller = !snapshot && on("statefulset");
-        self.daemon_set_controller = !snapshot && on("daemonset");
-        self.nodes.lifecycle = !snapshot && on("nodelifecycle");
-        self.nodes.taint_eviction = !snapshot && on("tainteviction");
+        self.stateful_set_controller = !snapshot && is_selected("statefulset");
+        self.daemon_set_controller = !snapshot && is_selected("daemonset");
+        self.nodes.lifecycle = !snapshot && is_selected("nodelifecycle");
+        self.nodes.taint_eviction = !snapshot && is_selected("tainteviction");
         self.nodes.heartbeats = self.nodes.is_on();
         self.start_pods_by_default();
     }
@@ -122,14 +122,15 @@ impl Config {
 
     /// Whether any reconciler is selected.
     pub fn runs_reconcilers(&self) -> bool {
-        self.selected().is_some_and(|set| set.0 >> FIXED.len() != 0)
+        self.selected()
+            .is_some_and(|set| set.0 >> NON_RECONCILER_NAMES.len() != 0)
     }
 
     /// Disables the reconcilers. Also unsets [`Config::pod_start`] if it has its default value and no other controller
     /// creates pods. `#v1/` permalinks refer to actions by index, so they must be replayed without the actions of
     /// reconcilers.
     pub fn disable_reconcilers(&mut self) {
-        if self.reconcilers_create_pods() && !self.makes_pods() {
+        if self.reconcilers_create_pods() && !self.manages_replica_sets() {
             self.pod_start = self.pod_start.filter(|delay| *delay != Config::POD_START);
         }
         self.overrides.controllers = None;
@@ -139,6 +140,6 @@ impl Config {
         let selected = self.selected().unwrap_or_default();
         RECONCILERS
             .iter()
-            .any(|one| one.creates_pods && selected.contains(one.name))
+            .any(|reconciler| reconciler.creates_pods && selected.contains(reconciler.name))
     }
 }

@@ -2,7 +2,7 @@ use crate::Map;
 use crate::model::Identity;
 use alloc::vec::Vec;
 
-const NONE: u32 = u32::MAX;
+const NO_SLOT: u32 = u32::MAX;
 
 /// An LRU cache of owners that were looked up and not found (upstream: `absentOwnerCache`; C-6, GC-39).
 #[derive(Clone, Debug)]
@@ -27,8 +27,8 @@ impl AbsentOwnerCache {
             capacity: capacity as usize,
             entries: Vec::new(),
             index: Map::default(),
-            newest: NONE,
-            oldest: NONE,
+            newest: NO_SLOT,
+            oldest: NO_SLOT,
         }
     }
 
@@ -42,8 +42,8 @@ impl AbsentOwnerCache {
             let slot = self.entries.len() as u32;
             self.entries.push(Entry {
                 owner,
-                newer: NONE,
-                older: NONE,
+                newer: NO_SLOT,
+                older: NO_SLOT,
             });
             self.index.insert(owner, slot);
             self.push_front(slot);
@@ -98,20 +98,20 @@ impl AbsentOwnerCache {
     fn unlink(&mut self, slot: u32) {
         let Entry { newer, older, .. } = self.entries[slot as usize];
         match newer {
-            NONE => self.newest = older,
+            NO_SLOT => self.newest = older,
             newer => self.entries[newer as usize].older = older,
         }
         match older {
-            NONE => self.oldest = newer,
+            NO_SLOT => self.oldest = newer,
             older => self.entries[older as usize].newer = newer,
         }
     }
 
     fn push_front(&mut self, slot: u32) {
         let entry = &mut self.entries[slot as usize];
-        (entry.newer, entry.older) = (NONE, self.newest);
+        (entry.newer, entry.older) = (NO_SLOT, self.newest);
         match self.newest {
-            NONE => self.oldest = slot,
+            NO_SLOT => self.oldest = slot,
             newest => self.entries[newest as usize].newer = slot,
         }
         self.newest = slot;

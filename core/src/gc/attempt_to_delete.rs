@@ -2,7 +2,9 @@
 //! each API request.
 
 use super::edges::Blockers;
-use super::patches::{FinalizerRemoval, Progress, ReferenceChange, ReferencePatch, TargetError, target};
+use super::patches::{
+    FinalizerRemoval, Progress, ReferenceChange, ReferencePatch, TargetError, request_target,
+};
 use super::shared::{Outcome, SharedState};
 use super::{GcContext, Graph};
 use crate::model::{
@@ -208,7 +210,7 @@ impl RunningAttempt<'_> {
         if node.is_being_deleted() && !node.is_deleting_dependents() {
             return Next::End(Outcome::Success(QueueReason::AlreadyDeleting, Rule("GC-32")));
         }
-        match target(&self.identity, cx.mapper) {
+        match request_target(&self.identity, cx.mapper) {
             Ok(target) => Next::Call(
                 Step::ReadItem,
                 Request {
@@ -221,7 +223,7 @@ impl RunningAttempt<'_> {
                 self.record_decision(Decision::Unreadable, RULE, cx);
                 Next::End(match error {
                     TargetError::Unmapped => Outcome::Retry(QueueReason::UnmappedKind, RULE),
-                    TargetError::Scope => Outcome::Forget(QueueReason::ScopeMismatch, RULE),
+                    TargetError::MissingNamespace => Outcome::Forget(QueueReason::ScopeMismatch, RULE),
                 })
             }
         }
@@ -290,7 +292,7 @@ impl RunningAttempt<'_> {
         const RULE: Rule = Rule("GC-50");
         let uid = self.identity.uid;
         let Blockers {
-            all: blocking,
+            total: blocking,
             terminating,
         } = shared.graph.blockers(self.node);
         if blocking == 0 {
@@ -303,7 +305,7 @@ impl RunningAttempt<'_> {
         let skips_terminating = shared.skips_no_ops && terminating >= SKIP_TERMINATING_THRESHOLD;
         let should_enqueue = |graph: &Graph, dependent: NodeId| {
             let dependent = &graph[dependent];
-            dependent.as_blocker_of(uid).all > 0
+            dependent.blocker_contribution(uid).total > 0
                 && !dependent.is_deleting_dependents()
                 && !(skips_terminating && dependent.is_being_deleted())
         };
@@ -333,7 +335,7 @@ impl RunningAttempt<'_> {
                 continue;
             }
             shared.cache_misses += 1;
-            return match target(&Identity::of_reference(reference, item_namespace), cx.mapper) {
+            return match request_target(&Identity::of_reference(reference, item_namespace), cx.mapper) {
                 Ok(target) => Next::Call(
                     Step::ReadOwner { reference: index },
                     Request {
@@ -351,7 +353,7 @@ impl RunningAttempt<'_> {
                     );
                     Next::End(Outcome::Retry(QueueReason::UnmappedKind, RULE))
                 }
-                Err(TargetError::Scope) => {
+                Err(TargetError::MissingNamespace) => {
                     self.record_decision(
                         Decision::ScopeMismatch {
                             reference: *reference,
@@ -382,7 +384,7 @@ impl RunningAttempt<'_> {
         let (Some(reference), true) = (reference, owner.is_some() || response.code == 404) else {
             return Next::End(Outcome::Retry(QueueReason::Failed, Rule("GC-39")));
         };
-        let (class, because) = match owner {
+        let (class, reason) = match owner {
             None => (ReferenceClass::Dangling, ClassReason::NotFound),
             Some(owner) if owner.meta.uid != reference.uid => {
                 (ReferenceClass::Dangling, ClassReason::OtherUid)
@@ -403,7 +405,7 @@ impl RunningAttempt<'_> {
             };
             shared.remember_absent(Identity::of_reference(&reference, namespace), Rule("GC-39"), cx);
         }
-        self.record_class(&reference, class, because, cx);
+        self.record_class(&reference, class, reason, cx);
         self.classify(index + 1, shared, cx)
     }
 
@@ -411,7 +413,7 @@ impl RunningAttempt<'_> {
         &mut self,
         reference: &OwnerReference,
         class: ReferenceClass,
-        because: ClassReason,
+        reason: ClassReason,
         cx: &mut GcContext,
     ) {
         match class {
@@ -424,7 +426,7 @@ impl RunningAttempt<'_> {
             item,
             reference,
             class,
-            because,
+            because: reason,
             rule: Rule("GC-40"),
         });
     }
@@ -514,7 +516,7 @@ impl RunningAttempt<'_> {
 
     /// Builds the DELETE, with a UID precondition and optionally a resourceVersion precondition (GC-43).
     fn delete_request(&mut self, policy: Policy, with_version: bool, cx: &mut GcContext) -> Next {
-        let Ok(target) = target(&self.identity, cx.mapper) else {
+        let Ok(target) = request_target(&self.identity, cx.mapper) else {
             return Next::End(Outcome::Retry(QueueReason::UnmappedKind, Rule("GC-43")));
         };
         let version = self.live.as_ref().map(|live| live.meta.resource_version);
@@ -547,7 +549,7 @@ impl RunningAttempt<'_> {
         }
         if response.code == 409
             && with_version
-            && let Ok(target) = target(&self.identity, cx.mapper)
+            && let Ok(target) = request_target(&self.identity, cx.mapper)
         {
             return Next::Call(
                 Step::ReadAfterConflict { policy },

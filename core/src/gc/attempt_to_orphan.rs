@@ -92,10 +92,12 @@ impl OrphanWorker {
                 .dependents(node)
                 .map(|dependent| graph[dependent].identity()),
         );
-        let dependents = self.dependents.len() as u32;
+        let dependent_count = self.dependents.len() as u32;
         cx.fx.push(|| Effect::Decided {
             item: identity,
-            decision: Decision::OrphanDependents { dependents },
+            decision: Decision::OrphanDependents {
+                dependents: dependent_count,
+            },
             rule: Rule("GC-55"),
         });
         let mut running = RunningAttempt {

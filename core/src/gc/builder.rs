@@ -15,7 +15,7 @@ use core::cmp::Ordering;
 
 impl SharedState {
     /// Applies one change to the graph (upstream: `processGraphChanges`).
-    pub(super) fn process(&mut self, change: &GraphChange, cx: &mut GcContext) {
+    pub(super) fn process_change(&mut self, change: &GraphChange, cx: &mut GcContext) {
         let identity = change.identity(cx.cluster);
         cx.fx.push(|| Effect::Dequeued {
             queue: QueueName::GraphChanges,
@@ -55,8 +55,8 @@ impl SharedState {
     /// in a work queue (GC-31).
     fn observe_virtual_node(&mut self, node: NodeId, observed: Identity, cx: &mut GcContext) -> NodeId {
         const RULE: Rule = Rule("GC-13");
-        let was = self.graph[node].identity();
-        if was == observed {
+        let previous_identity = self.graph[node].identity();
+        if previous_identity == observed {
             self.graph.node_mut(node).set_observed();
             cx.fx.push(|| Effect::NodeObserved {
                 node: observed,
@@ -75,14 +75,14 @@ impl SharedState {
         }
         let mismatches = |graph: &Graph, dependent| match_owner(&graph[dependent], &observed).mismatch;
         self.add_dependents_to_delete(node, mismatches, QueueReason::BadCoordinates, RULE, cx);
-        let new = self.replace(node, observed);
-        self.graph.node_mut(new).set_observed();
+        let new_node = self.replace(node, observed);
+        self.graph.node_mut(new_node).set_observed();
         cx.fx.push(|| Effect::NodeObserved {
             node: observed,
-            was: Some(was),
+            was: Some(previous_identity),
             rule: RULE,
         });
-        new
+        new_node
     }
 
     fn replace(&mut self, node: NodeId, identity: Identity) -> NodeId {
@@ -258,9 +258,9 @@ impl SharedState {
         let (mut matching, mut mismatching) = (false, false);
         if is_virtual || owner_identity != absent {
             for dependent in self.graph.dependents(node) {
-                let found = match_owner(&self.graph[dependent], &absent);
-                matching |= found.matching;
-                mismatching |= found.mismatch;
+                let owner_match = match_owner(&self.graph[dependent], &absent);
+                matching |= owner_match.matching;
+                mismatching |= owner_match.mismatch;
             }
         }
         let should_remove = if is_virtual {
@@ -281,7 +281,7 @@ impl SharedState {
             && let Some(candidate) = alternate_identity(&self.graph, node, &absent, &cx.cluster.names)
         {
             let rule = Rule("GC-25");
-            let new = self.replace(node, candidate);
+            let new_node = self.replace(node, candidate);
             cx.fx.push(|| Effect::NodeReidentified {
                 node: candidate,
                 was: owner_identity,
@@ -289,7 +289,7 @@ impl SharedState {
             });
             self.add_rate_limited(
                 QueueName::AttemptToDelete,
-                new,
+                new_node,
                 QueueReason::Reidentified,
                 rule,
                 cx,
@@ -360,22 +360,22 @@ struct OwnerMatch {
 }
 
 fn match_owner(dependent: &Node, owner: &Identity) -> OwnerMatch {
-    let mut found = OwnerMatch {
+    let mut result = OwnerMatch {
         matching: false,
         mismatch: is_cross_namespace(dependent, owner),
     };
-    if !found.mismatch {
+    if !result.mismatch {
         for reference in dependent
             .owners()
             .iter()
             .filter(|reference| reference.uid == owner.uid)
         {
             let matches = Identity::of_reference(reference, owner.namespace).same_coordinates(owner);
-            found.matching |= matches;
-            found.mismatch |= !matches;
+            result.matching |= matches;
+            result.mismatch |= !matches;
         }
     }
-    found
+    result
 }
 
 /// Returns whether the owner is namespaced and the dependent is not in that namespace.
@@ -401,7 +401,7 @@ fn warn_invalid_namespace(dependent: &Node, uid: Name, cx: &mut GcContext) {
 /// GC-25).
 fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Names) -> Option<Identity> {
     let is_cluster_scoped = absent.namespace == Name::EMPTY;
-    let (mut larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);
+    let (mut next_larger, mut smallest): (Option<Identity>, Option<Identity>) = (None, None);
     for dependent in graph.dependents(node) {
         let dependent = &graph[dependent];
         if !match_owner(dependent, absent).mismatch {
@@ -423,20 +423,20 @@ fn alternate_identity(graph: &Graph, node: NodeId, absent: &Identity, names: &Na
                 candidate.namespace = Name::EMPTY;
             }
             let is_smaller = |best: Option<Identity>| {
-                best.is_none_or(|best| compare(&candidate, &best, names) == Ordering::Less)
+                best.is_none_or(|best| compare_identities(&candidate, &best, names) == Ordering::Less)
             };
             if is_smaller(smallest) {
                 smallest = Some(candidate);
             }
-            if compare(&candidate, absent, names) == Ordering::Greater && is_smaller(larger) {
-                larger = Some(candidate);
+            if compare_identities(&candidate, absent, names) == Ordering::Greater && is_smaller(next_larger) {
+                next_larger = Some(candidate);
             }
         }
     }
-    larger.or(smallest)
+    next_larger.or(smallest)
 }
 
-fn compare(left: &Identity, right: &Identity, names: &Names) -> Ordering {
+fn compare_identities(left: &Identity, right: &Identity, names: &Names) -> Ordering {
     let parts = |identity: &Identity| {
         [
             identity.kind,

@@ -21,6 +21,7 @@ pub struct GcContext<'a> {
     pub now: Time,
     /// Receives the effects of the step.
     pub fx: &'a mut Effects,
+    /// Maps a kind to the API resource that serves it.
     pub mapper: &'a RestMapper,
     /// The caches of the collector's informers, which upstream calls monitors.
     pub monitors: &'a dyn MonitorStores,
@@ -47,7 +48,7 @@ pub struct GarbageCollector {
 impl GarbageCollector {
     /// Creates a collector with an empty graph.
     pub fn new(config: &Config) -> Self {
-        let limits = QueueConfig {
+        let queue_config = QueueConfig {
             overall: config.overall_rate_limit,
             ..QueueConfig::CONTROLLER
         };
@@ -55,8 +56,8 @@ impl GarbageCollector {
             shared: SharedState {
                 graph: Graph::default(),
                 graph_changes: VecDeque::new(),
-                attempt_to_delete: WorkQueue::new(limits),
-                attempt_to_orphan: WorkQueue::new(limits),
+                attempt_to_delete: WorkQueue::new(queue_config),
+                attempt_to_orphan: WorkQueue::new(queue_config),
                 absent_owners: AbsentOwnerCache::new(config.absent_owner_cache_size),
                 cache_hits: 0,
                 cache_misses: 0,
@@ -71,8 +72,8 @@ impl GarbageCollector {
     }
 
     /// Sets whether the collector may omit attempts that change nothing, which speeds up an analysis.
-    pub(crate) fn skip_no_ops(&mut self, skips: bool) {
-        self.shared.skips_no_ops = skips;
+    pub(crate) fn set_skips_no_ops(&mut self, enabled: bool) {
+        self.shared.skips_no_ops = enabled;
     }
 
     /// Queues a monitor's event for the graph builder. `old` is the previously cached object.
@@ -90,7 +91,7 @@ impl GarbageCollector {
     pub fn graph_step(&mut self, cx: &mut GcContext) {
         if let Some(change) = self.shared.graph_changes.pop_front() {
             self.shared.changes_taken += 1;
-            self.shared.process(&change, cx);
+            self.shared.process_change(&change, cx);
         }
     }
 

@@ -29,6 +29,7 @@ pub enum DiscoveryError {
     None,
     /// Discovery failed for these group versions (upstream: `ErrGroupDiscoveryFailed`).
     GroupsFailed(SortedSet<Name>),
+    /// Discovery failed for any other reason.
     Other,
 }
 
@@ -50,6 +51,7 @@ pub struct Deletable {
 }
 
 impl Deletable {
+    /// Extracts the deletable resources and the failed group versions from a discovery result.
     pub fn of(names: &Names, discovery: &Discovery) -> Self {
         Deletable {
             resources: deletable_resources(names, discovery),
@@ -70,8 +72,8 @@ pub fn deletable_resources(names: &Names, discovery: &Discovery) -> SortedSet<Re
             continue;
         }
         for (resource, verbs) in &list.resources {
-            let has = |verb| verbs.iter().any(|&supported| names.text(supported) == verb);
-            if has("delete") && has("list") && has("watch") {
+            let supports = |verb| verbs.iter().any(|&supported| names.text(supported) == verb);
+            if supports("delete") && supports("list") && supports("watch") {
                 discovered.insert(Resource {
                     api_version: list.group_version,
                     resource: *resource,

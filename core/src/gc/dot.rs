@@ -89,9 +89,9 @@ pub fn write_dot(names: &Names, nodes: &[&DotNode], form: DotForm) -> String {
     }
     for (from, to) in edges {
         text.push_str("  ");
-        quote(&mut text, names.text(from));
+        write_quoted(&mut text, names.text(from));
         text.push_str(" -> ");
-        quote(&mut text, names.text(to));
+        write_quoted(&mut text, names.text(to));
         text.push_str(";\n");
     }
     text.push_str("}\n");
@@ -117,7 +117,7 @@ fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<
     sort_by(&mut linked, |left, right| {
         names.compare(left.identity.uid, right.identity.uid)
     });
-    let mut vertices: Vec<Vertex> = linked.iter().map(|node| Vertex::of(node)).collect();
+    let mut vertices: Vec<Vertex> = linked.iter().map(|node| Vertex::from_node(node)).collect();
     // Maps a UID to the vertex that stands for that UID in edges.
     let mut vertex_by_uid: Map<Name, Name> = linked
         .iter()
@@ -152,7 +152,7 @@ fn vertices_and_edges(names: &Names, nodes: &[&DotNode], form: DotForm) -> (Vec<
 }
 
 impl Vertex {
-    fn of(node: &DotNode) -> Self {
+    fn from_node(node: &DotNode) -> Self {
         Vertex {
             identity: node.identity,
             being_deleted: node.being_deleted,
@@ -178,7 +178,7 @@ impl Vertex {
         let (kind, name) = (names.text(identity.kind), names.text(identity.name));
         let (namespace, uid) = (names.text(identity.namespace), names.text(identity.uid));
         text.push_str("  ");
-        quote(text, uid);
+        write_quoted(text, uid);
         text.push_str(" [\n");
         let dot = if group.is_empty() { "" } else { "." };
         let mut label = format!("uid={uid}\nnamespace={namespace}\n{kind}.{version}{dot}{group}/{name}\n");
@@ -189,13 +189,13 @@ impl Vertex {
             (self.is_missing, "missingFromGraph"),
         ]
         .into_iter()
-        .filter_map(|(set, flag)| set.then_some(flag))
+        .filter_map(|(is_set, flag)| is_set.then_some(flag))
         .collect();
         if !flags.is_empty() {
             label.push_str(&flags.join(","));
             label.push('\n');
         }
-        let flag = |set: bool| if set { "true" } else { "false" };
+        let bool_text = |is_set: bool| if is_set { "true" } else { "false" };
         for (key, value) in [
             ("label", label.as_str()),
             ("group", group),
@@ -204,15 +204,15 @@ impl Vertex {
             ("namespace", namespace),
             ("name", name),
             ("uid", uid),
-            ("missing", flag(self.is_missing)),
-            ("beingDeleted", flag(self.being_deleted)),
-            ("deletingDependents", flag(self.deleting_dependents)),
-            ("virtual", flag(self.is_virtual)),
+            ("missing", bool_text(self.is_missing)),
+            ("beingDeleted", bool_text(self.being_deleted)),
+            ("deletingDependents", bool_text(self.deleting_dependents)),
+            ("virtual", bool_text(self.is_virtual)),
         ] {
             text.push_str("    ");
             text.push_str(key);
             text.push('=');
-            quote(text, value);
+            write_quoted(text, value);
             text.push('\n');
         }
         text.push_str("  ];\n");
@@ -224,7 +224,7 @@ fn group_and_version(api_version: &str) -> (&str, &str) {
 }
 
 /// Quotes a string like Go's `%q`.
-fn quote(text: &mut String, value: &str) {
+fn write_quoted(text: &mut String, value: &str) {
     text.push('"');
     for character in value.chars() {
         match character {
@@ -238,20 +238,20 @@ fn quote(text: &mut String, value: &str) {
             '\t' => text.push_str("\\t"),
             '\u{b}' => text.push_str("\\v"),
             _ if is_printable(character) => text.push(character),
-            _ => escape(text, u32::from(character)),
+            _ => write_escaped(text, u32::from(character)),
         }
     }
     text.push('"');
 }
 
-fn escape(text: &mut String, code: u32) {
-    let written = match code {
+fn write_escaped(text: &mut String, code: u32) {
+    let result = match code {
         0..=0x7f => write!(text, "\\x{code:02x}"),
         0x80..=0xffff => write!(text, "\\u{code:04x}"),
         _ => write!(text, "\\U{code:08x}"),
     };
     // Writing to a `String` cannot fail.
-    debug_assert!(written.is_ok());
+    debug_assert!(result.is_ok());
 }
 
 /// Equivalent to Go's `strconv.IsPrint`. Rust's `escape_debug` escapes the same characters, and also a leading

@@ -3,56 +3,56 @@
 use crate::model::NodeId;
 use alloc::vec::Vec;
 
-const NONE: u32 = u32::MAX;
+const NO_EDGE: u32 = u32::MAX;
 
 /// The heads of a node's two edge lists: to its dependents and to its owners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Links {
     /// The first and last edge to a dependent.
-    first: u32,
-    last: u32,
+    first_dependent: u32,
+    last_dependent: u32,
     /// The number of dependents.
-    len: u32,
+    dependent_count: u32,
     /// The first edge to an owner.
-    owner: u32,
+    first_owner: u32,
     pub(super) blockers: Blockers,
 }
 
 /// Counts of the dependents that set `blockOwnerDeletion`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Blockers {
-    pub(super) all: u32,
+    pub(super) total: u32,
     pub(super) terminating: u32,
 }
 
 impl Blockers {
     pub(super) const NONE: Blockers = Blockers {
-        all: 0,
+        total: 0,
         terminating: 0,
     };
 
     pub(super) fn add(&mut self, other: Blockers) {
-        self.all += other.all;
+        self.total += other.total;
         self.terminating += other.terminating;
     }
 
     fn subtract(&mut self, other: Blockers) {
-        self.all -= other.all;
+        self.total -= other.total;
         self.terminating -= other.terminating;
     }
 }
 
 impl Links {
     pub(super) const NONE: Links = Links {
-        first: NONE,
-        last: NONE,
-        len: 0,
-        owner: NONE,
+        first_dependent: NO_EDGE,
+        last_dependent: NO_EDGE,
+        dependent_count: 0,
+        first_owner: NO_EDGE,
         blockers: Blockers::NONE,
     };
 
     pub(super) fn dependents_len(&self) -> usize {
-        self.len as usize
+        self.dependent_count as usize
     }
 }
 
@@ -79,8 +79,8 @@ pub(super) struct Edges {
 
 impl Edges {
     pub(super) fn find(&self, owner: NodeId, dependent: Links) -> Option<u32> {
-        let mut cursor = dependent.owner;
-        while cursor != NONE {
+        let mut cursor = dependent.first_owner;
+        while cursor != NO_EDGE {
             let edge = &self.edges[cursor as usize];
             if edge.owner == owner {
                 return Some(cursor);
@@ -95,14 +95,14 @@ impl Edges {
         let edge = Edge {
             owner,
             dependent,
-            previous: NONE,
-            next: NONE,
-            next_owner: NONE,
+            previous: NO_EDGE,
+            next: NO_EDGE,
+            next_owner: NO_EDGE,
             contribution: Blockers::NONE,
         };
         if let Some(index) = self.free {
             let next = self.edges[index as usize].next;
-            self.free = (next != NONE).then_some(next);
+            self.free = (next != NO_EDGE).then_some(next);
             self.edges[index as usize] = edge;
             return index;
         }
@@ -111,31 +111,31 @@ impl Edges {
     }
 
     pub(super) fn free_edge(&mut self, index: u32) {
-        self.edges[index as usize].next = self.free.unwrap_or(NONE);
+        self.edges[index as usize].next = self.free.unwrap_or(NO_EDGE);
         self.free = Some(index);
     }
 
     pub(super) fn append_dependent(&mut self, owner: &mut Links, index: u32) {
-        self.edges[index as usize].previous = owner.last;
-        match owner.last {
-            NONE => owner.first = index,
+        self.edges[index as usize].previous = owner.last_dependent;
+        match owner.last_dependent {
+            NO_EDGE => owner.first_dependent = index,
             last => self.edges[last as usize].next = index,
         }
-        owner.last = index;
-        owner.len += 1;
+        owner.last_dependent = index;
+        owner.dependent_count += 1;
     }
 
     pub(super) fn remove_dependent(&mut self, owner: &mut Links, index: u32) {
         let Edge { previous, next, .. } = self.edges[index as usize];
         match previous {
-            NONE => owner.first = next,
+            NO_EDGE => owner.first_dependent = next,
             previous => self.edges[previous as usize].next = next,
         }
         match next {
-            NONE => owner.last = previous,
+            NO_EDGE => owner.last_dependent = previous,
             next => self.edges[next as usize].previous = previous,
         }
-        owner.len -= 1;
+        owner.dependent_count -= 1;
         self.set_blockers(owner, index, Blockers::NONE);
     }
 
@@ -147,21 +147,21 @@ impl Edges {
     }
 
     pub(super) fn add_owner(&mut self, dependent: &mut Links, index: u32) {
-        self.edges[index as usize].next_owner = dependent.owner;
-        dependent.owner = index;
+        self.edges[index as usize].next_owner = dependent.first_owner;
+        dependent.first_owner = index;
     }
 
     pub(super) fn remove_owner(&mut self, dependent: &mut Links, index: u32) {
-        let after = self.edges[index as usize].next_owner;
-        if dependent.owner == index {
-            dependent.owner = after;
+        let successor = self.edges[index as usize].next_owner;
+        if dependent.first_owner == index {
+            dependent.first_owner = successor;
             return;
         }
-        let mut cursor = dependent.owner;
-        while cursor != NONE {
+        let mut cursor = dependent.first_owner;
+        while cursor != NO_EDGE {
             let next = self.edges[cursor as usize].next_owner;
             if next == index {
-                self.edges[cursor as usize].next_owner = after;
+                self.edges[cursor as usize].next_owner = successor;
                 return;
             }
             cursor = next;
@@ -177,31 +177,32 @@ impl Edges {
     }
 
     pub(super) fn first_owner(&self, dependent: Links) -> Option<u32> {
-        Some(dependent.owner).filter(|&index| index != NONE)
+        Some(dependent.first_owner).filter(|&index| index != NO_EDGE)
     }
 
     pub(super) fn next_owner(&self, index: u32) -> Option<u32> {
-        Some(self.edges[index as usize].next_owner).filter(|&next| next != NONE)
+        Some(self.edges[index as usize].next_owner).filter(|&next| next != NO_EDGE)
     }
 
     pub(super) fn first_dependent(&self, owner: Links) -> Option<u32> {
-        Some(owner.first).filter(|&index| index != NONE)
+        Some(owner.first_dependent).filter(|&index| index != NO_EDGE)
     }
 
     pub(super) fn next_dependent(&self, index: u32) -> Option<u32> {
-        Some(self.edges[index as usize].next).filter(|&next| next != NONE)
+        Some(self.edges[index as usize].next).filter(|&next| next != NO_EDGE)
     }
 
     /// Moves all dependents of one node to `owner`, which must have none.
     pub(super) fn move_dependents(&mut self, from: &mut Links, to: &mut Links, owner: NodeId) {
-        let mut cursor = from.first;
-        while cursor != NONE {
+        let mut cursor = from.first_dependent;
+        while cursor != NO_EDGE {
             let edge = &mut self.edges[cursor as usize];
             edge.owner = owner;
             cursor = edge.next;
         }
-        (to.first, to.last, to.len) = (from.first, from.last, from.len);
-        (from.first, from.last, from.len) = (NONE, NONE, 0);
+        (to.first_dependent, to.last_dependent, to.dependent_count) =
+            (from.first_dependent, from.last_dependent, from.dependent_count);
+        (from.first_dependent, from.last_dependent, from.dependent_count) = (NO_EDGE, NO_EDGE, 0);
         to.blockers = core::mem::replace(&mut from.blockers, Blockers::NONE);
     }
 }

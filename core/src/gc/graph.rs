@@ -110,7 +110,7 @@ impl Graph {
     pub(super) fn blockers(&self, id: NodeId) -> Blockers {
         let (uid, mut blockers) = (self[id].identity().uid, self[id].links.blockers);
         for &dependent in self.detached_dependents.get(&id).into_iter().flatten() {
-            blockers.add(self[dependent].as_blocker_of(uid));
+            blockers.add(self[dependent].blocker_contribution(uid));
         }
         blockers
     }
@@ -121,7 +121,7 @@ impl Graph {
         while let Some(edge) = next {
             next = self.edges.next_owner(edge);
             let owner = self.edges.owner_of(edge);
-            let contribution = self[dependent].as_blocker_of(self[owner].identity().uid);
+            let contribution = self[dependent].blocker_contribution(self[owner].identity().uid);
             if let Some(owner) = self.nodes.get_mut(owner) {
                 self.edges.set_blockers(&mut owner.links, edge, contribution);
             }
@@ -248,25 +248,25 @@ impl Graph {
         is_queued: impl Fn(NodeId) -> bool,
     ) -> NodeId {
         let replacement = self[id].with_identity(identity);
-        let new = self.insert(replacement);
+        let new_id = self.insert(replacement);
         if is_queued(id) || self[id].pins > 0 {
-            self.freeze(id);
+            self.snapshot_dependents(id);
         }
-        let (mut from, mut to) = (self[id].links, self[new].links);
-        self.edges.move_dependents(&mut from, &mut to, new);
+        let (mut from, mut to) = (self[id].links, self[new_id].links);
+        self.edges.move_dependents(&mut from, &mut to, new_id);
         self.node_mut(id).links = from;
-        self.node_mut(new).links = to;
+        self.node_mut(new_id).links = to;
         if !is_queued(id) && self[id].pins == 0 {
             self.nodes.remove(id);
         }
-        new
+        new_id
     }
 
-    /// Frees a detached node or, if it is still referenced, freezes its current list of dependents.
+    /// Frees a detached node or, if it is still referenced, saves its current list of dependents.
     pub(super) fn retire(&mut self, id: NodeId, is_queued: impl Fn(NodeId) -> bool) {
         let is_referenced = is_queued(id) || self[id].pins > 0;
         if is_referenced {
-            self.freeze(id);
+            self.snapshot_dependents(id);
         }
         while let Some(edge) = self.edges.first_dependent(self[id].links) {
             self.remove_edge(edge);
@@ -278,7 +278,7 @@ impl Graph {
 
     /// Saves the node's current dependents in `detached_dependents`, and pins them so that they are not freed before
     /// the node is.
-    fn freeze(&mut self, id: NodeId) {
+    fn snapshot_dependents(&mut self, id: NodeId) {
         let dependents: Box<[NodeId]> = self.dependents(id).collect();
         for &dependent in &dependents {
             if dependent != id {

@@ -1,3 +1,5 @@
+//! Implements the `Controller` and `Workers` traits for the garbage collector.
+
 use super::{GarbageCollector, GcContext};
 use crate::informer::Delivery;
 use crate::interface::{Context, Controller, Workers};
@@ -9,7 +11,7 @@ impl<'a> From<&'a mut Context<'_>> for GcContext<'a> {
         GcContext {
             cluster: cx.cluster,
             now: cx.now,
-            fx: cx.fx,
+            fx: cx.effects,
             mapper: cx.mapper,
             monitors: cx.informers,
         }
@@ -33,8 +35,8 @@ impl Controller for GarbageCollector {
         Some((self.next_due().filter(|due| *due > now)?, DueReason::Collector))
     }
 
-    fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
-        self.delayed_items().all(|item| futile(&item))
+    fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
+        self.delayed_items().all(|item| is_futile(&item))
     }
 }
 
@@ -63,7 +65,7 @@ impl Workers for GarbageCollector {
         self.take(worker, &mut cx.into());
     }
 
-    fn pending(&self, worker: WorkerId) -> Option<&Request> {
+    fn pending_request(&self, worker: WorkerId) -> Option<&Request> {
         self.request(worker)
     }
 
@@ -71,7 +73,7 @@ impl Workers for GarbageCollector {
         self.handle_response(worker, response, &mut cx.into());
     }
 
-    fn backoff(&self, worker: WorkerId) -> Option<Time> {
+    fn backoff_deadline(&self, worker: WorkerId) -> Option<Time> {
         self.backoff_until(worker)
     }
 }

@@ -74,13 +74,13 @@ impl Node {
     }
 
     /// This node's contribution to the blocker counts of the owner with this UID.
-    pub(super) fn as_blocker_of(&self, owner: Name) -> Blockers {
+    pub(super) fn blocker_contribution(&self, owner: Name) -> Blockers {
         let blocks = self
             .owners
             .iter()
             .any(|reference| reference.uid == owner && reference.blocks());
         Blockers {
-            all: blocks.into(),
+            total: blocks.into(),
             terminating: (blocks && self.being_deleted).into(),
         }
     }

@@ -22,17 +22,17 @@ pub(super) enum TargetError {
     /// The REST mapper does not know the kind.
     Unmapped,
     /// The kind is namespaced, but the identity has no namespace.
-    Scope,
+    MissingNamespace,
 }
 
 /// Builds the request path of an object, dropping the namespace if the kind is cluster-scoped (GC-33).
-pub(super) fn target(identity: &Identity, mapper: &RestMapper) -> Result<Target, TargetError> {
+pub(super) fn request_target(identity: &Identity, mapper: &RestMapper) -> Result<Target, TargetError> {
     let kind = mapper
         .served(identity.api_version, identity.kind)
         .ok_or(TargetError::Unmapped)?;
     let is_namespaced = mapper.kinds().get(kind).is_namespaced();
     if is_namespaced && identity.namespace == Name::EMPTY {
-        return Err(TargetError::Scope);
+        return Err(TargetError::MissingNamespace);
     }
     let namespace = if is_namespaced {
         identity.namespace
@@ -59,7 +59,7 @@ pub(super) enum Progress {
     },
 }
 
-fn failed(response: &Response) -> Progress {
+fn failure_from_response(response: &Response) -> Progress {
     Progress::Failed {
         not_found: response.code == 404,
     }
@@ -100,13 +100,13 @@ impl ReferencePatch {
             identity,
             stage: PatchStage::Strategic,
         };
-        let Ok(target) = target(&identity, mapper) else {
+        let Ok(target) = request_target(&identity, mapper) else {
             return (patch, Progress::Failed { not_found: false });
         };
         let body = Patch {
             form: PatchForm::Strategic,
             uid: Some(identity.uid),
-            owner_references: change.strategic(),
+            owner_references: change.to_strategic_patch(),
             ..Patch::default()
         };
         (
@@ -138,10 +138,10 @@ impl ReferencePatch {
             PatchStage::Strategic if response.code == 415 => self.fall_back(change, cx),
             PatchStage::Strategic | PatchStage::Merge if response.is_success() => Progress::Done,
             PatchStage::Read if response.is_success() => match response.as_object() {
-                Some(object) => self.merge(object, change, cx),
+                Some(object) => self.merge_patch_request(object, change, cx),
                 None => Progress::Failed { not_found: false },
             },
-            _ => failed(response),
+            _ => failure_from_response(response),
         }
     }
 
@@ -165,7 +165,7 @@ impl ReferencePatch {
                 name,
             })
         {
-            return self.merge(object, change, cx);
+            return self.merge_patch_request(object, change, cx);
         }
         self.stage = PatchStage::Read;
         Progress::Call(Request {
@@ -179,15 +179,17 @@ impl ReferencePatch {
         })
     }
 
-    fn merge(&mut self, object: &Object, change: ReferenceChange, cx: &GcContext) -> Progress {
-        let Ok(target) = target(&self.identity, cx.mapper) else {
+    fn merge_patch_request(&mut self, object: &Object, change: ReferenceChange, cx: &GcContext) -> Progress {
+        let Ok(target) = request_target(&self.identity, cx.mapper) else {
             return Progress::Failed { not_found: false };
         };
         self.stage = PatchStage::Merge;
         let body = Patch {
             form: PatchForm::Merge,
             resource_version: Some(object.meta.resource_version),
-            owner_references: Some(OwnerPatch::Replace(change.merged(&object.meta.owner_references))),
+            owner_references: Some(OwnerPatch::Replace(
+                change.apply_to(&object.meta.owner_references),
+            )),
             ..Patch::default()
         };
         Progress::Call(Request {
@@ -198,7 +200,7 @@ impl ReferencePatch {
 }
 
 impl ReferenceChange<'_> {
-    fn strategic(self) -> Option<OwnerPatch> {
+    fn to_strategic_patch(self) -> Option<OwnerPatch> {
         let directives: Vec<OwnerDirective> = match self {
             ReferenceChange::Strip(uids) => uids.iter().map(|&uid| OwnerDirective::Delete(uid)).collect(),
             ReferenceChange::Unblock(owners) => {
@@ -211,7 +213,7 @@ impl ReferenceChange<'_> {
         (!directives.is_empty()).then_some(OwnerPatch::Merge(directives))
     }
 
-    fn merged(self, current: &[OwnerReference]) -> List<OwnerReference> {
+    fn apply_to(self, current: &[OwnerReference]) -> List<OwnerReference> {
         match self {
             ReferenceChange::Strip(uids) => current
                 .iter()
@@ -249,11 +251,11 @@ impl FinalizerRemoval {
             conflicts: 0,
             patching: false,
         };
-        (removal, removal.read(cx))
+        (removal, removal.get_request(cx))
     }
 
-    fn read(&self, cx: &GcContext) -> Progress {
-        match target(&self.identity, cx.mapper) {
+    fn get_request(&self, cx: &GcContext) -> Progress {
+        match request_target(&self.identity, cx.mapper) {
             Ok(target) => Progress::Call(Request {
                 target,
                 verb: Verb::Get,
@@ -270,12 +272,12 @@ impl FinalizerRemoval {
             return Progress::Done;
         }
         let Some(object) = response.as_object().filter(|_| response.is_success()) else {
-            return failed(response);
+            return failure_from_response(response);
         };
         if !object.meta.has_finalizer(self.finalizer) {
             return Progress::Done;
         }
-        let Ok(target) = target(&self.identity, cx.mapper) else {
+        let Ok(target) = request_target(&self.identity, cx.mapper) else {
             return Progress::Failed { not_found: false };
         };
         let remaining = object
@@ -303,18 +305,18 @@ impl FinalizerRemoval {
             return Progress::Done;
         }
         if response.code != 409 {
-            return failed(response);
+            return failure_from_response(response);
         }
         let Some(&delay) = BACKOFF.get(self.conflicts) else {
-            return failed(response);
+            return failure_from_response(response);
         };
         self.conflicts += 1;
         self.patching = false;
-        match self.read(cx) {
+        match self.get_request(cx) {
             Progress::Call(request) => {
-                let by = Actor::GarbageCollector;
+                let actor = Actor::GarbageCollector;
                 cx.fx.push(|| Effect::Waits {
-                    by,
+                    by: actor,
                     delay,
                     rule: Rule("GC-52"),
                 });

@@ -21,11 +21,11 @@ pub struct ResourceSync {
     /// The resources of the last round that ended with [`Round::Accepted`].
     accepted: SortedSet<Resource>,
     monitors: Monitors,
-    waiting: Option<MonitorWait>,
+    monitor_wait: Option<MonitorWait>,
     /// Whether a round found changed resources and the resync has not succeeded yet. Set only in 1.31 and earlier.
     resyncing: bool,
     next_round: Time,
-    failing: Option<RepeatingFailure>,
+    repeating_failure: Option<RepeatingFailure>,
     errors: u64,
 }
 
@@ -51,10 +51,10 @@ impl ResourceSync {
             switches,
             accepted: SortedSet::new(),
             monitors: Monitors::default(),
-            waiting: None,
+            monitor_wait: None,
             resyncing: false,
             next_round: now,
-            failing: None,
+            repeating_failure: None,
             errors: 0,
         }
     }
@@ -67,7 +67,7 @@ impl ResourceSync {
         is_mapped: impl FnMut(Resource) -> bool,
         now: Time,
     ) -> Round {
-        if self.waiting.is_some() || now < self.next_round {
+        if self.monitor_wait.is_some() || now < self.next_round {
             return Round::Resting;
         }
         let mut resources = discovered.resources.clone();
@@ -92,7 +92,7 @@ impl ResourceSync {
             self.record_failure(now, self.next_round - now);
             return Round::MonitorsFailed;
         }
-        self.waiting = Some(MonitorWait {
+        self.monitor_wait = Some(MonitorWait {
             until: now + self.period,
             resources,
         });
@@ -101,12 +101,12 @@ impl ResourceSync {
 
     /// Ends the wait for the monitors if all have synced or the timeout has expired.
     pub fn poll_monitors(&mut self, now: Time) -> Round {
-        let Some(waiting) = self.waiting.take() else {
+        let Some(wait) = self.monitor_wait.take() else {
             return Round::Resting;
         };
         let synced = self.monitors.is_synced();
-        if !synced && now < waiting.until {
-            self.waiting = Some(waiting);
+        if !synced && now < wait.until {
+            self.monitor_wait = Some(wait);
             return Round::Waiting;
         }
         if !synced {
@@ -118,7 +118,7 @@ impl ResourceSync {
                 return Round::TimedOut;
             }
         }
-        self.accepted = waiting.resources;
+        self.accepted = wait.resources;
         self.resyncing = false;
         self.schedule_next_round(now, false);
         Round::Accepted
@@ -129,20 +129,20 @@ impl ResourceSync {
     }
 
     fn schedule_next_round(&mut self, now: Time, failed: bool) {
-        self.failing = None;
+        self.repeating_failure = None;
         let retry = failed && self.resyncing;
         self.next_round = now + if retry { RETRY_PERIOD } else { self.period };
     }
 
     fn record_failure(&mut self, since: Time, interval: Duration) {
-        self.failing = Some(RepeatingFailure { since, interval });
+        self.repeating_failure = Some(RepeatingFailure { since, interval });
     }
 
     /// The time of the next round, or of the timeout while waiting for monitors.
     pub fn next_due(&self) -> Time {
-        self.waiting
+        self.monitor_wait
             .as_ref()
-            .map_or(self.next_round, |waiting| waiting.until)
+            .map_or(self.next_round, |wait| wait.until)
     }
 
     /// The start of the first round at or after `now`. This lets the caller skip rounds that would repeat the last
@@ -150,8 +150,8 @@ impl ResourceSync {
     pub fn round_at_or_after(&self, now: Time) -> Time {
         let overdue = (now - self.next_round).0.max(0);
         let interval = self
-            .failing
-            .map_or(self.period, |failing| failing.interval)
+            .repeating_failure
+            .map_or(self.period, |failure| failure.interval)
             .0
             .max(1);
         let skipped = overdue / interval + i64::from(overdue % interval > 0);
@@ -160,7 +160,7 @@ impl ResourceSync {
 
     /// The time at which the current wait for monitors times out, or `None` if the loop is not waiting.
     pub fn waits_until(&self) -> Option<Time> {
-        self.waiting.as_ref().map(|waiting| waiting.until)
+        self.monitor_wait.as_ref().map(|wait| wait.until)
     }
 
     /// Returns whether a resync is in progress or awaiting a retry. Always `false` in 1.32 and later.
@@ -194,8 +194,9 @@ impl ResourceSync {
 
     /// Like [`errors`](Self::errors), but includes the rounds skipped until `now`, which would have failed again.
     pub fn errors_at(&self, now: Time) -> u64 {
-        let repeats = |failing: RepeatingFailure| (now - failing.since).0.max(0) / failing.interval.0.max(1);
-        self.errors + self.failing.map_or(0, repeats).cast_unsigned()
+        let repeat_count =
+            |failure: RepeatingFailure| (now - failure.since).0.max(0) / failure.interval.0.max(1);
+        self.errors + self.repeating_failure.map_or(0, repeat_count).cast_unsigned()
     }
 }
 

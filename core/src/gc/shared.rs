@@ -63,25 +63,37 @@ impl SharedState {
         Some(node)
     }
 
-    pub(super) fn add_to_delete(&mut self, node: NodeId, why: QueueReason, rule: Rule, cx: &mut GcContext) {
-        add(
+    pub(super) fn add_to_delete(
+        &mut self,
+        node: NodeId,
+        reason: QueueReason,
+        rule: Rule,
+        cx: &mut GcContext,
+    ) {
+        enqueue(
             &self.graph,
             &mut self.attempt_to_delete,
             QueueName::AttemptToDelete,
             node,
-            why,
+            reason,
             rule,
             cx.fx,
         );
     }
 
-    pub(super) fn add_to_orphan(&mut self, node: NodeId, why: QueueReason, rule: Rule, cx: &mut GcContext) {
-        add(
+    pub(super) fn add_to_orphan(
+        &mut self,
+        node: NodeId,
+        reason: QueueReason,
+        rule: Rule,
+        cx: &mut GcContext,
+    ) {
+        enqueue(
             &self.graph,
             &mut self.attempt_to_orphan,
             QueueName::AttemptToOrphan,
             node,
-            why,
+            reason,
             rule,
             cx.fx,
         );
@@ -92,7 +104,7 @@ impl SharedState {
         &mut self,
         owner: NodeId,
         filter: impl Fn(&Graph, NodeId) -> bool,
-        why: QueueReason,
+        reason: QueueReason,
         rule: Rule,
         cx: &mut GcContext,
     ) {
@@ -103,12 +115,12 @@ impl SharedState {
         } = self;
         for dependent in graph.dependents(owner) {
             if filter(graph, dependent) {
-                add(
+                enqueue(
                     graph,
                     attempt_to_delete,
                     QueueName::AttemptToDelete,
                     dependent,
-                    why,
+                    reason,
                     rule,
                     cx.fx,
                 );
@@ -120,20 +132,20 @@ impl SharedState {
         &mut self,
         queue: QueueName,
         node: NodeId,
-        why: QueueReason,
+        reason: QueueReason,
         rule: Rule,
         cx: &mut GcContext,
     ) {
-        let limited = self.queue_mut(queue).add_rate_limited(node, cx.now);
+        let result = self.queue_mut(queue).add_rate_limited(node, cx.now);
         cx.fx.push(|| Effect::Enqueued {
             queue,
             item: self.item(node),
-            due: match limited.added {
+            due: match result.added {
                 Added::At(due) => Some(due),
                 Added::Queued | Added::Ignored => None,
             },
-            failures: Some(limited.failures),
-            why,
+            failures: Some(result.failures),
+            why: reason,
             rule,
         });
     }
@@ -178,16 +190,16 @@ impl SharedState {
             other => other,
         };
         match outcome {
-            Outcome::Success(why, rule) | Outcome::Forget(why, rule) => {
+            Outcome::Success(reason, rule) | Outcome::Forget(reason, rule) => {
                 self.queue_mut(queue).forget(node);
                 cx.fx.push(|| Effect::Forgotten {
                     queue,
                     item: self.item(node),
-                    why,
+                    why: reason,
                     rule,
                 });
             }
-            Outcome::Retry(why, rule) => self.add_rate_limited(queue, node, why, rule, cx),
+            Outcome::Retry(reason, rule) => self.add_rate_limited(queue, node, reason, rule, cx),
         }
         self.queue_mut(queue).done(node);
         let SharedState {
@@ -236,12 +248,12 @@ pub(super) fn item(graph: &Graph, node: NodeId) -> Item {
     }
 }
 
-fn add(
+fn enqueue(
     graph: &Graph,
     queue: &mut WorkQueue<NodeId>,
     name: QueueName,
     node: NodeId,
-    why: QueueReason,
+    reason: QueueReason,
     rule: Rule,
     fx: &mut Effects,
 ) {
@@ -251,7 +263,7 @@ fn add(
             item: item(graph, node),
             due: None,
             failures: None,
-            why,
+            why: reason,
             rule,
         });
     }

@@ -10,14 +10,14 @@ const PAGE_SIZE: usize = 64;
 pub(super) struct Slab {
     pages: Vec<Page>,
     next_id: usize,
-    live: usize,
+    len: usize,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Page {
     /// Copy-on-write, so that clones share unchanged pages.
     nodes: Arc<[Option<Node>]>,
-    live: usize,
+    len: usize,
 }
 
 impl Slab {
@@ -26,13 +26,13 @@ impl Slab {
         let (page, offset) = (self.next_id / PAGE_SIZE, self.next_id % PAGE_SIZE);
         if offset == 0 {
             let nodes = core::iter::repeat_with(|| None).take(PAGE_SIZE).collect();
-            self.pages.push(Page { nodes, live: 0 });
+            self.pages.push(Page { nodes, len: 0 });
         }
         let page = &mut self.pages[page];
         Arc::make_mut(&mut page.nodes)[offset] = Some(node);
-        page.live += 1;
+        page.len += 1;
         self.next_id += 1;
-        self.live += 1;
+        self.len += 1;
         id
     }
 
@@ -57,9 +57,9 @@ impl Slab {
         let node = Arc::make_mut(&mut page.nodes)
             .get_mut(id.0 as usize % PAGE_SIZE)?
             .take()?;
-        page.live -= 1;
-        self.live -= 1;
-        if page.live == 0 && self.next_id >= (index + 1) * PAGE_SIZE {
+        page.len -= 1;
+        self.len -= 1;
+        if page.len == 0 && self.next_id >= (index + 1) * PAGE_SIZE {
             page.nodes = Arc::default();
         }
         Some(node)
@@ -67,17 +67,17 @@ impl Slab {
 
     /// The nodes in creation order.
     pub(super) fn iter(&self) -> impl Iterator<Item = (NodeId, &Node)> {
-        self.pages.iter().enumerate().flat_map(|(page, nodes)| {
-            let numbered = nodes.nodes.iter().enumerate();
+        self.pages.iter().enumerate().flat_map(|(page_index, slab_page)| {
+            let numbered = slab_page.nodes.iter().enumerate();
             numbered.filter_map(move |(offset, node)| {
                 // `insert` checked that every ID fits in a `u32`.
                 node.as_ref()
-                    .map(|node| (NodeId((page * PAGE_SIZE + offset) as u32), node))
+                    .map(|node| (NodeId((page_index * PAGE_SIZE + offset) as u32), node))
             })
         })
     }
 
     pub(super) fn len(&self) -> usize {
-        self.live
+        self.len
     }
 }

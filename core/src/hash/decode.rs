@@ -3,7 +3,7 @@
 use super::field_path::{FieldPath, Step};
 use super::leaf::{Leaf, leaf};
 use super::schema::{self, Kind, NEWEST_MINOR, OLDEST_MINOR, Type, type_at};
-use super::{Expected, HashError, Quantity, Value, ValueMap};
+use super::{ExpectedType, HashError, Quantity, Value, ValueMap};
 use crate::object::{format_api_time, parse_api_time};
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 pub(super) struct Decoded {
     pub(super) value: Value,
     /// The paths of the fields that were dropped because the version does not have them (DF-27).
-    pub(super) unknown: Vec<String>,
+    pub(super) unknown_fields: Vec<String>,
 }
 
 /// Decodes a template as Go's JSON decoder does in version `1.minor`.
@@ -31,60 +31,60 @@ pub(super) fn decode(template: &Value, minor: u32) -> Result<Decoded, HashError>
     let mut decoder = Decoder {
         minor,
         path: FieldPath::default(),
-        unknown: Vec::new(),
+        unknown_fields: Vec::new(),
     };
-    let value = decoder.value(type_at(schema::ROOT), template)?;
+    let value = decoder.decode_value(type_at(schema::ROOT), template)?;
     Ok(Decoded {
         value: value.unwrap_or_else(|| Value::Map(ValueMap::default())),
-        unknown: decoder.unknown,
+        unknown_fields: decoder.unknown_fields,
     })
 }
 
 struct Decoder<'v> {
     minor: u32,
     path: FieldPath<'v>,
-    unknown: Vec<String>,
+    unknown_fields: Vec<String>,
 }
 
 impl<'v> Decoder<'v> {
     /// Returns `None` for the type's zero value, so that the caller can omit the field.
-    fn value(&mut self, ty: &Type, value: &'v Value) -> Result<Option<Value>, HashError> {
+    fn decode_value(&mut self, ty: &Type, value: &'v Value) -> Result<Option<Value>, HashError> {
         if let Some(leaf) = leaf(ty) {
-            return self.leaf(leaf, value);
+            return self.decode_leaf(leaf, value);
         }
         match ty.kind {
             Kind::Pointer(target) => match value {
                 Value::Null => Ok(None),
                 value => {
                     let target = type_at(target);
-                    let decoded = self.value(target, value)?;
+                    let decoded = self.decode_value(target, value)?;
                     // A pointer to the zero value is not nil.
-                    Ok(Some(decoded.unwrap_or_else(|| zero(target))))
+                    Ok(Some(decoded.unwrap_or_else(|| zero_value(target))))
                 }
             },
             _ if *value == Value::Null => Ok(None),
             Kind::Bool => match value {
                 Value::Bool(value) => Ok(value.then_some(Value::Bool(true))),
-                other => Err(self.wrong_type(Expected::Bool, other)),
+                other => Err(self.wrong_type(ExpectedType::Bool, other)),
             },
-            Kind::Int32 => self.int(Expected::Int32, value, i32::MIN.into(), i32::MAX.into()),
-            Kind::Int64 | Kind::Int => self.int(Expected::Int64, value, i64::MIN, i64::MAX),
+            Kind::Int32 => self.decode_int(ExpectedType::Int32, value, i32::MIN.into(), i32::MAX.into()),
+            Kind::Int64 | Kind::Int => self.decode_int(ExpectedType::Int64, value, i64::MIN, i64::MAX),
             Kind::String => match value {
                 Value::Text(text) if text.is_empty() => Ok(None),
                 Value::Text(_) => Ok(Some(value.clone())),
-                other => Err(self.wrong_type(Expected::Text, other)),
+                other => Err(self.wrong_type(ExpectedType::Text, other)),
             },
             Kind::Struct(..) => match value {
-                Value::Map(map) => self.struct_fields(ty, map),
-                other => Err(self.wrong_type(Expected::Map, other)),
+                Value::Map(map) => self.decode_struct(ty, map),
+                other => Err(self.wrong_type(ExpectedType::Map, other)),
             },
             Kind::Slice(element) => match value {
-                Value::List(elements) => self.elements(type_at(element), elements).map(Some),
-                other => Err(self.wrong_type(Expected::List, other)),
+                Value::List(elements) => self.decode_list(type_at(element), elements).map(Some),
+                other => Err(self.wrong_type(ExpectedType::List, other)),
             },
             Kind::Map(_, element) => match value {
-                Value::Map(map) => self.entries(type_at(element), map).map(Some),
-                other => Err(self.wrong_type(Expected::Map, other)),
+                Value::Map(map) => self.decode_map(type_at(element), map).map(Some),
+                other => Err(self.wrong_type(ExpectedType::Map, other)),
             },
             // No field that JSON can set has one of these types.
             Kind::Uint | Kind::Uint8 | Kind::Uint64 | Kind::Opaque => {
@@ -93,7 +93,13 @@ impl<'v> Decoder<'v> {
         }
     }
 
-    fn int(&self, expected: Expected, value: &Value, min: i64, max: i64) -> Result<Option<Value>, HashError> {
+    fn decode_int(
+        &self,
+        expected: ExpectedType,
+        value: &Value,
+        min: i64,
+        max: i64,
+    ) -> Result<Option<Value>, HashError> {
         let number_error = |text| HashError::Number {
             field: self.path.text(),
             expected,
@@ -108,16 +114,16 @@ impl<'v> Decoder<'v> {
         }
     }
 
-    fn struct_fields(&mut self, ty: &Type, map: &'v ValueMap) -> Result<Option<Value>, HashError> {
+    fn decode_struct(&mut self, ty: &Type, map: &'v ValueMap) -> Result<Option<Value>, HashError> {
         let mut decoded = Vec::new();
         let minor = self.minor;
         for (name, value) in map.iter() {
             let Some(field_type) = json_field_type(ty, name, minor) else {
-                self.unknown.push(self.path.child_path(name));
+                self.unknown_fields.push(self.path.child_path(name));
                 continue;
             };
             self.path.push(Step::Field(name));
-            if let Some(value) = self.value(field_type, value)? {
+            if let Some(value) = self.decode_value(field_type, value)? {
                 decoded.push((name.clone(), value));
             }
             self.path.pop();
@@ -125,28 +131,28 @@ impl<'v> Decoder<'v> {
         Ok((!decoded.is_empty()).then(|| Value::Map(ValueMap::new(decoded))))
     }
 
-    fn elements(&mut self, ty: &Type, elements: &'v [Value]) -> Result<Value, HashError> {
+    fn decode_list(&mut self, ty: &Type, elements: &'v [Value]) -> Result<Value, HashError> {
         let mut decoded = Vec::with_capacity(elements.len());
         for (index, element) in elements.iter().enumerate() {
             self.path.push(Step::Index(index));
-            decoded.push(self.value(ty, element)?.unwrap_or_else(|| zero(ty)));
+            decoded.push(self.decode_value(ty, element)?.unwrap_or_else(|| zero_value(ty)));
             self.path.pop();
         }
         Ok(Value::List(decoded))
     }
 
-    fn entries(&mut self, ty: &Type, map: &'v ValueMap) -> Result<Value, HashError> {
+    fn decode_map(&mut self, ty: &Type, map: &'v ValueMap) -> Result<Value, HashError> {
         let mut decoded: Vec<(Box<str>, Value)> = Vec::with_capacity(map.len());
         for (key, value) in map.iter() {
             self.path.push(Step::Key(key));
-            let value = self.value(ty, value)?.unwrap_or_else(|| zero(ty));
+            let value = self.decode_value(ty, value)?.unwrap_or_else(|| zero_value(ty));
             decoded.push((key.clone(), value));
             self.path.pop();
         }
         Ok(Value::Map(ValueMap::new(decoded)))
     }
 
-    fn leaf(&mut self, leaf: Leaf, value: &Value) -> Result<Option<Value>, HashError> {
+    fn decode_leaf(&mut self, leaf: Leaf, value: &Value) -> Result<Option<Value>, HashError> {
         if *value == Value::Null {
             return Ok(None);
         }
@@ -159,7 +165,7 @@ impl<'v> Decoder<'v> {
                         formatted = alloc::format!("{int}");
                         &formatted
                     }
-                    other => return Err(self.wrong_type(Expected::Quantity, other)),
+                    other => return Err(self.wrong_type(ExpectedType::Quantity, other)),
                 };
                 // Upstream trims whitespace from the raw JSON string. Control characters are still escaped in that
                 // string, so they are not trimmed.
@@ -176,9 +182,9 @@ impl<'v> Decoder<'v> {
             Leaf::IntOrString => match value {
                 Value::Text(_) => Ok(Some(value.clone())),
                 Value::Int(_) | Value::Number(_) => {
-                    self.int(Expected::Int32, value, i32::MIN.into(), i32::MAX.into())
+                    self.decode_int(ExpectedType::Int32, value, i32::MIN.into(), i32::MAX.into())
                 }
-                other => Err(self.wrong_type(Expected::IntOrText, other)),
+                other => Err(self.wrong_type(ExpectedType::IntOrText, other)),
             },
             Leaf::Time => match value {
                 Value::Text(text) => match parse_api_time(text) {
@@ -191,13 +197,13 @@ impl<'v> Decoder<'v> {
                         text: text.clone(),
                     }),
                 },
-                other => Err(self.wrong_type(Expected::Time, other)),
+                other => Err(self.wrong_type(ExpectedType::Time, other)),
             },
             Leaf::ManagedFields => Err(HashError::Unsupported(self.path.text())),
         }
     }
 
-    fn wrong_type(&self, expected: Expected, found: &Value) -> HashError {
+    fn wrong_type(&self, expected: ExpectedType, found: &Value) -> HashError {
         HashError::WrongType {
             field: self.path.text(),
             expected,
@@ -210,7 +216,7 @@ impl<'v> Decoder<'v> {
 pub(super) const ZERO_TIME: &str = "0001-01-01T00:00:00Z";
 
 /// Returns the zero value of a type, for positions where it cannot be omitted: list elements, map values and pointees.
-pub(super) fn zero(ty: &Type) -> Value {
+pub(super) fn zero_value(ty: &Type) -> Value {
     match leaf(ty) {
         Some(Leaf::Quantity) => return Value::Null,
         Some(Leaf::IntOrString) => return Value::Int(0),
@@ -228,13 +234,13 @@ pub(super) fn zero(ty: &Type) -> Value {
 
 /// Returns the type of the field with this JSON name. Also searches inlined structs.
 pub(super) fn json_field_type(ty: &Type, name: &str, minor: u32) -> Option<&'static Type> {
-    let mut inlined = None;
+    let mut inlined_type = None;
     for field in schema::fields(ty, minor) {
         if field.is_inline() {
-            inlined = inlined.or_else(|| json_field_type(type_at(field.of), name, minor));
+            inlined_type = inlined_type.or_else(|| json_field_type(type_at(field.of), name, minor));
         } else if field.json == name && !name.is_empty() {
             return Some(type_at(field.of));
         }
     }
-    inlined
+    inlined_type
 }

@@ -17,16 +17,18 @@ pub(super) fn set_defaults(template: &mut Value, minor: u32) {
     set_default(spec, "securityContext", Value::Map(ValueMap::default()));
     set_default(spec, "terminationGracePeriodSeconds", Value::Int(30));
     // DF-22: before 1.28, `hostPort` defaults to `containerPort` if the pod uses the host network.
-    let host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
+    let default_host_ports = minor < 28 && spec.get("hostNetwork") == Some(&Value::Bool(true));
     for list in CONTAINER_LISTS {
-        let host_ports = host_ports && list != "ephemeralContainers";
-        for_each(spec, list, |it| default_container(it, host_ports));
+        let default_host_ports = default_host_ports && list != "ephemeralContainers";
+        for_each(spec, list, |container| {
+            default_container(container, default_host_ports)
+        });
     }
     let sources = volume_sources(minor);
-    for_each(spec, "volumes", |it| default_volume(it, &sources, minor));
+    for_each(spec, "volumes", |volume| default_volume(volume, &sources, minor));
 }
 
-fn default_container(container: &mut ValueMap, host_ports: bool) {
+fn default_container(container: &mut ValueMap, default_host_ports: bool) {
     let image = container
         .get("image")
         .and_then(Value::as_text)
@@ -37,7 +39,7 @@ fn default_container(container: &mut ValueMap, host_ports: bool) {
     set_default_text(container, "terminationMessagePolicy", "File");
     for_each(container, "ports", |port| {
         set_default_text(port, "protocol", "TCP");
-        if host_ports && let Some(number) = port.get("containerPort").cloned() {
+        if default_host_ports && let Some(number) = port.get("containerPort").cloned() {
             set_default(port, "hostPort", number);
         }
     });

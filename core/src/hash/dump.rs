@@ -4,7 +4,7 @@
 use super::decode::ZERO_TIME;
 use super::field_path::Step;
 use super::fnv32::Fnv1a;
-use super::leaf::{Leaf, Zone, dump_quantity, dump_time, leaf};
+use super::leaf::{Leaf, LocalTimeZone, dump_quantity, dump_time, leaf};
 use super::quantity::write_int;
 use super::schema::{self, Field, Kind, Type, type_at};
 use super::value::Value;
@@ -44,13 +44,13 @@ pub(super) struct DumpOptions {
     /// Whether the object has been encoded. Encoding caches the string of each quantity that is not a map value
     /// (QT-10).
     pub(super) encoded: bool,
-    pub(super) zone: Zone,
+    pub(super) time_zone: LocalTimeZone,
 }
 
 /// Dumps a decoded template.
 pub(super) fn dump<S: Sink>(template: &Value, options: DumpOptions, sink: &mut S) {
     let mut dumper = Dumper { options, sink };
-    dumper.typed(type_at(schema::ROOT), Some(template));
+    dumper.write_typed(type_at(schema::ROOT), Some(template));
 }
 
 struct Dumper<'s, S> {
@@ -60,47 +60,47 @@ struct Dumper<'s, S> {
 
 impl<S: Sink> Dumper<'_, S> {
     /// Writes a value preceded by its type name.
-    fn typed(&mut self, ty: &'static Type, value: Option<&Value>) {
+    fn write_typed(&mut self, ty: &'static Type, value: Option<&Value>) {
         self.sink.text("(");
         self.sink.text(ty.printed);
         self.sink.text(")");
-        self.body(ty, value, true);
+        self.write_value(ty, value, true);
     }
 
     /// Writes a value without its type name. `addressable` is false for map values: encoding works on a copy of those,
     /// so it does not cache their quantity strings.
-    fn body(&mut self, ty: &'static Type, value: Option<&Value>, addressable: bool) {
+    fn write_value(&mut self, ty: &'static Type, value: Option<&Value>, addressable: bool) {
         if let Some(leaf) = leaf(ty) {
-            return self.leaf(leaf, value, addressable);
+            return self.write_leaf(leaf, value, addressable);
         }
         let value = value.filter(|value| **value != Value::Null);
         match ty.kind {
             Kind::Bool => {
-                let set = value == Some(&Value::Bool(true));
-                self.sink.text(if set { "true" } else { "false" });
+                let is_true = value == Some(&Value::Bool(true));
+                self.sink.text(if is_true { "true" } else { "false" });
             }
             Kind::Int32 | Kind::Int64 | Kind::Int | Kind::Uint | Kind::Uint8 | Kind::Uint64 => {
-                self.int(value);
+                self.write_integer(value);
             }
             Kind::String => self.sink.text(value.and_then(Value::as_text).unwrap_or_default()),
-            Kind::Struct(..) => self.fields(ty, value.map_or(&[], Value::entries)),
+            Kind::Struct(..) => self.write_struct(ty, value.map_or(&[], Value::entries)),
             Kind::Pointer(target) => match value {
                 None => self.sink.text("<nil>"),
-                value => self.body(type_at(target), value, addressable),
+                value => self.write_value(type_at(target), value, addressable),
             },
             Kind::Slice(element) => match value {
                 None => self.sink.text("<nil>"),
-                Some(value) => self.elements(type_at(element), value.elements()),
+                Some(value) => self.write_list(type_at(element), value.elements()),
             },
             Kind::Map(_, element) => match value {
                 None => self.sink.text("<nil>"),
-                Some(value) => self.entries(type_at(element), value.entries()),
+                Some(value) => self.write_map(type_at(element), value.entries()),
             },
             Kind::Opaque => self.sink.text("<nil>"),
         }
     }
 
-    fn int(&mut self, value: Option<&Value>) {
+    fn write_integer(&mut self, value: Option<&Value>) {
         let int = match value {
             Some(Value::Int(int)) => *int,
             _ => 0,
@@ -108,7 +108,7 @@ impl<S: Sink> Dumper<'_, S> {
         write_int(int, &mut |text| self.sink.text(text));
     }
 
-    fn fields(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
+    fn write_struct(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
         let mut separator = "{";
         for field in schema::fields(ty, self.options.minor) {
             self.sink.text(separator);
@@ -121,30 +121,30 @@ impl<S: Sink> Dumper<'_, S> {
                 self.sink.text("(");
                 self.sink.text(field_type.printed);
                 self.sink.text(")");
-                self.fields(field_type, entries);
+                self.write_struct(field_type, entries);
             } else {
                 let value = entries.iter().find(|(name, _)| **name == *field.json);
-                self.typed(field_type, value.map(|(_, value)| value));
+                self.write_typed(field_type, value.map(|(_, value)| value));
             }
             self.sink.leave();
         }
         self.sink.text("}");
     }
 
-    fn elements(&mut self, ty: &'static Type, elements: &[Value]) {
+    fn write_list(&mut self, ty: &'static Type, elements: &[Value]) {
         self.sink.text("[");
         for (index, element) in elements.iter().enumerate() {
             if index > 0 {
                 self.sink.text(" ");
             }
             self.sink.enter(Step::Index(index), None);
-            self.body(ty, Some(element), true);
+            self.write_value(ty, Some(element), true);
             self.sink.leave();
         }
         self.sink.text("]");
     }
 
-    fn entries(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
+    fn write_map(&mut self, ty: &'static Type, entries: &[(Box<str>, Value)]) {
         self.sink.text("map[");
         for (index, (key, value)) in entries.iter().enumerate() {
             if index > 0 {
@@ -153,13 +153,13 @@ impl<S: Sink> Dumper<'_, S> {
             self.sink.enter(Step::Key(key), None);
             self.sink.text(key);
             self.sink.text(":");
-            self.body(ty, Some(value), false);
+            self.write_value(ty, Some(value), false);
             self.sink.leave();
         }
         self.sink.text("]");
     }
 
-    fn leaf(&mut self, leaf: Leaf, value: Option<&Value>, addressable: bool) {
+    fn write_leaf(&mut self, leaf: Leaf, value: Option<&Value>, addressable: bool) {
         let mut write = |text: &str| self.sink.text(text);
         let text = value.and_then(Value::as_text);
         match leaf {
@@ -171,7 +171,7 @@ impl<S: Sink> Dumper<'_, S> {
             ),
             Leaf::Time => dump_time(
                 text.filter(|text| *text != ZERO_TIME),
-                self.options.zone,
+                self.options.time_zone,
                 &mut write,
             ),
             Leaf::IntOrString => {

@@ -24,7 +24,7 @@ impl Prepared {
     /// Returns the template as Go's JSON encoder writes it in this version, which is the form that the API serves.
     pub fn encoded(&self) -> Value {
         let encoder = Encoder { minor: self.minor };
-        Value::Map(encoder.struct_fields(type_at(schema::ROOT), self.value.entries()))
+        Value::Map(encoder.encode_struct(type_at(schema::ROOT), self.value.entries()))
     }
 }
 
@@ -33,17 +33,17 @@ struct Encoder {
 }
 
 impl Encoder {
-    fn struct_fields(&self, ty: &Type, entries: &[(Box<str>, Value)]) -> ValueMap {
+    fn encode_struct(&self, ty: &Type, entries: &[(Box<str>, Value)]) -> ValueMap {
         let mut out = Vec::new();
-        self.append(ty, entries, &mut out);
+        self.append_fields(ty, entries, &mut out);
         ValueMap::new(out)
     }
 
-    fn append(&self, ty: &Type, entries: &[(Box<str>, Value)], out: &mut Vec<(Box<str>, Value)>) {
+    fn append_fields(&self, ty: &Type, entries: &[(Box<str>, Value)], out: &mut Vec<(Box<str>, Value)>) {
         for field in schema::fields(ty, self.minor) {
             let field_type = type_at(field.of);
             if field.is_inline() {
-                self.append(field_type, entries, out);
+                self.append_fields(field_type, entries, out);
                 continue;
             }
             let value = entries.iter().find(|(name, _)| **name == *field.json);
@@ -61,11 +61,11 @@ impl Encoder {
             if zero_time && self.minor >= 34 {
                 continue;
             }
-            out.push((field.json.into(), self.value(field_type, value)));
+            out.push((field.json.into(), self.encode_value(field_type, value)));
         }
     }
 
-    fn value(&self, ty: &Type, value: Option<&Value>) -> Value {
+    fn encode_value(&self, ty: &Type, value: Option<&Value>) -> Value {
         match leaf(ty) {
             Some(Leaf::Quantity) => {
                 let quantity = Quantity::decoded(value.and_then(Value::as_text), self.minor);
@@ -81,22 +81,22 @@ impl Encoder {
             (Kind::Bool, value) => Value::Bool(value == Some(&Value::Bool(true))),
             (Kind::String, value) => Value::text(value.and_then(Value::as_text).unwrap_or_default()),
             (Kind::Struct(..), value) => {
-                Value::Map(self.struct_fields(ty, value.map_or(&[], Value::entries)))
+                Value::Map(self.encode_struct(ty, value.map_or(&[], Value::entries)))
             }
-            (Kind::Pointer(target), Some(_)) => self.value(type_at(target), value),
+            (Kind::Pointer(target), Some(_)) => self.encode_value(type_at(target), value),
             (Kind::Slice(element), Some(Value::List(elements))) => {
                 let element = type_at(element);
                 Value::List(
                     elements
                         .iter()
-                        .map(|value| self.value(element, Some(value)))
+                        .map(|value| self.encode_value(element, Some(value)))
                         .collect(),
                 )
             }
             (Kind::Map(_, element), Some(Value::Map(entries))) => {
                 let element = type_at(element);
                 let entry =
-                    |(key, value): &(Box<str>, Value)| (key.clone(), self.value(element, Some(value)));
+                    |(key, value): &(Box<str>, Value)| (key.clone(), self.encode_value(element, Some(value)));
                 Value::from(entries.iter().map(entry).collect::<Vec<_>>())
             }
             (Kind::Pointer(_) | Kind::Slice(_) | Kind::Map(..) | Kind::Opaque, _) => Value::Null,

@@ -33,7 +33,7 @@ impl Prepared {
             metadata.remove("finalizers");
         }
         let mut text = String::new();
-        normal_form(type_at(schema::ROOT), Some(&value), self.minor, &mut text);
+        write_normal_form(type_at(schema::ROOT), Some(&value), self.minor, &mut text);
         let (mut low, mut high) = (0xcbf2_9ce4_8422_2325_u64, 0x6c62_272e_07bb_0142_u64);
         for byte in text.bytes() {
             low = (low ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
@@ -45,18 +45,18 @@ impl Prepared {
 
 /// Writes the normal form of a decoded value. Two values have the same normal form if and only if they are semantically
 /// equal. Writes nothing for a value that equals an absent one.
-pub(super) fn normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
+pub(super) fn write_normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mut String) {
     match leaf(ty) {
-        Some(Leaf::Quantity) => return out.push_str(&quantity(value).normal_form()),
+        Some(Leaf::Quantity) => return out.push_str(&parse_quantity(value).normal_form()),
         Some(Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields) => return write_scalar(value, out),
         None => {}
     }
-    let before = out.len();
+    let initial_len = out.len();
     match ty.kind {
         Kind::Pointer(target) => {
             if !matches!(value, None | Some(Value::Null)) {
                 out.push('*');
-                normal_form(type_at(target), value, minor, out);
+                write_normal_form(type_at(target), value, minor, out);
             }
         }
         Kind::Struct(..) => {
@@ -68,29 +68,29 @@ pub(super) fn normal_form(ty: &Type, value: Option<&Value>, minor: u32, out: &mu
                 out.push_str(name);
                 out.push('=');
                 let value_start = out.len();
-                normal_form(ty, Some(value), minor, out);
+                write_normal_form(ty, Some(value), minor, out);
                 if out.len() == value_start {
                     out.truncate(start);
                 } else {
                     out.push(';');
                 }
             }
-            if out.len() > before {
-                out.insert(before, '{');
+            if out.len() > initial_len {
+                out.insert(initial_len, '{');
                 out.push('}');
             }
         }
         Kind::Slice(element) => {
             for value in elements(value) {
                 out.push('-');
-                normal_form(type_at(element), Some(value), minor, out);
+                write_normal_form(type_at(element), Some(value), minor, out);
                 out.push(',');
             }
         }
         Kind::Map(_, element) => {
             for (key, value) in entries(value) {
                 write_string(key, out);
-                normal_form(type_at(element), Some(value), minor, out);
+                write_normal_form(type_at(element), Some(value), minor, out);
                 out.push(',');
             }
         }
@@ -123,7 +123,7 @@ fn write_string(text: &str, out: &mut String) {
 pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32) -> bool {
     if let Some(leaf) = leaf(ty) {
         return match leaf {
-            Leaf::Quantity => quantity(a).compare(&quantity(b)).is_eq(),
+            Leaf::Quantity => parse_quantity(a).compare(&parse_quantity(b)).is_eq(),
             Leaf::IntOrString | Leaf::Time | Leaf::ManagedFields => a == b,
         };
     }
@@ -146,8 +146,8 @@ pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
         }
         Kind::Slice(element) => {
             let (a, b) = (elements(a), elements(b));
-            let same = |(a, b)| equal(type_at(element), Some(a), Some(b), minor);
-            a.len() == b.len() && a.iter().zip(b).all(same)
+            let is_equal = |(a, b)| equal(type_at(element), Some(a), Some(b), minor);
+            a.len() == b.len() && a.iter().zip(b).all(is_equal)
         }
         Kind::Map(_, element) => {
             let (a, b) = (entries(a), entries(b));
@@ -160,7 +160,7 @@ pub(super) fn equal(ty: &Type, a: Option<&Value>, b: Option<&Value>, minor: u32)
     }
 }
 
-fn quantity(value: Option<&Value>) -> Quantity {
+fn parse_quantity(value: Option<&Value>) -> Quantity {
     // Decoding has validated the string.
     let text = value.and_then(Value::as_text);
     text.and_then(|text| Quantity::parse(text).ok())

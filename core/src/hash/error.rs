@@ -15,13 +15,13 @@ pub enum HashError {
     /// A field has a JSON type that the API server would reject.
     WrongType {
         field: String,
-        expected: Expected,
+        expected: ExpectedType,
         found: Shape,
     },
     /// A number is not an integer, or is out of range.
     Number {
         field: String,
-        expected: Expected,
+        expected: ExpectedType,
         text: Box<str>,
     },
     /// A string is not a valid quantity.
@@ -40,7 +40,7 @@ pub enum HashError {
 
 /// The type that a field requires.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Expected {
+pub enum ExpectedType {
     Bool,
     Int32,
     Int64,

@@ -5,14 +5,15 @@ use super::{Value, ValueMap};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Whether this crate's processing of manifests was checked against recordings of a real API server of `1.minor`.
-pub(super) fn is_recorded(minor: u32) -> bool {
+/// Whether this crate's processing of manifests was checked against recorded responses of a real API server of
+/// `1.minor`.
+pub(super) fn has_recordings(minor: u32) -> bool {
     matches!(minor, 29 | 30 | 32..=37)
 }
 
 /// Field patterns, with the minor versions in which their gate is off. `[]` matches every list element, `*` matches the
 /// three container lists, `probe` matches the three probes, and `hook` matches the two lifecycle hooks.
-const DROPPED: &[(&str, core::ops::RangeInclusive<u32>)] = &[
+const DROPPED_FIELDS: &[(&str, core::ops::RangeInclusive<u32>)] = &[
     ("spec.hostUsers", 29..=32),
     ("spec.securityContext.supplementalGroupsPolicy", 31..=32),
     ("spec.securityContext.seLinuxChangePolicy", 32..=32),
@@ -111,27 +112,39 @@ const PROBES: [&str; 3] = ["livenessProbe", "readinessProbe", "startupProbe"];
 const HOOKS: [&str; 2] = ["postStart", "preStop"];
 
 /// Drops the fields that the API server of `1.minor` drops on create. Returns the paths of the changed fields.
-pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
-    let mut changed = Vec::new();
-    for (pattern, minors) in DROPPED {
+pub(super) fn drop_gated_fields(template: &mut Value, minor: u32) -> Vec<String> {
+    let mut changed_paths = Vec::new();
+    for (pattern, minors) in DROPPED_FIELDS {
         if minors.contains(&minor) {
             let mut drop = |map: &mut ValueMap, name: &str| map.remove(name).is_some();
-            walk(template, pattern, &mut String::new(), &mut drop, &mut changed);
+            walk(
+                template,
+                pattern,
+                &mut String::new(),
+                &mut drop,
+                &mut changed_paths,
+            );
         }
     }
     if PROC_MOUNT_RESET.contains(&minor) {
         let mut reset = |map: &mut ValueMap, name: &str| {
-            let set = map.get_mut(name);
-            let changes = set
+            let proc_mount = map.get_mut(name);
+            let needs_reset = proc_mount
                 .as_deref()
                 .is_some_and(|value| value.as_text() != Some("Default"));
-            if changes && let Some(value) = set {
+            if needs_reset && let Some(value) = proc_mount {
                 *value = Value::text("Default");
             }
-            changes
+            needs_reset
         };
         let pattern = "spec.*[].securityContext.procMount";
-        walk(template, pattern, &mut String::new(), &mut reset, &mut changed);
+        walk(
+            template,
+            pattern,
+            &mut String::new(),
+            &mut reset,
+            &mut changed_paths,
+        );
     }
     if STOP_SIGNAL_DROPPED.contains(&minor) {
         // A lifecycle with only `stopSignal` becomes nil. A lifecycle that was already empty is kept.
@@ -139,16 +152,16 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
             let Some(Value::Map(lifecycle)) = map.get_mut(name) else {
                 return false;
             };
-            let changes = lifecycle.remove("stopSignal").is_some();
-            if changes && lifecycle.is_empty() {
+            let had_stop_signal = lifecycle.remove("stopSignal").is_some();
+            if had_stop_signal && lifecycle.is_empty() {
                 map.remove(name);
             }
-            changes
+            had_stop_signal
         };
         let mut lifecycles = Vec::new();
         let pattern = "spec.*[].lifecycle";
         walk(template, pattern, &mut String::new(), &mut drop, &mut lifecycles);
-        changed.extend(lifecycles.into_iter().map(|field| field + ".stopSignal"));
+        changed_paths.extend(lifecycles.into_iter().map(|field| field + ".stopSignal"));
     }
     if DEFAULT_POD_NETWORK_DROPPED.contains(&minor) {
         let mut drop = |map: &mut ValueMap, name: &str| {
@@ -159,23 +172,23 @@ pub(super) fn drop_gated(template: &mut Value, minor: u32) -> Vec<String> {
             "spec.podNetwork",
             &mut String::new(),
             &mut drop,
-            &mut changed,
+            &mut changed_paths,
         );
     }
     if IMAGE_VOLUMES_DROPPED.contains(&minor) {
-        drop_image_volumes(template, &mut changed);
+        drop_image_volumes(template, &mut changed_paths);
     }
-    changed
+    changed_paths
 }
 
-/// Calls `apply` with the parent map and name of each field that matches `pattern`. Adds the field's path to `changed`
-/// if `apply` returns true.
+/// Calls `apply` with the parent map and name of each field that matches `pattern`. Adds the field's path to
+/// `changed_paths` if `apply` returns true.
 fn walk(
     value: &mut Value,
     pattern: &str,
     path: &mut String,
     apply: &mut dyn FnMut(&mut ValueMap, &str) -> bool,
-    changed: &mut Vec<String>,
+    changed_paths: &mut Vec<String>,
 ) {
     let Value::Map(map) = value else { return };
     let (step, rest) = match pattern.split_once('.') {
@@ -186,12 +199,12 @@ fn walk(
         Some(name) => (name, true),
         None => (step, false),
     };
-    let exact = [name];
+    let literal_name = [name];
     let names: &[&str] = match name {
         "*" => &CONTAINER_LISTS,
         "probe" => &PROBES,
         "hook" => &HOOKS,
-        _ => &exact,
+        _ => &literal_name,
     };
     for name in names {
         let length = path.len();
@@ -199,7 +212,7 @@ fn walk(
         match rest {
             None => {
                 if apply(map, name) {
-                    changed.push(path.clone());
+                    changed_paths.push(path.clone());
                 }
             }
             Some(rest) if is_list => {
@@ -207,14 +220,14 @@ fn walk(
                     for (index, element) in elements.iter_mut().enumerate() {
                         let length = path.len();
                         append(path, Step::Index(index));
-                        walk(element, rest, path, apply, changed);
+                        walk(element, rest, path, apply, changed_paths);
                         path.truncate(length);
                     }
                 }
             }
             Some(rest) => {
                 if let Some(value) = map.get_mut(name) {
-                    walk(value, rest, path, apply, changed);
+                    walk(value, rest, path, apply, changed_paths);
                 }
             }
         }
@@ -222,7 +235,7 @@ fn walk(
     }
 }
 
-fn drop_image_volumes(template: &mut Value, changed: &mut Vec<String>) {
+fn drop_image_volumes(template: &mut Value, changed_paths: &mut Vec<String>) {
     let Some(Value::Map(spec)) = template.get_mut("spec") else {
         return;
     };
@@ -230,13 +243,13 @@ fn drop_image_volumes(template: &mut Value, changed: &mut Vec<String>) {
     if let Some(Value::List(volumes)) = spec.get_mut("volumes") {
         let mut index = 0;
         volumes.retain(|volume| {
-            let drop = volume.get("image").is_some();
-            if drop {
-                changed.push(alloc::format!("spec.volumes[{index}]"));
+            let should_drop = volume.get("image").is_some();
+            if should_drop {
+                changed_paths.push(alloc::format!("spec.volumes[{index}]"));
                 dropped_names.push(volume.get("name").cloned().unwrap_or_default());
             }
             index += 1;
-            !drop
+            !should_drop
         });
     }
     if dropped_names.is_empty() {
@@ -246,16 +259,18 @@ fn drop_image_volumes(template: &mut Value, changed: &mut Vec<String>) {
         let Some(Value::List(containers)) = spec.get_mut(list) else {
             continue;
         };
-        for (container, value) in containers.iter_mut().enumerate() {
-            if let Some(Value::List(mounts)) = value.get_mut("volumeMounts") {
+        for (container_index, container) in containers.iter_mut().enumerate() {
+            if let Some(Value::List(mounts)) = container.get_mut("volumeMounts") {
                 let mut index = 0;
                 mounts.retain(|mount| {
-                    let drop = dropped_names.contains(&mount.get("name").cloned().unwrap_or_default());
-                    if drop {
-                        changed.push(alloc::format!("spec.{list}[{container}].volumeMounts[{index}]"));
+                    let should_drop = dropped_names.contains(&mount.get("name").cloned().unwrap_or_default());
+                    if should_drop {
+                        changed_paths.push(alloc::format!(
+                            "spec.{list}[{container_index}].volumeMounts[{index}]"
+                        ));
                     }
                     index += 1;
-                    !drop
+                    !should_drop
                 });
             }
         }

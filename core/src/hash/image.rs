@@ -3,7 +3,7 @@
 /// Returns `Always` if the tag is `latest` or there is neither a tag nor a digest. Returns `IfNotPresent` for all other
 /// references, including invalid ones.
 pub(super) fn default_pull_policy(image: &str) -> &'static str {
-    match tag(image) {
+    match parse_tag(image) {
         Some("latest") => "Always",
         _ => "IfNotPresent",
     }
@@ -11,7 +11,7 @@ pub(super) fn default_pull_policy(image: &str) -> &'static str {
 
 /// Returns the tag of a reference: `latest` if it has neither a tag nor a digest, and an empty string if it has only a
 /// digest. Returns `None` if the reference is invalid.
-fn tag(image: &str) -> Option<&str> {
+fn parse_tag(image: &str) -> Option<&str> {
     if image.len() == 64 && image.bytes().all(is_lower_hex) {
         return None;
     }
@@ -55,8 +55,8 @@ fn is_valid_host(host: &str) -> bool {
         Some((name, port)) if !host.ends_with(']') => (name, Some(port)),
         _ => (host, None),
     };
-    let numeric = |port: &str| !port.is_empty() && port.bytes().all(|byte| byte.is_ascii_digit());
-    let labels = |name: &str| {
+    let is_numeric = |port: &str| !port.is_empty() && port.bytes().all(|byte| byte.is_ascii_digit());
+    let is_domain_name = |name: &str| {
         name.split('.').all(|label| {
             !label.is_empty()
                 && !label.starts_with('-')
@@ -66,13 +66,13 @@ fn is_valid_host(host: &str) -> bool {
                     .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
         })
     };
-    let address = name
+    let is_ipv6_address = name
         .strip_prefix('[')
         .and_then(|rest| rest.strip_suffix(']'))
         .is_some_and(|ipv6| {
             !ipv6.is_empty() && ipv6.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b':')
         });
-    port.is_none_or(numeric) && (labels(name) || address)
+    port.is_none_or(is_numeric) && (is_domain_name(name) || is_ipv6_address)
 }
 
 /// Whether `component` consists of runs of lower-case letters and digits, joined by a dot, one or two underscores, or
@@ -80,44 +80,50 @@ fn is_valid_host(host: &str) -> bool {
 fn is_path_component(component: &str) -> bool {
     let alphanumeric = |byte: &u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9');
     let bytes = component.as_bytes();
-    let mut at = 0;
+    let mut position = 0;
     loop {
-        let word = bytes[at..].iter().take_while(|byte| alphanumeric(byte)).count();
-        if word == 0 {
+        let run_len = bytes[position..]
+            .iter()
+            .take_while(|byte| alphanumeric(byte))
+            .count();
+        if run_len == 0 {
             return false;
         }
-        at += word;
-        if at == bytes.len() {
+        position += run_len;
+        if position == bytes.len() {
             return true;
         }
-        let separator_len = bytes[at..].iter().take_while(|byte| !alphanumeric(byte)).count();
-        let allowed = match &bytes[at..at + separator_len] {
+        let separator_len = bytes[position..]
+            .iter()
+            .take_while(|byte| !alphanumeric(byte))
+            .count();
+        let allowed = match &bytes[position..position + separator_len] {
             b"." | b"_" | b"__" => true,
             dashes => dashes.iter().all(|byte| *byte == b'-'),
         };
         if !allowed {
             return false;
         }
-        at += separator_len;
+        position += separator_len;
     }
 }
 
 fn is_tag(tag: &str) -> bool {
-    let word = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
+    let is_word_byte = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
     let mut bytes = tag.bytes();
     tag.len() <= 128
-        && bytes.next().is_some_and(word)
-        && bytes.all(|byte| word(byte) || matches!(byte, b'.' | b'-'))
+        && bytes.next().is_some_and(is_word_byte)
+        && bytes.all(|byte| is_word_byte(byte) || matches!(byte, b'.' | b'-'))
 }
 
 fn is_digest(digest: &str) -> bool {
-    let length = |algorithm| match algorithm {
+    let hex_len = |algorithm| match algorithm {
         "sha256" => Some(64),
         "sha384" => Some(96),
         "sha512" => Some(128),
         _ => None,
     };
-    digest
-        .split_once(':')
-        .is_some_and(|(algorithm, hex)| length(algorithm) == Some(hex.len()) && hex.bytes().all(is_lower_hex))
+    digest.split_once(':').is_some_and(|(algorithm, hex)| {
+        hex_len(algorithm) == Some(hex.len()) && hex.bytes().all(is_lower_hex)
+    })
 }

@@ -44,7 +44,7 @@ pub(super) fn dump_quantity(text: Option<&str>, minor: u32, encoded: bool, write
 
 /// The time zone data of the controller manager's process. The dump of a time includes it (SP-12).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Zone {
+pub enum LocalTimeZone {
     /// The process has neither `TZ` nor `/etc/localtime`.
     #[default]
     Unknown,
@@ -53,7 +53,7 @@ pub enum Zone {
 }
 
 /// Dumps a time's internal state. `text` is `None` for the zero time, which has no location.
-pub(super) fn dump_time(text: Option<&str>, zone: Zone, write: &mut impl FnMut(&str)) {
+pub(super) fn dump_time(text: Option<&str>, time_zone: LocalTimeZone, write: &mut impl FnMut(&str)) {
     const UNIX_TO_YEAR_1_S: i64 = 62_135_596_800;
     let seconds = text
         .and_then(parse_api_time)
@@ -61,13 +61,13 @@ pub(super) fn dump_time(text: Option<&str>, zone: Zone, write: &mut impl FnMut(&
     write("{Time:(time.Time){wall:(uint64)0 ext:(int64)");
     super::quantity::write_int(seconds, write);
     write(" loc:(*time.Location)");
-    write(match (seconds, zone) {
+    write(match (seconds, time_zone) {
         (0, _) => "<nil>",
-        (_, Zone::Unknown) => {
+        (_, LocalTimeZone::Unknown) => {
             "{name:(string)UTC zone:([]time.zone)<nil> tx:([]time.zoneTrans)<nil> extend:(string) \
              cacheStart:(int64)0 cacheEnd:(int64)0 cacheZone:(*time.zone)<nil>}"
         }
-        (_, Zone::LocaltimeUtc) => {
+        (_, LocalTimeZone::LocaltimeUtc) => {
             "{name:(string)Local zone:([]time.zone)[{name:(string)UTC offset:(int)0 isDST:(bool)false}] \
              tx:([]time.zoneTrans)[{when:(int64)-9223372036854775808 index:(uint8)0 isstd:(bool)false isutc:(bool)false}] \
              extend:(string)UTC0 cacheStart:(int64)-9223372036854775808 cacheEnd:(int64)9223372036854775807 \

@@ -41,9 +41,9 @@ pub use collision::{
     deployment_collision, stateful_set_collision,
 };
 pub use encode::{Integers, go_json};
-pub use error::{Expected, HashError, TemplateLimit};
+pub use error::{ExpectedType, HashError, TemplateLimit};
 pub use fnv32::{Fnv1, Fnv1a};
-pub use leaf::Zone;
+pub use leaf::LocalTimeZone;
 pub use names::{controller_revision_name, pod_generate_name, replica_set_name, truncates_replica_set_names};
 pub use pod_template_hash::{HASH_LABEL, PodTemplateHash, pod_template_hash, with_collision_count};
 pub use prepare::{Certainty, Form, Prepared, form_of, prepare, unknown_fields};

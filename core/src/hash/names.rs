@@ -35,11 +35,11 @@ pub fn controller_revision_name(parent: &str, hash: &str) -> String {
 /// Returns the `generateName` of a ReplicaSet's pods: the ReplicaSet's name and a dash, or only the name if the dash
 /// would make the prefix invalid (RS-19).
 pub fn pod_generate_name(replica_set: &str) -> String {
-    let dashed = format!("{replica_set}-");
+    let prefix = format!("{replica_set}-");
     // Upstream validates the prefix with its last two bytes replaced by one letter.
-    let stem = dashed.len().checked_sub(2).and_then(|end| dashed.get(..end));
+    let stem = prefix.len().checked_sub(2).and_then(|end| prefix.get(..end));
     if stem.is_some_and(|stem| is_subdomain(&format!("{stem}a"))) {
-        dashed
+        prefix
     } else {
         String::from(replica_set)
     }

@@ -15,7 +15,7 @@ const LEGACY_ANNOTATIONS: [&str; 4] = [
 ];
 
 /// Rewrites quantities in canonical form. Those in resource lists are first rounded up to milli-units (QT-8, QT-11).
-pub(super) fn canonical_quantities(template: &mut Value, minor: u32) {
+pub(super) fn canonicalise_quantities(template: &mut Value, minor: u32) {
     canonicalise_in(type_at(schema::ROOT), template, minor, false);
 }
 
@@ -54,7 +54,7 @@ fn canonicalise_in(ty: &Type, value: &mut Value, minor: u32, in_resource_list: b
 }
 
 /// Makes empty lists and maps nil (DF-25).
-pub(super) fn drop_empty(template: &mut Value, minor: u32) {
+pub(super) fn drop_empty_collections(template: &mut Value, minor: u32) {
     drop_empty_in(type_at(schema::ROOT), template, minor);
 }
 
@@ -91,7 +91,7 @@ fn drop_empty_in(ty: &Type, value: &mut Value, minor: u32) -> bool {
 }
 
 /// Applies upstream's API conversion: syncs `serviceAccount` with `serviceAccountName`, and drops legacy annotations.
-pub(super) fn convert(template: &mut Value) {
+pub(super) fn apply_api_conversion(template: &mut Value) {
     if let Some(Value::Map(spec)) = template.get_mut("spec") {
         let name = spec
             .get("serviceAccountName")

@@ -73,7 +73,7 @@ impl Prepared {
         DumpOptions {
             minor: self.minor,
             encoded: false,
-            zone: self.zone,
+            time_zone: self.zone,
         }
     }
 

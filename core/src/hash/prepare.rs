@@ -2,9 +2,9 @@
 
 use super::decode::{Decoded, decode};
 use super::defaults::set_defaults;
-use super::gates::{drop_gated, is_recorded};
-use super::leaf::Zone;
-use super::normalise::{canonical_quantities, convert, drop_empty};
+use super::gates::{drop_gated_fields, has_recordings};
+use super::leaf::LocalTimeZone;
+use super::normalise::{apply_api_conversion, canonicalise_quantities, drop_empty_collections};
 use super::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use super::{HashError, Template, Value};
 use alloc::string::String;
@@ -22,7 +22,7 @@ pub enum Form {
     Decoded,
 }
 
-/// Whether a hash is backed by recordings of the API server.
+/// Whether a hash was verified against recorded responses of a real API server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Certainty {
     /// The template is not a manifest, or this version's processing of manifests was recorded.
@@ -43,8 +43,8 @@ pub struct Prepared {
     pub unknown: Vec<String>,
     /// Fields that the API server drops or rewrites because a feature gate is off.
     pub gated: Vec<String>,
-    /// The time zone of the controller manager. It matters only if [`Self::depends_on_zone`] is true.
-    pub zone: Zone,
+    /// The time zone of the controller manager. It matters only if [`Self::depends_on_time_zone`] is true.
+    pub zone: LocalTimeZone,
     pub(super) value: Value,
 }
 
@@ -53,28 +53,31 @@ pub struct Prepared {
 /// # Errors
 /// Returns an error if the API server would fail to decode the template, or if the template has an unsupported field.
 pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, HashError> {
-    let Decoded { mut value, unknown } = decode(template.value(), minor)?;
-    let mut gated = Vec::new();
+    let Decoded {
+        mut value,
+        unknown_fields: unknown,
+    } = decode(template.value(), minor)?;
+    let mut gated_fields = Vec::new();
     match form {
         Form::Decoded => {}
-        Form::Stored => drop_empty(&mut value, minor),
+        Form::Stored => drop_empty_collections(&mut value, minor),
         Form::Manifest => {
             set_defaults(&mut value, minor);
-            canonical_quantities(&mut value, minor);
-            convert(&mut value);
-            gated = drop_gated(&mut value, minor);
-            drop_empty(&mut value, minor);
+            canonicalise_quantities(&mut value, minor);
+            apply_api_conversion(&mut value);
+            gated_fields = drop_gated_fields(&mut value, minor);
+            drop_empty_collections(&mut value, minor);
             // The API server decodes, defaults and encodes a stored object again when it serves it.
             set_defaults(&mut value, minor);
-            canonical_quantities(&mut value, minor);
+            canonicalise_quantities(&mut value, minor);
         }
     }
     Ok(Prepared {
         minor,
         form,
         unknown,
-        gated,
-        zone: Zone::default(),
+        gated: gated_fields,
+        zone: LocalTimeZone::default(),
         value,
     })
 }
@@ -83,12 +86,12 @@ pub fn prepare(template: &Template, form: Form, minor: u32) -> Result<Prepared, 
 /// even if it is a manifest that sets them all explicitly.
 pub fn form_of(template: &Template) -> Form {
     let spec = template.value().get("spec").unwrap_or(&Value::Null);
-    let has = |value: &Value, names: &[&str]| {
+    let has_all = |value: &Value, names: &[&str]| {
         names
             .iter()
             .all(|name| !matches!(value.get(name), None | Some(Value::Null)))
     };
-    let defaulted = has(
+    let defaulted = has_all(
         spec,
         &[
             "dnsPolicy",
@@ -100,7 +103,7 @@ pub fn form_of(template: &Template) -> Form {
     ) && ["containers", "initContainers"].iter().all(|list| {
         let containers = spec.get(list).map_or(&[][..], Value::elements);
         containers.iter().all(|container| {
-            has(
+            has_all(
                 container,
                 &[
                     "imagePullPolicy",
@@ -118,13 +121,13 @@ pub fn form_of(template: &Template) -> Form {
 /// # Errors
 /// Returns the same errors as [`prepare`].
 pub fn unknown_fields(template: &Template) -> Result<Vec<String>, HashError> {
-    let mut unknown = decode(template.value(), NEWEST_MINOR)?.unknown;
+    let mut unknown = decode(template.value(), NEWEST_MINOR)?.unknown_fields;
     let mut minor = NEWEST_MINOR;
     while minor > OLDEST_MINOR && !unknown.is_empty() {
         minor -= 1;
         // If a version lacks a field's parent, it reports the parent instead of the field, so match ancestors and
         // descendants too.
-        let unknown_in_minor = decode(template.value(), minor)?.unknown;
+        let unknown_in_minor = decode(template.value(), minor)?.unknown_fields;
         unknown.retain(|field| {
             unknown_in_minor
                 .iter()
@@ -142,7 +145,7 @@ fn is_inside(field: &str, ancestor: &str) -> bool {
 
 impl Prepared {
     pub fn certainty(&self) -> Certainty {
-        if self.form == Form::Manifest && !is_recorded(self.minor) {
+        if self.form == Form::Manifest && !has_recordings(self.minor) {
             Certainty::DefaultsNotRecorded
         } else {
             Certainty::Certain
@@ -150,7 +153,7 @@ impl Prepared {
     }
 
     /// Whether the hashed text contains a timestamp, and so depends on [`Self::zone`] (SP-12).
-    pub fn depends_on_zone(&self) -> bool {
+    pub fn depends_on_time_zone(&self) -> bool {
         let metadata = self.value.get("metadata").unwrap_or(&Value::Null);
         let is_set = |name| {
             let time = metadata.get(name).and_then(Value::as_text);

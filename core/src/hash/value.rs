@@ -194,9 +194,10 @@ mod tests {
     fn keys_are_sorted_and_the_last_duplicate_wins() {
         let int = |name: &str, value| (name.into(), Value::Int(value));
         let entries = ValueMap::new(vec![int("b", 1), int("a", 2), int("b", 3), int("aa", 4)]);
-        let listed: Vec<(&str, &Value)> = entries.iter().map(|(name, value)| (&**name, value)).collect();
+        let sorted_entries: Vec<(&str, &Value)> =
+            entries.iter().map(|(name, value)| (&**name, value)).collect();
         assert_eq!(
-            listed,
+            sorted_entries,
             [
                 ("a", &Value::Int(2)),
                 ("aa", &Value::Int(4)),

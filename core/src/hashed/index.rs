@@ -33,8 +33,8 @@ impl Index {
     #[inline]
     pub(crate) fn find(&self, hash: u32, mut matches: impl FnMut(usize) -> bool) -> Option<usize> {
         self.0
-            .find(widen(hash), |&(found, position)| {
-                found == hash && matches(position as usize)
+            .find(widen(hash), |&(entry_hash, position)| {
+                entry_hash == hash && matches(position as usize)
             })
             .map(|&(_, position)| position as usize)
     }

@@ -118,9 +118,9 @@ impl<K: Eq + Hash, V> Map<K, V> {
         let (hash, position) = self.locate(key)?;
         self.index.remove(hash, position);
         let (_, value) = self.entries.swap_remove(position);
-        if let Some((moved, _)) = self.entries.get(position) {
+        if let Some((moved_key, _)) = self.entries.get(position) {
             let from = self.entries.len();
-            self.index.set_position(hash_of(moved), from, position);
+            self.index.set_position(hash_of(moved_key), from, position);
         }
         Some(value)
     }
@@ -142,9 +142,9 @@ impl<K: Eq + Hash, V> Map<K, V> {
 
     /// Retains only the entries for which `keep` returns `true`, preserving their order.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
-        let before = self.entries.len();
+        let old_len = self.entries.len();
         self.entries.retain_mut(|(key, value)| keep(key, value));
-        if self.entries.len() < before {
+        if self.entries.len() < old_len {
             self.index.clear();
             for (position, (key, _)) in self.entries.iter().enumerate() {
                 self.index.add(hash_of(key), position);
@@ -283,22 +283,22 @@ mod tests {
             let key = (key * 64, 1);
             assert_eq!(map.get(&key), expected.get(&key));
         }
-        let copied: Map<_, _> = expected.iter().map(|(key, value)| (*key, *value)).collect();
-        assert_eq!(*map, copied);
+        let copy: Map<_, _> = expected.iter().map(|(key, value)| (*key, *value)).collect();
+        assert_eq!(*map, copy);
     }
 
     /// Compares random operations with `BTreeMap`. The keys are multiples of 64, which collide under a weak hash.
     #[test]
     fn random_operations_match_btree_map() {
         let mut state = 1_u32;
-        let mut next = |below: u32| {
+        let mut random_below = |bound: u32| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            (state >> 8) % below
+            (state >> 8) % bound
         };
         let (mut map, mut expected) = (Map::new(), BTreeMap::new());
         for round in 0..20_000 {
-            let (key, value) = ((next(600) * 64, 1), next(100));
-            match next(if round < 8000 { 4 } else { 7 }) {
+            let (key, value) = ((random_below(600) * 64, 1), random_below(100));
+            match random_below(if round < 8000 { 4 } else { 7 }) {
                 0..=2 => assert_eq!(map.insert(key, value), expected.insert(key, value)),
                 3 => {
                     *map.entry(key).or_default() += value;

@@ -50,13 +50,13 @@ impl Informers {
         }
     }
 
-    /// Like [`Informers::list`], except that the informer of the controller `synced` adds the object to its store
-    /// without delivering an event.
-    pub(crate) fn list_except(&mut self, synced: Watcher, event: &WatchEvent) {
+    /// Like [`Informers::list`], except that the informer of `synced_watcher` adds the object to its store without
+    /// delivering an event.
+    pub(crate) fn list_except(&mut self, synced_watcher: Watcher, event: &WatchEvent) {
         self.sequence += 1;
-        for number in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
-            let position = self.by_kind[&event.object.kind][number];
-            if self.informers[position].id.watcher == synced {
+        for i in 0..self.by_kind.get(&event.object.kind).map_or(0, Vec::len) {
+            let position = self.by_kind[&event.object.kind][i];
+            if self.informers[position].id.watcher == synced_watcher {
                 self.informers[position].preload(event.object.clone());
             } else {
                 self.push(
@@ -74,8 +74,8 @@ impl Informers {
     }
 
     /// Sends the initial list to one newly started informer.
-    pub fn list_for(&mut self, id: InformerId, stored: Vec<Arc<Object>>, now: Time, due: Time) {
-        for object in stored {
+    pub fn list_for(&mut self, id: InformerId, objects: Vec<Arc<Object>>, now: Time, due: Time) {
+        for object in objects {
             let event = WatchEvent {
                 change: Change::Added,
                 object,
@@ -95,11 +95,11 @@ impl Informers {
         }
     }
 
-    /// Undoes [`fail_watch`](Self::fail_watch). The informer relists `stored`, and the missed changes arrive at `due`.
+    /// Undoes [`fail_watch`](Self::fail_watch). The informer relists `objects`, and the missed changes arrive at `due`.
     pub fn recover(
         &mut self,
         id: InformerId,
-        stored: &[Arc<Object>],
+        objects: &[Arc<Object>],
         now: Time,
         due: Time,
         deleted_first: bool,
@@ -108,7 +108,7 @@ impl Informers {
             return;
         };
         self.informers[position].set_broken(false);
-        self.relist(id, stored, now, due, deleted_first);
+        self.relist(id, objects, now, due, deleted_first);
         self.informers[position].mark_initial_list();
     }
 
@@ -126,8 +126,8 @@ impl Informers {
         self.sequence += 1;
         let sequence = self.sequence;
         let informer_count = self.by_kind.get(&event.object.kind).map_or(0, Vec::len);
-        for number in 0..informer_count {
-            let position = self.by_kind[&event.object.kind][number];
+        for i in 0..informer_count {
+            let position = self.by_kind[&event.object.kind][i];
             self.push(
                 position,
                 PendingEvent {
@@ -181,8 +181,8 @@ impl Informers {
         self.sequence += 1;
         let sequence = self.sequence;
         let informer_count = self.by_kind.get(&event.object.kind).map_or(0, Vec::len);
-        for number in 0..informer_count {
-            let position = self.by_kind[&event.object.kind][number];
+        for i in 0..informer_count {
+            let position = self.by_kind[&event.object.kind][i];
             let informer = &mut self.informers[position];
             if informer.id.watcher.is_node_controller() || !informer.refresh(&event.object) {
                 self.push(
@@ -232,17 +232,18 @@ impl Informers {
     /// Delivers an informer's next event, if it has arrived by `now`.
     pub fn deliver_due(&mut self, id: InformerId, now: Time) -> Option<Delivery> {
         let informer = self.get(id)?;
-        let arrived = informer.head().is_some_and(|head| head.due <= now);
-        if !arrived || informer.is_paused() {
+        let has_arrived = informer.head().is_some_and(|head| head.due <= now);
+        if !has_arrived || informer.is_paused() {
             return None;
         }
         drop(self.update_store(id, now));
         self.deliver(id)
     }
 
-    /// Updates an informer's entry in `heads`. `head` is the arrival time and sequence number in the entry to replace.
-    fn reindex_head(&mut self, position: usize, head: Option<(Time, u64)>) {
-        if let Some((due, sequence)) = head {
+    /// Updates an informer's entry in `heads`. `old_head` is the arrival time and sequence number in the entry to
+    /// replace.
+    fn reindex_head(&mut self, position: usize, old_head: Option<(Time, u64)>) {
+        if let Some((due, sequence)) = old_head {
             self.heads.remove(&(due, sequence, position));
         }
         let informer = &self.informers[position];
@@ -266,20 +267,20 @@ impl Informers {
 
     pub(crate) fn lose_matching_events(&mut self, id: InformerId, loss: EventLoss) {
         if let Some(&position) = self.index.get(&id) {
-            self.informers[position].filter.waiting.push(loss);
+            self.informers[position].loss_filter.pending_losses.push(loss);
         }
     }
 
-    /// Returns whether the informer must lose its next event, and if so decrements the count set by
-    /// [`lose_next`](Self::lose_next).
+    /// Returns whether the informer must lose its next event, and if so decrements its
+    /// [`events_to_drop`](Informer::events_to_drop).
     pub fn consume_event_drop(&mut self, id: InformerId) -> bool {
         let Some(&position) = self.index.get(&id) else {
             return false;
         };
         let informer = &mut self.informers[position];
-        let drops = informer.events_to_drop > 0 && informer.is_ready_to_pop();
-        informer.events_to_drop -= u32::from(drops);
-        drops
+        let should_drop = informer.events_to_drop > 0 && informer.is_ready_to_pop();
+        informer.events_to_drop -= u32::from(should_drop);
+        should_drop
     }
 
     /// Returns whether an informer's next event came from a relist.
@@ -288,12 +289,12 @@ impl Informers {
         head.is_some_and(|pending| pending.relisted)
     }
 
-    /// Replaces an informer's pending events with the difference between its store and `stored`. The new events arrive
+    /// Replaces an informer's pending events with the difference between its store and `objects`. The new events arrive
     /// at `due`, regardless of the informer's lag. With `deleted_first`, deletions precede the other events.
     pub fn relist(
         &mut self,
         id: InformerId,
-        stored: &[Arc<Object>],
+        objects: &[Arc<Object>],
         now: Time,
         due: Time,
         deleted_first: bool,
@@ -304,7 +305,7 @@ impl Informers {
         let head = self.informers[position]
             .head()
             .map(|head| (head.due, head.sequence));
-        for event in self.informers[position].relist(stored, now, deleted_first) {
+        for event in self.informers[position].relist(objects, now, deleted_first) {
             self.sequence += 1;
             self.informers[position].push(PendingEvent {
                 due,
@@ -399,8 +400,8 @@ impl Informers {
     }
 
     /// Stops an informer, and discards its pending events.
-    pub fn stop(&mut self, stopped: InformerId) {
-        self.retain(|id| id != stopped);
+    pub fn stop(&mut self, stopped_id: InformerId) {
+        self.retain(|id| id != stopped_id);
     }
 
     pub(crate) fn retain(&mut self, predicate: impl Fn(InformerId) -> bool) {
@@ -428,9 +429,9 @@ impl Informers {
                 digester.signed(informer.lag.0);
                 digester.number(u64::from(informer.events_to_drop));
             }
-            informer.filter.digest(&cluster.names, digester);
-            for undelivered in informer.undelivered() {
-                digester.number(2 + u64::from(undelivered.old.is_some()));
+            informer.loss_filter.digest(&cluster.names, digester);
+            for delivery in informer.undelivered() {
+                digester.number(2 + u64::from(delivery.old.is_some()));
             }
             for (due, event) in informer.pending() {
                 digester.signed(due.0);

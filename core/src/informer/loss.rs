@@ -22,14 +22,14 @@ pub enum EventLoss {
 #[derive(Clone, Debug, Default)]
 pub(super) struct LossFilter {
     /// The injected losses that have not matched an event yet.
-    pub(super) waiting: Vec<EventLoss>,
+    pub(super) pending_losses: Vec<EventLoss>,
     /// UIDs of terminating objects whose remaining events are dropped.
     dropped_uids: Vec<Name>,
 }
 
 impl LossFilter {
     pub(super) fn is_empty(&self) -> bool {
-        self.waiting.is_empty() && self.dropped_uids.is_empty()
+        self.pending_losses.is_empty() && self.dropped_uids.is_empty()
     }
 
     /// Returns whether to drop the event. A matching loss is consumed.
@@ -42,8 +42,12 @@ impl LossFilter {
         };
         if let Some(index) = self.dropped_uids.iter().position(|uid| *uid == meta.uid) {
             self.dropped_uids.remove(index);
-        } else if let Some(index) = self.waiting.iter().position(|waiting| *waiting == loss) {
-            self.waiting.remove(index);
+        } else if let Some(index) = self
+            .pending_losses
+            .iter()
+            .position(|pending_loss| *pending_loss == loss)
+        {
+            self.pending_losses.remove(index);
         } else {
             return false;
         }
@@ -54,7 +58,7 @@ impl LossFilter {
     }
 
     pub(super) fn digest(&self, names: &Names, digester: &mut Digester) {
-        for loss in &self.waiting {
+        for loss in &self.pending_losses {
             digester.number(*loss as u64);
         }
         for uid in &self.dropped_uids {

@@ -42,7 +42,7 @@ pub struct Informer {
     store: Arc<Map<ObjectKey, Arc<Object>>>,
     /// The number of leading `pending` events that client-go's queue has already handed out as one group. They are
     /// delivered consecutively.
-    popped: usize,
+    popped_count: usize,
     /// The leading `pending` events that are applied to the store but not yet delivered to the handlers.
     undelivered: VecDeque<Delivery>,
     mode: DeliveryMode,
@@ -57,7 +57,7 @@ pub struct Informer {
     /// The extra delay of each event.
     pub(super) lag: Duration,
     pub(super) events_to_drop: u32,
-    pub(super) filter: LossFilter,
+    pub(super) loss_filter: LossFilter,
     paused: bool,
     last_version: u64,
 }
@@ -90,7 +90,7 @@ impl Informer {
             id,
             pending: VecDeque::new(),
             store: Arc::default(),
-            popped: 0,
+            popped_count: 0,
             undelivered: VecDeque::new(),
             mode,
             pending_per_object: Map::default(),
@@ -99,7 +99,7 @@ impl Informer {
             was_synced: false,
             lag: Duration::ZERO,
             events_to_drop: 0,
-            filter: LossFilter::default(),
+            loss_filter: LossFilter::default(),
             paused: false,
             last_version: 0,
         }
@@ -125,34 +125,34 @@ impl Informer {
         self.initial_remaining = self.pending.len();
     }
 
-    /// Discards the pending events, and returns events for the differences between the store and `stored`.
+    /// Discards the pending events, and returns events for the differences between the store and `objects`.
     pub(super) fn relist(
         &mut self,
-        stored: &[Arc<Object>],
-        at: Time,
+        objects: &[Arc<Object>],
+        now: Time,
         deleted_first: bool,
     ) -> Vec<WatchEvent> {
         // Events that were already applied to the store are still delivered.
         while self.pending.len() > self.undelivered.len() {
-            if let Some(lost) = self.pending.pop_back() {
-                self.track_pending(lost.event.object.key(), false);
+            if let Some(lost_event) = self.pending.pop_back() {
+                self.track_pending(lost_event.event.object.key(), false);
             }
         }
-        self.popped = self.undelivered.len();
+        self.popped_count = self.undelivered.len();
         self.events_to_drop = 0;
-        self.filter = LossFilter::default();
-        let listed: Map<ObjectKey, u64> = stored
+        self.loss_filter = LossFilter::default();
+        let listed_versions: Map<ObjectKey, u64> = objects
             .iter()
             .map(|object| (object.key(), object.meta.resource_version))
             .collect();
         let event = |change, object: &Arc<Object>| WatchEvent {
             change,
             object: object.clone(),
-            at,
+            at: now,
         };
         // Report deletions in resourceVersion order, oldest first.
         let mut deleted: Vec<&Arc<Object>> = self.store.values().collect();
-        deleted.retain(|object| !listed.contains_key(&object.key()));
+        deleted.retain(|object| !listed_versions.contains_key(&object.key()));
         sort_by_key(&mut deleted, |object| {
             (
                 object.meta.resource_version,
@@ -160,9 +160,9 @@ impl Informer {
                 object.meta.name,
             )
         });
-        let deleted = deleted.into_iter().map(|object| event(Change::Deleted, object));
+        let deletions = deleted.into_iter().map(|object| event(Change::Deleted, object));
         let cached = |object: &Arc<Object>| self.store.get(&object.key());
-        let changed = stored.iter().filter_map(|object| match cached(object) {
+        let changes = objects.iter().filter_map(|object| match cached(object) {
             None => Some(event(Change::Added, object)),
             Some(old) if old.meta.resource_version != object.meta.resource_version => {
                 Some(event(Change::Modified, object))
@@ -170,10 +170,10 @@ impl Informer {
             Some(_) => None,
         });
         if deleted_first {
-            deleted.chain(changed).collect()
+            deletions.chain(changes).collect()
         } else {
-            let deleted: Vec<WatchEvent> = deleted.collect();
-            changed.chain(deleted).collect()
+            let deletions: Vec<WatchEvent> = deletions.collect();
+            changes.chain(deletions).collect()
         }
     }
 
@@ -201,25 +201,25 @@ impl Informer {
         let mut batch_len = 1;
         if self.initial_remaining > 0 && !self.pending[0].relisted {
             // The initial list is applied one object at a time, so that startup can be stepped through.
-            self.popped = self.popped.max(1);
+            self.popped_count = self.popped_count.max(1);
         } else if !mode.strict_order {
-            if self.popped == 0 {
-                self.popped = self.group_by_first_object(now);
+            if self.popped_count == 0 {
+                self.popped_count = self.group_by_first_object(now);
             }
         } else if mode.atomic_relist && self.pending[0].relisted {
             batch_len = self.pending.iter().take_while(|pending| pending.relisted).count();
         } else if mode.batches {
             let mut seen = Set::default();
-            let mut arrived = self.pending.iter().take(MAX_BATCH);
-            batch_len = match arrived.clone().nth(1) {
-                Some(second) if second.due <= now => arrived
+            let mut arrived_events = self.pending.iter().take(MAX_BATCH);
+            batch_len = match arrived_events.clone().nth(1) {
+                Some(second) if second.due <= now => arrived_events
                     .position(|pending| pending.due > now || !seen.insert(pending.event.object.key()))
                     .unwrap_or(self.pending.len().min(MAX_BATCH))
                     .max(1),
                 _ => 1,
             };
         }
-        self.popped = self.popped.max(batch_len);
+        self.popped_count = self.popped_count.max(batch_len);
         for position in 0..batch_len {
             let event = self.pending[position].event.clone();
             let delivery = self.apply_to_store(event);
@@ -235,27 +235,27 @@ impl Informer {
         };
         let (key, due, sequence) = (first.event.object.key(), first.due, first.sequence);
         let total = self.pending_per_object.get(&key).copied().unwrap_or(1);
-        let (mut found, mut position) = (1, 1);
-        while found < total {
+        let (mut group_len, mut position) = (1, 1);
+        while group_len < total {
             let Some(next) = self.pending.get(position).filter(|next| next.due <= now) else {
                 break;
             };
             if next.event.object.key() == key
-                && let Some(moved) = self.pending.remove(position)
+                && let Some(moved_event) = self.pending.remove(position)
             {
                 self.pending.insert(
-                    found,
+                    group_len,
                     PendingEvent {
                         due,
                         sequence,
-                        ..moved
+                        ..moved_event
                     },
                 );
-                found += 1;
+                group_len += 1;
             }
             position += 1;
         }
-        found
+        group_len
     }
 
     /// Increments or decrements an object's entry in `pending_per_object`.
@@ -301,7 +301,7 @@ impl Informer {
     /// Removes and returns the first undelivered event.
     pub(super) fn deliver(&mut self) -> Option<Delivery> {
         let delivery = self.undelivered.pop_front()?;
-        self.popped = self.popped.saturating_sub(1);
+        self.popped_count = self.popped_count.saturating_sub(1);
         self.initial_remaining = self.initial_remaining.saturating_sub(1);
         self.pending.pop_front();
         self.track_pending(delivery.object.key(), false);
@@ -310,33 +310,34 @@ impl Informer {
 
     /// Discards the first event that has not been popped.
     pub(super) fn drop_next(&mut self) -> Option<WatchEvent> {
-        let lost = self.pending.remove(self.popped)?;
-        self.track_pending(lost.event.object.key(), false);
+        let lost_event = self.pending.remove(self.popped_count)?;
+        self.track_pending(lost_event.event.object.key(), false);
         self.initial_remaining = self.initial_remaining.saturating_sub(1);
-        Some(lost.event)
+        Some(lost_event.event)
     }
 
     /// Drops the first arrived watch event that the filter matches. The search continues past the head of the queue,
     /// because events enter the store in batches.
     pub(super) fn drop_filtered(&mut self, now: Time) -> Option<WatchEvent> {
-        if self.filter.is_empty() || self.initial_remaining > 0 || !self.is_ready_to_pop() {
+        if self.loss_filter.is_empty() || self.initial_remaining > 0 || !self.is_ready_to_pop() {
             return None;
         }
-        let mut arrived = self.pending.iter().take_while(|pending| pending.due <= now);
-        let index = arrived.position(|pending| !pending.relisted && self.filter.consume(&pending.event))?;
-        let lost = self.pending.remove(index)?.event;
-        self.track_pending(lost.object.key(), false);
-        Some(lost)
+        let mut arrived_events = self.pending.iter().take_while(|pending| pending.due <= now);
+        let index = arrived_events
+            .position(|pending| !pending.relisted && self.loss_filter.consume(&pending.event))?;
+        let lost_event = self.pending.remove(index)?.event;
+        self.track_pending(lost_event.object.key(), false);
+        Some(lost_event)
     }
 
     /// The losses that have not matched an event yet.
     pub fn pending_losses(&self) -> &[EventLoss] {
-        &self.filter.waiting
+        &self.loss_filter.pending_losses
     }
 
     /// Returns whether the informer's next step is to pop an event from its queue.
     pub(super) fn is_ready_to_pop(&self) -> bool {
-        self.popped == 0 && !self.pending.is_empty()
+        self.popped_count == 0 && !self.pending.is_empty()
     }
 
     /// The extra delay of each event.
@@ -351,10 +352,10 @@ impl Informer {
 
     /// Updates a cached object without an event. Returns `false` if the object is not cached or events are pending.
     pub(super) fn refresh(&mut self, object: &Arc<Object>) -> bool {
-        let stored = Arc::make_mut(&mut self.store).get_mut(&object.key());
-        match stored.filter(|_| self.pending.is_empty()) {
-            Some(stored) => {
-                *stored = object.clone();
+        let cached = Arc::make_mut(&mut self.store).get_mut(&object.key());
+        match cached.filter(|_| self.pending.is_empty()) {
+            Some(cached) => {
+                *cached = object.clone();
                 true
             }
             None => false,

@@ -3,7 +3,8 @@ use super::nodes::{NodeAction, NodeFault};
 use crate::object::{DiscoveryFailure, Duration, KindId, Name, ObjectKey, Reason, Time};
 use alloc::boxed::Box;
 
-/// One step of a simulation. The app, scenario files, tests, recordings and permalinks all drive a world with actions.
+/// One step of a simulation. The web app, scenario files, tests, recordings of real clusters and permalinks all drive
+/// a [`World`](crate::sim::World) with actions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
     /// A user or another client sends a request.
@@ -25,7 +26,7 @@ pub enum Action {
     Call {
         worker: WorkerId,
         /// An error to return to the worker instead of sending the request.
-        answer: Option<Injected>,
+        answer: Option<InjectedError>,
     },
     /// The clock advances to the next deadline, and delayed items that become due are queued.
     Advance,
@@ -94,7 +95,7 @@ pub struct WorkerId {
 
 /// An error response that replaces the API server's response.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Injected {
+pub struct InjectedError {
     /// The status reason, which determines the HTTP code.
     pub reason: Reason,
 }

@@ -122,11 +122,11 @@ impl Config {
 
     /// Whether any workload controller is enabled.
     pub fn runs_workloads(&self) -> bool {
-        self.makes_pods() || self.manages_revisions()
+        self.manages_replica_sets() || self.manages_revisions()
     }
 
     /// Whether the ReplicaSet or the Deployment controller is enabled.
-    pub fn makes_pods(&self) -> bool {
+    pub fn manages_replica_sets(&self) -> bool {
         self.replica_set_controller || self.deployment_controller
     }
 
@@ -137,19 +137,20 @@ impl Config {
 
     /// If a controller creates pods and kubelets are enabled, sets an unset [`Config::pod_start`] to two seconds.
     pub fn start_pods_by_default(&mut self) {
-        if (self.makes_pods() || self.reconcilers_create_pods()) && self.kubelet {
+        if (self.manages_replica_sets() || self.reconcilers_create_pods()) && self.kubelet {
             self.pod_start = self.pod_start.or(Some(Self::POD_START));
         }
     }
 
-    /// Whether the fair schedule takes one step for each API request of a worker, instead of one for a whole sync.
+    /// Whether [`Schedule::Fair`](crate::sim::Schedule::Fair) takes one step for each API request of a worker, instead
+    /// of one for a whole sync.
     pub fn steps_by_request(&self) -> bool {
         self.overrides.step_by_request
     }
 
     /// Sets [`Config::steps_by_request`].
-    pub fn set_step_by_request(&mut self, on: bool) {
-        self.overrides.step_by_request = on;
+    pub fn set_step_by_request(&mut self, enabled: bool) {
+        self.overrides.step_by_request = enabled;
     }
 
     /// Decides a race in the node lifecycle controller (ND-4). The controller's periodic health check can stop the
@@ -161,17 +162,17 @@ impl Config {
     }
 
     /// Sets [`Config::taint_during_pass`].
-    pub fn set_taint_during_pass(&mut self, on: Option<bool>) {
-        self.overrides.taint_during_pass = on;
+    pub fn set_taint_during_pass(&mut self, enabled: Option<bool>) {
+        self.overrides.taint_during_pass = enabled;
     }
 
-    /// If `on`, an unset [`Config::taint_during_pass`] becomes `true` when the world's seed is even. Scenarios use this
-    /// with the random schedule, which would otherwise almost never taint a node during a health check.
-    pub fn set_random_taint_order(&mut self, on: bool) {
-        self.overrides.random_taint_order = on;
+    /// If `enabled`, an unset [`Config::taint_during_pass`] becomes `true` when the world's seed is even. Scenarios use
+    /// this with the random schedule, which would otherwise almost never taint a node during a health check.
+    pub fn set_random_taint_order(&mut self, enabled: bool) {
+        self.overrides.random_taint_order = enabled;
     }
 
-    /// The effective switches: the defaults of the version, with the overrides applied.
+    /// The effective version-dependent behaviours: the defaults of the version, with the overrides applied.
     pub fn switches(&self) -> Switches {
         self.overrides.applied(self.minor)
     }

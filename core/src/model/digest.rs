@@ -56,7 +56,7 @@ impl Digester {
         self.name(&cluster.names, key.name);
     }
 
-    /// Adds an object's metadata and facts.
+    /// Adds an object's metadata and its [`Facts`], the spec and status fields that are simulated.
     pub fn object(&mut self, cluster: &Cluster, object: &Object) {
         let names = &cluster.names;
         let meta = &object.meta;
@@ -64,7 +64,7 @@ impl Digester {
         self.name(names, meta.uid);
         self.number(meta.resource_version);
         self.signed(meta.generation);
-        self.signed(meta.deletion_timestamp.map_or(i64::MIN, |at| at.0));
+        self.signed(meta.deletion_timestamp.map_or(i64::MIN, |time| time.0));
         self.signed(meta.deletion_grace_period_s.unwrap_or(i64::MIN));
         self.number(meta.finalizers.len() as u64);
         for &finalizer in &meta.finalizers {
@@ -151,7 +151,7 @@ impl Digester {
             }
             Facts::RevisedSet(facts) => {
                 self.number(9);
-                self.revised_set(names, facts);
+                self.revision_owner(names, facts);
             }
             Facts::Revision(facts) => {
                 self.number(10);

@@ -3,7 +3,7 @@
 use super::Digester;
 use crate::object::{LeaseFacts, Names, NodeFacts, PodDetail, Time};
 
-fn time(time: Option<Time>) -> i64 {
+fn time_or_min(time: Option<Time>) -> i64 {
     time.map_or(i64::MIN, |time| time.0)
 }
 
@@ -15,20 +15,20 @@ impl Digester {
             self.name(names, taint.key);
             self.name(names, taint.value);
             self.name(names, taint.effect);
-            self.signed(time(taint.time_added));
+            self.signed(time_or_min(taint.time_added));
         }
         self.number(node.conditions.len() as u64);
         for condition in &node.conditions {
             self.name(names, condition.kind);
             self.number(condition.status as u64);
             self.name(names, condition.reason);
-            self.signed(time(condition.last_heartbeat));
-            self.signed(time(condition.last_transition));
+            self.signed(time_or_min(condition.last_heartbeat));
+            self.signed(time_or_min(condition.last_transition));
         }
     }
 
     pub(super) fn lease_facts(&mut self, lease: LeaseFacts) {
-        self.signed(time(lease.renew_time));
+        self.signed(time_or_min(lease.renew_time));
     }
 
     pub(super) fn pod_detail(&mut self, names: &Names, pod: &PodDetail) {
@@ -38,7 +38,7 @@ impl Digester {
             self.signed(condition.status as i64 | condition.observed_generation << 8);
             self.name(names, condition.reason);
             self.name(names, condition.message);
-            self.signed(time(condition.last_transition));
+            self.signed(time_or_min(condition.last_transition));
         }
         self.number(pod.tolerations.len() as u64);
         for toleration in &pod.tolerations {

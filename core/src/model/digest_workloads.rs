@@ -6,7 +6,7 @@ use crate::object::{
     RevisionOwnerFacts, StrategyKind, Time, WorkloadCondition,
 };
 
-fn time(time: Option<Time>) -> i64 {
+fn time_or_min(time: Option<Time>) -> i64 {
     time.map_or(i64::MIN, |time| time.0)
 }
 
@@ -72,7 +72,7 @@ impl Digester {
     }
 
     /// Adds the fields of a StatefulSet or DaemonSet.
-    pub(super) fn revised_set(&mut self, names: &Names, facts: &RevisionOwnerFacts) {
+    pub(super) fn revision_owner(&mut self, names: &Names, facts: &RevisionOwnerFacts) {
         let (spec, status) = (&facts.spec, &facts.status);
         self.selector(names, &spec.selector);
         self.pairs(names, &spec.template_labels);
@@ -124,8 +124,8 @@ impl Digester {
             self.name(names, condition.kind);
             self.number(condition.status as u64);
             self.name(names, condition.reason);
-            self.signed(time(condition.last_update));
-            self.signed(time(condition.last_transition));
+            self.signed(time_or_min(condition.last_update));
+            self.signed(time_or_min(condition.last_transition));
             match &condition.message {
                 Message::Text(text) => self.name(names, *text),
                 Message::Found(name) | Message::Created(name) | Message::FailedToCreate(name, _) => {

@@ -9,7 +9,7 @@ pub enum DueReason {
     Namespace,
     /// A delayed ReplicaSet or Deployment becomes due.
     Workloads,
-    /// A timer-driven actor acts, such as a kubelet that terminates a pod.
+    /// A timer-driven actor has work, such as a kubelet that terminates a pod.
     Agent,
     /// A worker becomes free.
     Worker,

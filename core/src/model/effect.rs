@@ -14,7 +14,8 @@ use alloc::vec::Vec;
 pub struct Rule(pub &'static str);
 
 impl Rule {
-    /// Whether this rule describes a reconciler (`CTL-`). The text of such a rule is the explanation of the write.
+    /// Whether this rule describes a [reconciler](crate::controllers) (`CTL-`). The text of such a rule explains the
+    /// reconciler's write.
     pub fn is_reconciler_rule(self) -> bool {
         self.0.starts_with("CTL-")
     }
@@ -29,8 +30,8 @@ pub enum Actor {
     NamespaceController,
     /// The kubelet of a pod's node.
     Kubelet,
-    /// A controller that removes custom finalizers (`finalizers:` of the scenario), or a reconciler that has no variant
-    /// of its own.
+    /// A controller that removes custom finalizers (`finalizers:` in a scenario file), or a
+    /// [reconciler](crate::controllers) that has no variant of its own.
     FinalizerController,
     /// The API server's controller that deletes the instances of a terminating CustomResourceDefinition.
     CrdCleanup,
@@ -248,40 +249,40 @@ pub enum EventReason {
     CancellingDeletion,
 }
 
-/// Collects the effects of a step. When it is off, effects are not even constructed.
+/// Collects the effects of a step. When collection is disabled, effects are not even constructed.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
     /// The details of the current step, each with an index into `list`.
     pub(crate) details: Vec<(usize, super::EffectDetail)>,
-    off: bool,
+    disabled: bool,
 }
 
 impl Effects {
     /// Creates a collector that discards all effects.
     pub fn off() -> Self {
         Effects {
-            off: true,
+            disabled: true,
             ..Self::default()
         }
     }
 
     /// Whether effects are collected.
     pub fn is_on(&self) -> bool {
-        !self.off
+        !self.disabled
     }
 
-    /// Adds the result of `make`, which is only called if effects are collected.
+    /// Adds the result of `build_effect`, which is only called if effects are collected.
     #[inline]
-    pub fn push(&mut self, make: impl FnOnce() -> Effect) {
-        if !self.off {
-            self.list.push(make());
+    pub fn push(&mut self, build_effect: impl FnOnce() -> Effect) {
+        if !self.disabled {
+            self.list.push(build_effect());
         }
     }
 
     /// Attaches `detail` to the effect that is pushed next.
     pub(crate) fn push_detail(&mut self, detail: super::EffectDetail) {
-        if !self.off {
+        if !self.disabled {
             self.details.push((self.list.len(), detail));
         }
     }

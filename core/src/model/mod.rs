@@ -18,7 +18,7 @@ mod step;
 mod workloads;
 
 pub use crate::compat::renamed::model::*;
-pub use action::{Action, Agent, Fault, InformerId, Injected, QueueName, Watcher, WorkerId};
+pub use action::{Action, Agent, Fault, InformerId, InjectedError, QueueName, Watcher, WorkerId};
 pub use api::{
     Body, Change, Cluster, Create, DeleteOptions, Finalize, NamespaceStatus, OwnerDirective, OwnerPatch,
     Patch, PatchForm, Policy, Request, Response, Target, Verb, WatchEvent,
@@ -38,6 +38,6 @@ pub use queue::{Item, QueueReason};
 pub use random::Random;
 pub use step::{Rejected, Step};
 pub use workloads::{
-    DeploymentEvent, EXPECTATIONS_TIMEOUT, Expected, PodEvent, PodKey, Verdict, WorkloadEffect,
+    ControlleeExpectations, DeploymentEvent, EXPECTATIONS_TIMEOUT, PodEvent, PodKey, Verdict, WorkloadEffect,
     WorkloadEffectKind, WorkloadEvent,
 };

@@ -24,7 +24,7 @@ pub enum Item {
     },
 }
 
-/// Why an item was queued or forgotten.
+/// Why an item was queued, or was finished without being requeued.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum QueueReason {
     /// The item is an owner that has not been observed, and must be looked up.

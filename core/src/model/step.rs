@@ -24,7 +24,7 @@ pub enum Rejected {
     QueueEmpty,
     /// The worker does not exist, or its controller is disabled.
     NoSuchWorker,
-    /// The worker is in the middle of an attempt.
+    /// The worker is still processing an item.
     WorkerBusy,
     /// The worker has no pending request.
     NoCall,

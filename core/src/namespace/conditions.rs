@@ -8,15 +8,15 @@ use crate::object::{
 use crate::sorted::sort_by;
 use alloc::vec::Vec;
 
-/// Returns the stored conditions with the five deletion conditions updated from `findings`, or `None` if no status,
+/// Returns `current_conditions` with the five deletion conditions updated from `findings`, or `None` if no status,
 /// reason or message would change. Missing conditions are appended in upstream's order.
 pub(super) fn updated_conditions(
-    stored: &List<ConditionFact>,
+    current_conditions: &List<ConditionFact>,
     findings: &Findings,
     names: &Names,
     now: Time,
 ) -> Option<List<ConditionFact>> {
-    let mut conditions: Vec<ConditionFact> = stored.to_vec();
+    let mut conditions: Vec<ConditionFact> = current_conditions.to_vec();
     let mut changed = false;
     for (kind, ok_reason, problem) in desired_conditions(findings, names) {
         let (status, reason, message) = match problem {
@@ -47,7 +47,10 @@ pub(super) fn updated_conditions(
 type DesiredCondition = (Name, Name, Option<(Name, ConditionMessage)>);
 
 fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 5] {
-    let discovery = findings.discovery.clone().map(ConditionMessage::Discovery);
+    let discovery = findings
+        .discovery_failure
+        .clone()
+        .map(ConditionMessage::Discovery);
     let content = (!findings.failures.is_empty())
         .then(|| ConditionMessage::Content(sorted_failures(&findings.failures, names)));
     let has_totals = !findings.omit_totals;
@@ -63,12 +66,13 @@ fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 
         });
         ConditionMessage::Finalizers(counts.into())
     });
-    let with = |reason: Name, message: Option<ConditionMessage>| message.map(|message| (reason, message));
+    let with_reason =
+        |reason: Name, message: Option<ConditionMessage>| message.map(|message| (reason, message));
     [
         (
             Name::NAMESPACE_DELETION_DISCOVERY_FAILURE,
             Name::RESOURCES_DISCOVERED,
-            with(Name::DISCOVERY_FAILED, discovery),
+            with_reason(Name::DISCOVERY_FAILED, discovery),
         ),
         // Group versions are parsed when a kind is registered, so this condition is always False.
         (
@@ -79,17 +83,17 @@ fn desired_conditions(findings: &Findings, names: &Names) -> [DesiredCondition; 
         (
             Name::NAMESPACE_DELETION_CONTENT_FAILURE,
             Name::CONTENT_DELETED,
-            with(Name::CONTENT_DELETION_FAILED, content),
+            with_reason(Name::CONTENT_DELETION_FAILED, content),
         ),
         (
             Name::NAMESPACE_CONTENT_REMAINING,
             Name::CONTENT_REMOVED,
-            with(Name::SOME_RESOURCES_REMAIN, remaining),
+            with_reason(Name::SOME_RESOURCES_REMAIN, remaining),
         ),
         (
             Name::NAMESPACE_FINALIZERS_REMAINING,
             Name::CONTENT_HAS_NO_FINALIZERS,
-            with(Name::SOME_FINALIZERS_REMAIN, finalizers),
+            with_reason(Name::SOME_FINALIZERS_REMAIN, finalizers),
         ),
     ]
 }
@@ -109,8 +113,8 @@ fn sorted_counts(counts: &[ResourceCount], names: &Names) -> List<ResourceCount>
 fn sorted_failures(failures: &[ContentFailure], names: &Names) -> List<ContentFailure> {
     let sort_key = |failure: &ContentFailure| {
         let version = names.text(failure.group_version);
-        let core: &[u8] = if version.contains('/') { b"" } else { b"/" };
-        let version = core.iter().copied().chain(version.bytes());
+        let core_group_prefix: &[u8] = if version.contains('/') { b"" } else { b"/" };
+        let version = core_group_prefix.iter().copied().chain(version.bytes());
         version
             .chain(*b", Resource=")
             .chain(names.text(failure.resource).bytes())
@@ -195,10 +199,11 @@ mod tests {
             message: ConditionMessage::Text(Name::EMPTY),
             last_transition: None,
         };
-        let stored: List<ConditionFact> = [unrelated.clone()].into_iter().collect();
-        let written = updated_conditions(&stored, &Findings::default(), &names, Time::START).unwrap();
-        assert_eq!(written.len(), 6);
-        assert_eq!(written[0], unrelated);
+        let current_conditions: List<ConditionFact> = [unrelated.clone()].into_iter().collect();
+        let conditions =
+            updated_conditions(&current_conditions, &Findings::default(), &names, Time::START).unwrap();
+        assert_eq!(conditions.len(), 6);
+        assert_eq!(conditions[0], unrelated);
     }
 
     #[test]
@@ -213,10 +218,10 @@ mod tests {
             omit_totals: true,
             ..Findings::default()
         };
-        let written = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
-        assert_eq!(written[3].message, ConditionMessage::Fine);
+        let conditions = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        assert_eq!(conditions[3].message, ConditionMessage::Fine);
         findings.omit_totals = false;
-        let written = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
-        assert_eq!(written[3].reason, Name::SOME_RESOURCES_REMAIN);
+        let conditions = updated_conditions(&List::EMPTY, &findings, &names, Time::START).unwrap();
+        assert_eq!(conditions[3].reason, Name::SOME_RESOURCES_REMAIN);
     }
 }

@@ -24,16 +24,16 @@ pub(super) struct ContentDeletion {
     omit_totals: bool,
     /// The current resource, followed by those not yet processed.
     resources: VecDeque<Resource>,
-    call: Call,
+    next_call: Call,
     /// The estimated seconds until the current resource's objects are gone, based on their grace periods.
-    grace_s: i64,
+    grace_period_s: i64,
     findings: Findings,
 }
 
 /// The results of one pass over a namespace's content.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Findings {
-    pub(super) discovery: Option<DiscoveryFailure>,
+    pub(super) discovery_failure: Option<DiscoveryFailure>,
     pub(super) failures: Vec<ContentFailure>,
     pub(super) remaining: Vec<ResourceCount>,
     /// The number of remaining objects with each finalizer.
@@ -75,11 +75,11 @@ impl ContentDeletion {
             deleted_at,
             pods_first: settings.pods_first,
             omit_totals: settings.omit_totals,
-            call: resources.front().map_or(Call::Verify, first_call),
+            next_call: resources.front().map_or(Call::Verify, first_call),
             resources,
-            grace_s: 0,
+            grace_period_s: 0,
             findings: Findings {
-                discovery: cx.cluster.discovery_failure.clone(),
+                discovery_failure: cx.cluster.discovery_failure.clone(),
                 ..Findings::default()
             },
         }
@@ -88,7 +88,7 @@ impl ContentDeletion {
     /// The next request, or `None` once all resources are processed.
     pub(super) fn request(&self) -> Option<Request> {
         let resource = self.resources.front()?;
-        let (name, verb) = match &self.call {
+        let (name, verb) = match &self.next_call {
             Call::Estimate | Call::ListToDelete | Call::Verify => (Name::EMPTY, Verb::List),
             Call::DeleteCollection => (Name::EMPTY, Verb::DeleteCollection(background_options())),
             Call::Delete(names) => (*names.last()?, Verb::Delete(background_options())),
@@ -101,16 +101,16 @@ impl ContentDeletion {
         let Some(&resource) = self.resources.front() else {
             return;
         };
-        match core::mem::replace(&mut self.call, Call::Verify) {
+        match core::mem::replace(&mut self.next_call, Call::Verify) {
             Call::Estimate => match &response.body {
                 Body::List(pods) => {
-                    self.grace_s = longest_grace(pods, self.deleted_at, cx.now);
-                    self.call = Call::DeleteCollection;
+                    self.grace_period_s = longest_grace_period_s(pods, self.deleted_at, cx.now);
+                    self.next_call = Call::DeleteCollection;
                 }
                 body => self.fail(resource, body, cx),
             },
             Call::DeleteCollection if response.is_success() => {}
-            Call::DeleteCollection if is_unsupported(response) => self.call = Call::ListToDelete,
+            Call::DeleteCollection if is_unsupported(response) => self.next_call = Call::ListToDelete,
             Call::DeleteCollection => self.fail(resource, &response.body, cx),
             Call::ListToDelete => match &response.body {
                 Body::List(objects) => {
@@ -129,7 +129,7 @@ impl ContentDeletion {
             }
             Call::Verify => match &response.body {
                 Body::List(objects) => self.verify(resource, objects, cx),
-                _ if is_unsupported(response) => self.next_resource(self.grace_s),
+                _ if is_unsupported(response) => self.next_resource(self.grace_period_s),
                 body => self.fail(resource, body, cx),
             },
         }
@@ -137,7 +137,7 @@ impl ContentDeletion {
 
     fn delete_each(&mut self, names: Vec<Name>) {
         if !names.is_empty() {
-            self.call = Call::Delete(names);
+            self.next_call = Call::Delete(names);
         }
     }
 
@@ -159,7 +159,7 @@ impl ContentDeletion {
             let count = self.findings.finalizers.entry(finalizer).or_default();
             *count = count.saturating_add(1);
         }
-        let mut estimate_s = self.grace_s;
+        let mut estimate_s = self.grace_period_s;
         self.findings.in_grace_period |= estimate_s > 0;
         if estimate_s == 0 && has_finalizers {
             estimate_s = FINALIZER_ESTIMATE_S;
@@ -189,15 +189,15 @@ impl ContentDeletion {
             resource: cx.cluster.kinds.get(resource.kind).resource,
             fault: ContentFault::Refused(reason.unwrap_or(Reason::NotFound)),
         });
-        self.next_resource(self.grace_s);
+        self.next_resource(self.grace_period_s);
     }
 
     /// Continues with the next resource. `estimate_s` is the time until the objects of the current one are gone.
     fn next_resource(&mut self, estimate_s: i64) {
         self.findings.estimate_s = self.findings.estimate_s.max(estimate_s);
-        self.grace_s = 0;
+        self.grace_period_s = 0;
         self.resources.pop_front();
-        self.call = self.resources.front().map_or(Call::Verify, first_call);
+        self.next_call = self.resources.front().map_or(Call::Verify, first_call);
     }
 
     pub(super) fn into_findings(self) -> Findings {
@@ -209,8 +209,8 @@ impl ContentDeletion {
         if let Some(resource) = self.resources.front() {
             digester.kind(cluster, resource.kind);
         }
-        digester.signed(self.grace_s);
-        match &self.call {
+        digester.signed(self.grace_period_s);
+        match &self.next_call {
             Call::Estimate => digester.number(0),
             Call::DeleteCollection => digester.number(1),
             Call::ListToDelete => digester.number(2),
@@ -228,14 +228,14 @@ impl ContentDeletion {
 
 impl Findings {
     /// The total number of remaining objects.
-    pub(super) fn objects(&self) -> u32 {
+    pub(super) fn remaining_count(&self) -> u32 {
         self.remaining
             .iter()
             .fold(0, |sum, item| sum.saturating_add(item.count))
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
-        digester.number(u64::from(self.discovery.is_some()));
+        digester.number(u64::from(self.discovery_failure.is_some()));
         digester.number(self.failures.len() as u64);
         digester.signed(self.estimate_s);
         for count in &self.remaining {
@@ -274,12 +274,12 @@ fn is_unsupported(response: &Response) -> bool {
 }
 
 /// The longest grace period of any unfinished pod, or 0 if that much time has passed since `deleted_at`.
-fn longest_grace(pods: &[Arc<Object>], deleted_at: Time, now: Time) -> i64 {
-    let grace = |pod: &Arc<Object>| match &pod.facts {
+fn longest_grace_period_s(pods: &[Arc<Object>], deleted_at: Time, now: Time) -> i64 {
+    let grace_period_s = |pod: &Arc<Object>| match &pod.facts {
         Facts::Pod(facts) if !facts.phase.is_finished() => facts.termination_grace_period_s,
         _ => 0,
     };
-    let longest_s = pods.iter().map(grace).max().unwrap_or(0).max(0);
+    let longest_s = pods.iter().map(grace_period_s).max().unwrap_or(0).max(0);
     if now >= deleted_at + Duration::from_secs(longest_s) {
         0
     } else {

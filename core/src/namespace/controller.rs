@@ -1,4 +1,4 @@
-use super::pass::{Next, Outcome, Pass};
+use super::pass::{NextStep, Outcome, Pass};
 use crate::model::{
     Change, Cluster, Config, Digester, Effect, Effects, Item, QueueName, QueueReason, Request, Response,
     Rule, WorkerId,
@@ -31,10 +31,10 @@ pub struct NamespaceController {
     settings: Arc<Settings>,
     queue: WorkQueue<Name>,
     /// The namespaces in the informer's cache.
-    cached: SortedSet<Name>,
-    /// The namespaces in which the last pass found pods within their grace period.
-    in_grace: SortedSet<Name>,
-    /// The sync that each busy worker is running.
+    cached_namespaces: SortedSet<Name>,
+    /// The namespaces whose last sync found pods within their grace period.
+    in_grace_period: SortedSet<Name>,
+    /// The sync of a namespace (a *pass*) that each busy worker is running.
     passes: SortedMap<WorkerId, Pass>,
 }
 
@@ -51,7 +51,7 @@ pub(super) struct Settings {
 
 impl NamespaceController {
     pub fn new(config: &Config) -> Self {
-        let queue = QueueConfig {
+        let queue_config = QueueConfig {
             max_delay: Duration::from_secs(60),
             overall: config.overall_rate_limit,
             ..QueueConfig::CONTROLLER
@@ -62,9 +62,9 @@ impl NamespaceController {
                 omit_totals: config.namespace_totals_missing,
                 resources: config.namespace_resources.clone(),
             }),
-            queue: WorkQueue::new(queue),
-            cached: SortedSet::new(),
-            in_grace: SortedSet::new(),
+            queue: WorkQueue::new(queue_config),
+            cached_namespaces: SortedSet::new(),
+            in_grace_period: SortedSet::new(),
             passes: SortedMap::new(),
         }
     }
@@ -73,10 +73,10 @@ impl NamespaceController {
     pub fn observe(&mut self, change: Change, object: &Arc<Object>, cx: &mut NamespaceContext<'_>) {
         let name = object.meta.name;
         if change == Change::Deleted {
-            self.cached.remove(&name);
+            self.cached_namespaces.remove(&name);
             return;
         }
-        self.cached.insert(name);
+        self.cached_namespaces.insert(name);
         if object.meta.is_deleting() {
             let added = self.queue.add_after(name, DELETION_DELAY, cx.now);
             record_enqueue(name, added, None, QueueReason::NamespaceDeleting, cx);
@@ -90,7 +90,7 @@ impl NamespaceController {
 
     /// The item that a worker would take next.
     pub fn head(&self) -> Option<Item> {
-        self.queue.queued().next().map(item)
+        self.queue.queued().next().map(queue_item)
     }
 
     /// Starts a worker on the head of the queue, and runs it until it needs an API request or finishes.
@@ -100,12 +100,12 @@ impl NamespaceController {
         };
         cx.fx.push(|| Effect::Dequeued {
             queue: QueueName::Namespace,
-            item: item(name),
+            item: queue_item(name),
         });
-        let next = if self.cached.contains(&name) {
+        let next = if self.cached_namespaces.contains(&name) {
             Pass::begin(name, cx.cluster)
         } else {
-            Next::End(Outcome::Done)
+            NextStep::End(Outcome::Done)
         };
         self.suspend_or_finish(worker, name, next, cx);
     }
@@ -125,17 +125,23 @@ impl NamespaceController {
         let Some(pass) = self.passes.remove(&worker) else {
             return;
         };
-        let name = pass.item();
+        let name = pass.namespace_name();
         let next = pass.handle_response(response, cx, &self.settings);
         self.suspend_or_finish(worker, name, next, cx);
     }
 
-    fn suspend_or_finish(&mut self, worker: WorkerId, name: Name, next: Next, cx: &mut NamespaceContext<'_>) {
+    fn suspend_or_finish(
+        &mut self,
+        worker: WorkerId,
+        name: Name,
+        next: NextStep,
+        cx: &mut NamespaceContext<'_>,
+    ) {
         match next {
-            Next::Call(pass) => {
+            NextStep::Call(pass) => {
                 self.passes.insert(worker, pass);
             }
-            Next::End(outcome) => {
+            NextStep::End(outcome) => {
                 self.finish(name, outcome, cx);
                 self.queue.done(name);
             }
@@ -151,10 +157,10 @@ impl NamespaceController {
             | Outcome::Failed {
                 in_grace_period: true,
             } => {
-                self.in_grace.insert(name);
+                self.in_grace_period.insert(name);
             }
             Outcome::Done | Outcome::Remaining { .. } | Outcome::Failed { .. } => {
-                self.in_grace.remove(&name);
+                self.in_grace_period.remove(&name);
             }
         }
         match outcome {
@@ -162,7 +168,7 @@ impl NamespaceController {
                 self.queue.forget(name);
                 cx.fx.push(|| Effect::Forgotten {
                     queue: QueueName::Namespace,
-                    item: item(name),
+                    item: queue_item(name),
                     why: QueueReason::Done,
                     rule: Rule("NS-10"),
                 });
@@ -174,11 +180,11 @@ impl NamespaceController {
                 record_enqueue(name, added, None, QueueReason::Remaining, cx);
             }
             Outcome::Failed { .. } => {
-                let limited = self.queue.add_rate_limited(name, cx.now);
+                let rate_limited = self.queue.add_rate_limited(name, cx.now);
                 record_enqueue(
                     name,
-                    limited.added,
-                    Some(limited.failures),
+                    rate_limited.added,
+                    Some(rate_limited.failures),
                     QueueReason::Failed,
                     cx,
                 );
@@ -196,19 +202,19 @@ impl NamespaceController {
         while let Some((name, _)) = self.queue.add_due(cx.now) {
             cx.fx.push(|| Effect::Due {
                 queue: QueueName::Namespace,
-                item: item(name),
+                item: queue_item(name),
             });
         }
     }
 
     pub fn delayed_items(&self) -> impl Iterator<Item = Item> {
-        self.queue.delayed().map(|delayed| item(delayed.item))
+        self.queue.delayed().map(|delayed| queue_item(delayed.item))
     }
 
     /// Returns whether the item's last pass found pods within their grace period. A later pass can then have a
     /// different result even if no object changes.
     pub fn depends_on_time(&self, item: &Item) -> bool {
-        matches!(item, Item::Namespace { name } if self.in_grace.contains(name))
+        matches!(item, Item::Namespace { name } if self.in_grace_period.contains(name))
     }
 
     pub fn queue(&self) -> &WorkQueue<Name> {
@@ -222,11 +228,11 @@ impl NamespaceController {
         self.queue
             .digest(digester, |name, digester| digester.name(names, name));
         // Sort by string, because the set's order depends on when each name was interned.
-        let mut cached: Vec<Name> = self.cached.iter().copied().collect();
-        sort_by(&mut cached, |&left, &right| names.compare(left, right));
-        for name in cached {
+        let mut cached_namespaces: Vec<Name> = self.cached_namespaces.iter().copied().collect();
+        sort_by(&mut cached_namespaces, |&left, &right| names.compare(left, right));
+        for name in cached_namespaces {
             digester.name(names, name);
-            digester.number(u64::from(self.in_grace.contains(&name)));
+            digester.number(u64::from(self.in_grace_period.contains(&name)));
         }
         for (worker, pass) in &self.passes {
             digester.number(u64::from(worker.number));
@@ -235,7 +241,7 @@ impl NamespaceController {
     }
 }
 
-fn item(name: Name) -> Item {
+fn queue_item(name: Name) -> Item {
     Item::Namespace { name }
 }
 
@@ -243,7 +249,7 @@ fn record_enqueue(
     name: Name,
     added: Added,
     failures: Option<u32>,
-    why: QueueReason,
+    reason: QueueReason,
     cx: &mut NamespaceContext<'_>,
 ) {
     let due = match added {
@@ -253,10 +259,10 @@ fn record_enqueue(
     };
     cx.fx.push(|| Effect::Enqueued {
         queue: QueueName::Namespace,
-        item: item(name),
+        item: queue_item(name),
         due,
         failures,
-        why,
+        why: reason,
         rule: Rule("NS-10"),
     });
 }

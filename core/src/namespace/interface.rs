@@ -12,7 +12,7 @@ impl<'a> From<&'a mut Context<'_>> for NamespaceContext<'a> {
         NamespaceContext {
             cluster: cx.cluster,
             now: cx.now,
-            fx: cx.fx,
+            fx: cx.effects,
         }
     }
 }
@@ -43,8 +43,8 @@ impl Controller for NamespaceController {
         Some((self.next_due().filter(|due| *due > now)?, DueReason::Namespace))
     }
 
-    fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
-        self.delayed_items().all(|item| futile(&item))
+    fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
+        self.delayed_items().all(|item| is_futile(&item))
     }
 }
 
@@ -69,7 +69,7 @@ impl Workers for NamespaceController {
         self.take(worker, &mut cx.into());
     }
 
-    fn pending(&self, worker: WorkerId) -> Option<&Request> {
+    fn pending_request(&self, worker: WorkerId) -> Option<&Request> {
         self.request(worker)
     }
 

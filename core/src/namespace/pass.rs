@@ -29,19 +29,19 @@ enum Stage {
     /// Sets `status.phase` to Terminating.
     MarkTerminating(Arc<Object>),
     /// Gets the namespace again after a conflict in `MarkTerminating`.
-    ReadToMark(Arc<Object>),
+    RereadBeforeMarking(Arc<Object>),
     DeleteContent(Arc<Object>, Box<ContentDeletion>),
     /// Updates `status.conditions`.
-    Conditions(Arc<Object>, Box<Findings>),
+    UpdateConditions(Arc<Object>, Box<Findings>),
     /// Removes `kubernetes` from `spec.finalizers`.
     Finalize(Arc<Object>),
     /// Gets the namespace again after a conflict in `Finalize`.
-    ReadToFinalize(Arc<Object>),
+    RereadBeforeFinalizing(Arc<Object>),
 }
 
 /// What a pass does next: send another request, or finish.
 #[derive(Debug)]
-pub(super) enum Next {
+pub(super) enum NextStep {
     Call(Pass),
     End(Outcome),
 }
@@ -68,9 +68,9 @@ const FAILED: Outcome = Outcome::Failed {
 
 impl Pass {
     /// Starts a pass with a GET of the namespace. The pass ends at once if the cluster has no Namespace kind.
-    pub(super) fn begin(namespace: Name, cluster: &Cluster) -> Next {
+    pub(super) fn begin(namespace: Name, cluster: &Cluster) -> NextStep {
         let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
-            return Next::End(Outcome::Done);
+            return NextStep::End(Outcome::Done);
         };
         let target = Target {
             kind,
@@ -78,7 +78,7 @@ impl Pass {
             namespace: Name::EMPTY,
             name: namespace,
         };
-        Next::Call(Pass {
+        NextStep::Call(Pass {
             target,
             request: Request {
                 target,
@@ -88,18 +88,18 @@ impl Pass {
         })
     }
 
-    /// The queue key, which is the namespace's name.
-    pub(super) fn item(&self) -> Name {
+    /// The namespace's name, which is also its key in the work queue.
+    pub(super) fn namespace_name(&self) -> Name {
         self.target.name
     }
 
-    fn call(mut self, verb: Verb, stage: Stage) -> Next {
+    fn suspend_at_request(mut self, verb: Verb, stage: Stage) -> NextStep {
         self.request = Request {
             target: self.target,
             verb,
         };
         self.stage = stage;
-        Next::Call(self)
+        NextStep::Call(self)
     }
 
     pub(super) fn handle_response(
@@ -107,40 +107,40 @@ impl Pass {
         response: &Response,
         cx: &mut NamespaceContext<'_>,
         settings: &Settings,
-    ) -> Next {
+    ) -> NextStep {
         let stage = core::mem::replace(&mut self.stage, Stage::Read);
         match stage {
             Stage::Read => match namespace_from(response) {
                 Ok(namespace) => self.mark_terminating(namespace, cx, settings),
-                Err(outcome) => Next::End(outcome),
+                Err(outcome) => NextStep::End(outcome),
             },
             Stage::MarkTerminating(namespace) if is_conflict(response) => {
-                self.call(Verb::Get, Stage::ReadToMark(namespace))
+                self.suspend_at_request(Verb::Get, Stage::RereadBeforeMarking(namespace))
             }
             Stage::MarkTerminating(_) => match namespace_from(response) {
                 Ok(namespace) => self.delete_content(namespace, cx, settings),
-                Err(outcome) => Next::End(outcome),
+                Err(outcome) => NextStep::End(outcome),
             },
-            Stage::ReadToMark(before) => match same_namespace_from(response, &before) {
+            Stage::RereadBeforeMarking(before) => match same_namespace_from(response, &before) {
                 Ok(namespace) => self.mark_terminating(namespace, cx, settings),
-                Err(outcome) => Next::End(outcome),
+                Err(outcome) => NextStep::End(outcome),
             },
             Stage::DeleteContent(namespace, mut content) => {
                 content.handle_response(response, cx);
                 self.continue_content_deletion(namespace, content, cx)
             }
             // A failure to write the conditions is ignored. The next pass writes them again.
-            Stage::Conditions(namespace, findings) => self.conclude(namespace, &findings, cx),
+            Stage::UpdateConditions(namespace, findings) => self.conclude(namespace, &findings, cx),
             Stage::Finalize(namespace) if is_conflict(response) => {
-                self.call(Verb::Get, Stage::ReadToFinalize(namespace))
+                self.suspend_at_request(Verb::Get, Stage::RereadBeforeFinalizing(namespace))
             }
             Stage::Finalize(_) => match namespace_from(response) {
-                Ok(_) => Next::End(Outcome::Done),
-                Err(outcome) => Next::End(outcome),
+                Ok(_) => NextStep::End(Outcome::Done),
+                Err(outcome) => NextStep::End(outcome),
             },
-            Stage::ReadToFinalize(before) => match same_namespace_from(response, &before) {
+            Stage::RereadBeforeFinalizing(before) => match same_namespace_from(response, &before) {
                 Ok(namespace) => self.finalize(namespace, cx),
-                Err(outcome) => Next::End(outcome),
+                Err(outcome) => NextStep::End(outcome),
             },
         }
     }
@@ -151,11 +151,11 @@ impl Pass {
         namespace: Arc<Object>,
         cx: &mut NamespaceContext<'_>,
         settings: &Settings,
-    ) -> Next {
-        match facts(&namespace) {
+    ) -> NextStep {
+        match namespace_facts(&namespace) {
             Some(facts) if namespace.meta.is_deleting() && facts.phase != NamespacePhase::Terminating => {
                 let update = terminating_status_update(&namespace, facts);
-                self.call(update, Stage::MarkTerminating(namespace))
+                self.suspend_at_request(update, Stage::MarkTerminating(namespace))
             }
             _ => self.delete_content(namespace, cx, settings),
         }
@@ -166,14 +166,14 @@ impl Pass {
         namespace: Arc<Object>,
         cx: &mut NamespaceContext<'_>,
         settings: &Settings,
-    ) -> Next {
-        let finalized = facts(&namespace).is_none_or(|facts| facts.spec_finalizers.is_empty());
+    ) -> NextStep {
+        let is_finalized = namespace_facts(&namespace).is_none_or(|facts| facts.spec_finalizers.is_empty());
         match namespace.meta.deletion_timestamp {
-            Some(deleted_at) if !finalized => {
+            Some(deleted_at) if !is_finalized => {
                 let content = ContentDeletion::new(self.target.name, deleted_at, cx, settings);
                 self.continue_content_deletion(namespace, Box::new(content), cx)
             }
-            _ => Next::End(Outcome::Done),
+            _ => NextStep::End(Outcome::Done),
         }
     }
 
@@ -182,12 +182,12 @@ impl Pass {
         namespace: Arc<Object>,
         content: Box<ContentDeletion>,
         cx: &mut NamespaceContext<'_>,
-    ) -> Next {
+    ) -> NextStep {
         match content.request() {
             Some(request) => {
                 self.request = request;
                 self.stage = Stage::DeleteContent(namespace, content);
-                Next::Call(self)
+                NextStep::Call(self)
             }
             None => self.update_conditions(namespace, content.into_findings(), cx),
         }
@@ -199,27 +199,32 @@ impl Pass {
         namespace: Arc<Object>,
         findings: Findings,
         cx: &mut NamespaceContext<'_>,
-    ) -> Next {
-        let Some(facts) = facts(&namespace) else {
-            return Next::End(Outcome::Done);
+    ) -> NextStep {
+        let Some(facts) = namespace_facts(&namespace) else {
+            return NextStep::End(Outcome::Done);
         };
         match updated_conditions(&facts.conditions, &findings, &cx.cluster.names, cx.now) {
             Some(conditions) => {
-                let status = Verb::UpdateNamespaceStatus(Box::new(NamespaceStatus {
+                let update = Verb::UpdateNamespaceStatus(Box::new(NamespaceStatus {
                     resource_version: namespace.meta.resource_version,
                     phase: facts.phase,
                     conditions,
                 }));
-                self.call(status, Stage::Conditions(namespace, Box::new(findings)))
+                self.suspend_at_request(update, Stage::UpdateConditions(namespace, Box::new(findings)))
             }
             None => self.conclude(namespace, &findings, cx),
         }
     }
 
     /// Fails if there was any error, requeues if content remains, and otherwise finalizes the namespace.
-    fn conclude(self, namespace: Arc<Object>, findings: &Findings, cx: &mut NamespaceContext<'_>) -> Next {
+    fn conclude(
+        self,
+        namespace: Arc<Object>,
+        findings: &Findings,
+        cx: &mut NamespaceContext<'_>,
+    ) -> NextStep {
         let identity = Identity::of(&namespace, Name::V1, Name::NAMESPACE);
-        let mut decide = |decision, rule| {
+        let mut report_decision = |decision, rule| {
             cx.fx.push(|| Effect::Decided {
                 item: identity,
                 decision: Decision::Namespace(decision),
@@ -228,33 +233,33 @@ impl Pass {
         };
         let (estimate_s, in_grace_period) = (findings.estimate_s, findings.in_grace_period);
         if let Some(pods) = findings.stopped_at_pods {
-            decide(NamespaceDecision::PodsFirst { pods }, "NS-12");
+            report_decision(NamespaceDecision::PodsFirst { pods }, "NS-12");
         }
-        if findings.discovery.is_some() {
-            decide(NamespaceDecision::DiscoveryIncomplete, "NS-12");
+        if findings.discovery_failure.is_some() {
+            report_decision(NamespaceDecision::DiscoveryIncomplete, "NS-12");
         }
         if !findings.failures.is_empty() {
             let resources = u32::try_from(findings.failures.len()).unwrap_or(u32::MAX);
-            decide(NamespaceDecision::ContentFails { resources }, "NS-13");
+            report_decision(NamespaceDecision::ContentFails { resources }, "NS-13");
         }
-        if findings.discovery.is_some() || !findings.failures.is_empty() {
-            return Next::End(Outcome::Failed { in_grace_period });
+        if findings.discovery_failure.is_some() || !findings.failures.is_empty() {
+            return NextStep::End(Outcome::Failed { in_grace_period });
         }
         if estimate_s > 0 {
-            let objects = findings.objects();
-            decide(NamespaceDecision::ContentRemains { objects, estimate_s }, "NS-13");
-            return Next::End(Outcome::Remaining {
+            let objects = findings.remaining_count();
+            report_decision(NamespaceDecision::ContentRemains { objects, estimate_s }, "NS-13");
+            return NextStep::End(Outcome::Remaining {
                 estimate_s,
                 in_grace_period,
             });
         }
-        decide(NamespaceDecision::Finalize, "NS-11");
+        report_decision(NamespaceDecision::Finalize, "NS-11");
         self.finalize(namespace, cx)
     }
 
     /// Removes `kubernetes` from `spec.finalizers`, and writes the other entries back in sorted order.
-    fn finalize(self, namespace: Arc<Object>, cx: &NamespaceContext<'_>) -> Next {
-        let finalizers = facts(&namespace)
+    fn finalize(self, namespace: Arc<Object>, cx: &NamespaceContext<'_>) -> NextStep {
+        let finalizers = namespace_facts(&namespace)
             .map(|facts| &facts.spec_finalizers[..])
             .unwrap_or_default();
         let mut remaining: Vec<Name> = finalizers
@@ -270,7 +275,7 @@ impl Pass {
             resource_version: namespace.meta.resource_version,
             spec_finalizers: remaining.into(),
         }));
-        self.call(verb, Stage::Finalize(namespace))
+        self.suspend_at_request(verb, Stage::Finalize(namespace))
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
@@ -278,17 +283,17 @@ impl Pass {
         let (tag, namespace) = match &self.stage {
             Stage::Read => (0, None),
             Stage::MarkTerminating(namespace) => (1, Some(namespace)),
-            Stage::ReadToMark(namespace) => (2, Some(namespace)),
+            Stage::RereadBeforeMarking(namespace) => (2, Some(namespace)),
             Stage::DeleteContent(namespace, content) => {
                 content.digest(cluster, digester);
                 (3, Some(namespace))
             }
-            Stage::Conditions(namespace, findings) => {
+            Stage::UpdateConditions(namespace, findings) => {
                 findings.digest(cluster, digester);
                 (4, Some(namespace))
             }
             Stage::Finalize(namespace) => (5, Some(namespace)),
-            Stage::ReadToFinalize(namespace) => (6, Some(namespace)),
+            Stage::RereadBeforeFinalizing(namespace) => (6, Some(namespace)),
         };
         digester.number(tag);
         if let Some(namespace) = namespace {
@@ -298,7 +303,7 @@ impl Pass {
     }
 }
 
-fn facts(namespace: &Object) -> Option<&NamespaceFacts> {
+fn namespace_facts(namespace: &Object) -> Option<&NamespaceFacts> {
     match &namespace.facts {
         Facts::Namespace(facts) => Some(facts),
         _ => None,

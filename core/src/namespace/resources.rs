@@ -32,7 +32,7 @@ impl Resource {
 /// Go's random map order. Since 1.33, pods come first.
 pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeque<Resource> {
     let kinds = &cx.cluster.kinds;
-    let pod = kinds.find_by_group(Name::EMPTY, Name::POD);
+    let pod_kind = kinds.find_by_group(Name::EMPTY, Name::POD);
     let is_available = |version: &&ServedVersion| {
         let failure = cx.cluster.discovery_failure.as_ref();
         version.served && !failure.is_some_and(|failure| failure.affects(version.api_version))
@@ -53,7 +53,7 @@ pub(super) fn discover(cx: &NamespaceContext<'_>, settings: &Settings) -> VecDeq
         let resource = Resource {
             kind,
             api_version: version.api_version,
-            is_pods: pod == Some(kind),
+            is_pods: pod_kind == Some(kind),
         };
         if resource.is_pods && settings.pods_first {
             discovered.push_front(resource);

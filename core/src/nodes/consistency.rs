@@ -3,7 +3,7 @@ use crate::sorted::SortedMap;
 use alloc::string::String;
 use core::cmp::Ordering;
 
-/// The key of a record in a [`ConsistencyStore`]: the object on whose behalf a version was recorded.
+/// The key of a record in a [`ConsistencyStore`]: the object on whose behalf a resourceVersion was recorded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Owner {
     pub namespace: Name,
@@ -39,7 +39,7 @@ impl ConsistencyStore {
         }
         let stored = record.versions.get(&resource);
         let keep_stored = stored
-            .and_then(|stored| compare(stored, version))
+            .and_then(|stored| compare_versions(stored, version))
             .is_some_and(Ordering::is_ge);
         if !keep_stored {
             record.versions.insert(resource, String::from(version));
@@ -52,14 +52,15 @@ impl ConsistencyStore {
         let Some(record) = self.records.get(&owner) else {
             return true;
         };
-        let behind = record.versions.iter().any(|(&resource, version)| {
-            let seen = last_sync(resource).filter(|seen| !seen.is_empty());
-            seen.and_then(|seen| compare(version, &seen)) == Some(Ordering::Greater)
+        let is_behind = record.versions.iter().any(|(&resource, version)| {
+            let synced_version = last_sync(resource).filter(|synced_version| !synced_version.is_empty());
+            synced_version.and_then(|synced_version| compare_versions(version, &synced_version))
+                == Some(Ordering::Greater)
         });
-        if !behind {
+        if !is_behind {
             self.records.remove(&owner);
         }
-        !behind
+        !is_behind
     }
 
     /// Deletes the owner's record if it has this UID, or if `uid` is empty (upstream: `Clear`, CB-3).
@@ -90,9 +91,9 @@ impl ConsistencyStore {
 
 /// Compares two resourceVersions as integers of any length. Returns `None` if either is not a positive integer
 /// without leading zeros.
-fn compare(left: &str, right: &str) -> Option<Ordering> {
-    let valid = |version: &str| {
+fn compare_versions(left: &str, right: &str) -> Option<Ordering> {
+    let is_valid = |version: &str| {
         !version.is_empty() && !version.starts_with('0') && version.bytes().all(|byte| byte.is_ascii_digit())
     };
-    (valid(left) && valid(right)).then(|| left.len().cmp(&right.len()).then_with(|| left.cmp(right)))
+    (is_valid(left) && is_valid(right)).then(|| left.len().cmp(&right.len()).then_with(|| left.cmp(right)))
 }

@@ -21,8 +21,9 @@ pub trait NodeStores {
 
 /// The API client of a node controller.
 pub trait NodeClient {
-    /// Sends a request and returns the response. `cached` marks a read that the API server may serve from its cache.
-    fn ask(&mut self, request: Request, cached: bool, fx: &mut Effects) -> Response;
+    /// Sends a request and returns the response. `allow_cached` marks a read that the API server may serve from its
+    /// cache.
+    fn ask(&mut self, request: Request, allow_cached: bool, fx: &mut Effects) -> Response;
 }
 
 /// The ids of the kinds that the node controllers use.
@@ -65,9 +66,9 @@ impl NodeContext<'_> {
         self.send(key, verb, false)
     }
 
-    pub(super) fn send(&mut self, key: ObjectKey, verb: Verb, cached: bool) -> Response {
+    pub(super) fn send(&mut self, key: ObjectKey, verb: Verb, allow_cached: bool) -> Response {
         let target = Target::object(key, self.cluster.kinds.get(key.kind).preferred());
-        self.client.ask(Request { target, verb }, cached, self.fx)
+        self.client.ask(Request { target, verb }, allow_cached, self.fx)
     }
 
     pub(super) fn node_key(&self, name: Name) -> ObjectKey {

@@ -1,4 +1,4 @@
-//! Updates zone states and eviction rates at the end of a monitor pass.
+//! Updates zone states and eviction rates at the end of a monitor pass, the periodic health check of all nodes.
 //!
 //! A node is *counted* if the pass checked it successfully and it has no `exclude-disruption` label (ZN-2). A zone
 //! without counted nodes is *absent*. *Master disruption* is upstream's term for no zone having a ready node.
@@ -26,7 +26,7 @@ impl NodeLifecycle {
         let statuses = self.compute_zone_statuses(cx, pass);
         let all_disrupted = statuses
             .iter()
-            .all(|zone| zone.state == ZoneState::FullDisruption);
+            .all(|status| status.state == ZoneState::FullDisruption);
         let all_were_disrupted = self.clear_absent_zones(cx, &statuses, order);
         match (all_disrupted, all_were_disrupted) {
             (true, true) => {}
@@ -40,11 +40,11 @@ impl NodeLifecycle {
     fn compute_zone_statuses(&mut self, cx: &NodeContext<'_>, pass: &Pass) -> Vec<ZoneStatus> {
         let names = &cx.cluster.names;
         let mut statuses: Vec<ZoneStatus> = pass
-            .counted
+            .zone_counts
             .iter()
             .map(|(&zone, &(ready, not_ready))| ZoneStatus {
                 zone,
-                state: ZoneState::of(ready, not_ready, &self.flags),
+                state: ZoneState::from_counts(ready, not_ready, &self.flags),
                 size: ready + not_ready,
                 not_ready,
             })
@@ -82,10 +82,12 @@ impl NodeLifecycle {
             ZoneOrder::Reverse => order.reverse(),
             ZoneOrder::AbsentFirst => sort_by_key(&mut order, |&index| !is_absent(self.zones()[index].key)),
             ZoneOrder::AbsentLast => sort_by_key(&mut order, |&index| is_absent(self.zones()[index].key)),
-            ZoneOrder::Late(late) => sort_by_key(&mut order, |&index| {
-                let is_late = u32::try_from(index).ok().and_then(|bit| late.checked_shr(bit));
+            ZoneOrder::Late(late_mask) => sort_by_key(&mut order, |&index| {
+                let shifted_mask = u32::try_from(index)
+                    .ok()
+                    .and_then(|bit| late_mask.checked_shr(bit));
                 (
-                    is_late.is_some_and(|late| late & 1 == 1),
+                    shifted_mask.is_some_and(|mask| mask & 1 == 1),
                     !is_absent(self.zones()[index].key),
                 )
             }),
@@ -115,13 +117,14 @@ impl NodeLifecycle {
         let Some(pass) = &self.pass else {
             return Vec::new();
         };
-        let is_full =
+        let is_fully_disrupted =
             |key: ZoneKey| self.zone(key).and_then(|zone| zone.state) == Some(ZoneState::FullDisruption);
-        if pass.counted.keys().all(|&key| is_full(key)) {
+        if pass.zone_counts.keys().all(|&key| is_fully_disrupted(key)) {
             return Vec::new();
         }
-        let known = self.zones().iter().zip(0_u32..);
-        let absent = known.filter(|(zone, _)| zone.state.is_some() && !pass.counted.contains_key(&zone.key));
+        let indexed_zones = self.zones().iter().zip(0_u32..);
+        let absent = indexed_zones
+            .filter(|(zone, _)| zone.state.is_some() && !pass.zone_counts.contains_key(&zone.key));
         absent.map(|(_, index)| index).collect()
     }
 
@@ -196,14 +199,14 @@ impl NodeLifecycle {
     /// Stores the zone's new state, and swaps its limiter if there is a `rate` (ZN-5).
     fn change_state(&mut self, cx: &mut NodeContext<'_>, new: ZoneStatus, rate: Option<Rate>) {
         let now = cx.now;
-        // `queue_of` records a crash if the zone has no queue.
-        if rate.is_some() && self.queue_of(cx, new.zone, Name::EMPTY).is_none() && self.has_halted() {
+        // `zone_queue` records a crash if the zone has no queue.
+        if rate.is_some() && self.zone_queue(cx, new.zone, Name::EMPTY).is_none() && self.has_halted() {
             return;
         }
         let Some(zone) = self.zone_mut(new.zone) else {
             return;
         };
-        let from = zone.state.unwrap_or(ZoneState::Initial);
+        let old_state = zone.state.unwrap_or(ZoneState::Initial);
         zone.state = Some(new.state);
         let mut swapped = false;
         if let (Some(rate), Some(queue)) = (rate, &mut zone.queue) {
@@ -215,10 +218,10 @@ impl NodeLifecycle {
             size,
             not_ready,
         } = new;
-        if from != state || swapped {
+        if old_state != state || swapped {
             cx.report("ZN-6", || NodeEffect::ZoneChanged {
                 zone,
-                from,
+                from: old_state,
                 to: state,
                 size,
                 not_ready,

@@ -1,4 +1,4 @@
-//! Evaluates the health of one node during a monitor pass.
+//! Evaluates the health of one node during a monitor pass, the periodic health check of all nodes.
 
 use super::health::SeenLease;
 use super::monitor_pass::Pass;
@@ -26,12 +26,12 @@ struct ReadyTransition {
     current: Option<ConditionStatus>,
 }
 
-enum Failure {
+enum HealthUpdateError {
     /// The Lease circuit breaker, which skips nodes while the Lease cache is stale, ended the evaluation of this node
     /// (CB-5, CB-6).
     ShortCircuit(SkipReason),
     /// The status update failed.
-    Write,
+    StatusUpdate,
 }
 
 impl NodeLifecycle {
@@ -44,31 +44,34 @@ impl NodeLifecycle {
         let name = node.meta.name;
         let transition = match self.update_health_with_retries(cx, &mut node, past_breaker) {
             Ok(transition) => transition,
-            Err(why) => {
-                cx.report("NL-7", || NodeEffect::Skipped { node: name, why });
+            Err(reason) => {
+                cx.report("NL-7", || NodeEffect::Skipped {
+                    node: name,
+                    why: reason,
+                });
                 if let Some(pass) = &mut self.pass {
                     // Upstream loses the node's name when the GET after a failed update fails too.
-                    let name_is_lost = why == SkipReason::Other;
+                    let name_is_lost = reason == SkipReason::Other;
                     pass.skipped
-                        .push((if name_is_lost { Name::EMPTY } else { name }, why));
+                        .push((if name_is_lost { Name::EMPTY } else { name }, reason));
                 }
                 return;
             }
         };
-        let excluded = node
+        let is_excluded = node
             .meta
             .labels
             .iter()
             .any(|&(label, _)| label == Name::EXCLUDE_DISRUPTION);
-        if let Some(pass) = self.pass.as_mut().filter(|_| !excluded) {
-            count(pass, &node, transition.current);
+        if let Some(pass) = self.pass.as_mut().filter(|_| !is_excluded) {
+            count_node_in_zone(pass, &node, transition.current);
         }
         if let Some(current) = transition.current
             && !self.act_on_condition(cx, &node, transition.observed, current)
         {
             return;
         }
-        self.retry.remove(&name);
+        self.nodes_to_retry.remove(&name);
     }
 
     /// Updates the node's NoExecute taints and marks its pods not ready (NL-7.5). Returns `false` if it
@@ -84,7 +87,7 @@ impl NodeLifecycle {
         let became_not_ready = current != ConditionStatus::True && observed == ConditionStatus::True;
         if cx.stores.pod_list_fails(name) {
             if became_not_ready {
-                self.retry.insert(name);
+                self.nodes_to_retry.insert(name);
             }
             return false;
         }
@@ -98,13 +101,13 @@ impl NodeLifecycle {
             return false;
         }
         if became_not_ready {
-            self.event(cx, node, EventReason::NodeNotReady);
+            self.record_event(cx, node, EventReason::NodeNotReady);
         }
-        let is_retry = observed != ConditionStatus::True && self.retry.contains(&name);
+        let is_retry = observed != ConditionStatus::True && self.nodes_to_retry.contains(&name);
         if became_not_ready || is_retry {
             let pods = self.pods_of(name, &cx.cluster.names);
             if !pods::mark_not_ready(cx, name, &pods) {
-                self.retry.insert(name);
+                self.nodes_to_retry.insert(name);
                 return false;
             }
         }
@@ -118,14 +121,14 @@ impl NodeLifecycle {
         node: &mut Arc<Object>,
         past_breaker: bool,
     ) -> Result<ReadyTransition, SkipReason> {
-        for attempt in 0..self.tries {
+        for attempt in 0..self.max_tries {
             match self.update_health(cx, node, past_breaker && attempt == 0) {
                 Ok(transition) => return Ok(transition),
-                Err(Failure::ShortCircuit(why)) => return Err(why),
-                Err(Failure::Write) => {
+                Err(HealthUpdateError::ShortCircuit(reason)) => return Err(reason),
+                Err(HealthUpdateError::StatusUpdate) => {
                     let key = node.key();
-                    let read = cx.request(key, Verb::Get);
-                    *node = read.as_object().cloned().ok_or(SkipReason::Other)?;
+                    let response = cx.request(key, Verb::Get);
+                    *node = response.as_object().cloned().ok_or(SkipReason::Other)?;
                 }
             }
         }
@@ -138,17 +141,17 @@ impl NodeLifecycle {
         cx: &mut NodeContext<'_>,
         node: &mut Arc<Object>,
         past_breaker: bool,
-    ) -> Result<ReadyTransition, Failure> {
+    ) -> Result<ReadyTransition, HealthUpdateError> {
         let name = node.meta.name;
         if !past_breaker && !self.breaker_allows_evaluation(cx) {
             // If this is the node's first evaluation, upstream stores a nil entry (CB-11).
             self.health.entry(name).or_insert(None);
-            return Err(Failure::ShortCircuit(SkipReason::Stale));
+            return Err(HealthUpdateError::ShortCircuit(SkipReason::Stale));
         }
-        let posted_ready = ready_of(node);
+        let posted_ready = ready_condition(node);
         let observed = posted_ready.unwrap_or_else(|| assumed_ready_condition(node));
-        let (mut health, grace) = self.refreshed_health(&*cx.stores, cx.now, node, posted_ready);
-        if cx.now <= health.probe + grace {
+        let (mut health, grace_period) = self.refreshed_health(&*cx.stores, cx.now, node, posted_ready);
+        if cx.now <= health.probe + grace_period {
             self.health.insert(name, Some(health));
             return Ok(ReadyTransition {
                 observed: observed.status,
@@ -158,13 +161,13 @@ impl NodeLifecycle {
         cx.report("NL-12", || NodeEffect::Silent {
             node: name,
             since: health.probe,
-            grace,
+            grace: grace_period,
         });
         if self.switches.lease_circuit_breaker
-            && let Err(why) = self.check_live_lease(cx, name, health.lease)
+            && let Err(reason) = self.check_live_lease(cx, name, health.lease)
         {
             self.health.insert(name, Some(health));
-            return Err(Failure::ShortCircuit(why));
+            return Err(HealthUpdateError::ShortCircuit(reason));
         }
         if MONITORED_CONDITIONS.iter().all(|&kind| is_unknown(node, kind)) {
             self.health.insert(name, Some(health));
@@ -173,8 +176,8 @@ impl NodeLifecycle {
                 current: Some(ConditionStatus::Unknown),
             });
         }
-        *node = Arc::new(with_unknown(node, cx.now));
-        let current = ready_of(node);
+        *node = Arc::new(with_unknown_conditions(node, cx.now));
+        let current = ready_condition(node);
         if posted_ready.is_none() {
             // Update the health entry even if the write below fails: upstream's entry holds a pointer to the modified
             // status (NL-8).
@@ -190,7 +193,7 @@ impl NodeLifecycle {
         let response = cx.request(node.key(), Verb::UpdateStatus(Box::new((**node).clone())));
         if !response.is_success() {
             self.health.insert(name, Some(health));
-            return Err(Failure::Write);
+            return Err(HealthUpdateError::StatusUpdate);
         }
         cx.report("NL-14", || NodeEffect::ReadyWritten {
             node: name,
@@ -198,7 +201,7 @@ impl NodeLifecycle {
         });
         health.ready = current;
         health.ready_transition = cx.now;
-        health.lease = seen_lease(&*cx.stores, name);
+        health.lease = cached_lease(&*cx.stores, name);
         self.health.insert(name, Some(health));
         Ok(ReadyTransition {
             observed: observed.status,
@@ -222,10 +225,13 @@ impl NodeLifecycle {
             ready: current,
             lease: None,
         };
-        let (mut health, grace) = match (saved, current) {
+        let (mut health, grace_period) = match (saved, current) {
             (None, None) => {
-                let created = created(node);
-                (new_health(created, created), self.flags.startup_grace_period)
+                let created_at = creation_time(node);
+                (
+                    new_health(created_at, created_at),
+                    self.flags.startup_grace_period,
+                )
             }
             (Some(saved), None) => (Health { ready: None, ..saved }, self.flags.startup_grace_period),
             (None, Some(_)) => (new_health(now, now), self.flags.monitor_grace_period),
@@ -241,72 +247,76 @@ impl NodeLifecycle {
                 (health, self.flags.monitor_grace_period)
             }
         };
-        if let Some(lease) = seen_lease(stores, node.meta.name)
+        if let Some(lease) = cached_lease(stores, node.meta.name)
             && saved_lease.is_none_or(|saved| is_before(saved.renew_time, lease.renew_time))
         {
             health.lease = Some(lease);
             health.probe = now;
         }
-        if self.found_running {
+        if self.was_already_running {
             // A controller that was already running would have observed the last heartbeat when it was sent.
-            let renewed = health.lease.and_then(|lease| lease.renew_time);
-            let posted = current.and_then(|ready| ready.last_heartbeat);
-            let seen = renewed.max(posted).or(node.meta.creation_timestamp);
-            health.probe = seen.map_or(now, |seen| seen.min(now));
+            let renew_time = health.lease.and_then(|lease| lease.renew_time);
+            let status_heartbeat = current.and_then(|ready| ready.last_heartbeat);
+            let last_heartbeat = renew_time.max(status_heartbeat).or(node.meta.creation_timestamp);
+            health.probe = last_heartbeat.map_or(now, |heartbeat| heartbeat.min(now));
         }
-        (health, grace)
+        (health, grace_period)
     }
 
     /// Whether the circuit breaker allows an evaluation to start (CB-5).
     pub(super) fn breaker_allows_evaluation(&mut self, cx: &NodeContext<'_>) -> bool {
-        if !self.switches.lease_circuit_breaker || self.store.is_empty() {
+        if !self.switches.lease_circuit_breaker || self.consistency_store.is_empty() {
             return true;
         }
         let stores = &*cx.stores;
-        self.store
+        self.consistency_store
             .ensure_ready(Owner::default(), |_| Some(stores.lease_last_sync()))
     }
 
     /// Whether evaluating this node now would read its Lease from the API server (CB-6).
     pub(super) fn reads_lease(&self, stores: &dyn NodeStores, now: Time, node: &Object) -> bool {
-        if !self.switches.lease_circuit_breaker || !self.store.is_empty() {
+        if !self.switches.lease_circuit_breaker || !self.consistency_store.is_empty() {
             return false;
         }
-        let (health, grace) = self.refreshed_health(stores, now, node, ready_of(node));
-        now > health.probe + grace
+        let (health, grace_period) = self.refreshed_health(stores, now, node, ready_condition(node));
+        now > health.probe + grace_period
     }
 
     /// Calls `run` with [`Self::MIN_TRIES`] attempts per node, one fewer than usual (ND-5).
     pub(super) fn with_min_tries<T>(&mut self, run: impl FnOnce(&mut Self) -> T) -> T {
-        self.tries = Self::MIN_TRIES;
+        self.max_tries = Self::MIN_TRIES;
         let result = run(self);
-        self.tries = Self::MIN_TRIES + 1;
+        self.max_tries = Self::MIN_TRIES + 1;
         result
     }
 
-    /// Reads the node's Lease from the API server. Succeeds if it is missing or has the same version as `seen`, the
-    /// expired Lease from the cache. If the versions differ, the cache is stale, and the circuit breaker trips (CB-6).
+    /// Reads the node's Lease from the API server. Succeeds if it is missing or has the same version as the expired
+    /// `cached_lease`. If the versions differ, the cache is stale, and the circuit breaker trips (CB-6).
     fn check_live_lease(
         &mut self,
         cx: &mut NodeContext<'_>,
         node: Name,
-        seen: Option<SeenLease>,
+        cached_lease: Option<SeenLease>,
     ) -> Result<(), SkipReason> {
         let response = cx.request(cx.lease_key(node), Verb::Get);
-        let Some(live) = response.as_object() else {
-            return if taints::not_found(&response) {
+        let Some(live_lease) = response.as_object() else {
+            return if taints::is_not_found(&response) {
                 Ok(())
             } else {
                 Err(SkipReason::Lookup)
             };
         };
-        let version = live.meta.resource_version;
-        if seen.is_some_and(|seen| seen.resource_version == version) {
+        let version = live_lease.meta.resource_version;
+        if cached_lease.is_some_and(|lease| lease.resource_version == version) {
             return Ok(());
         }
-        let text = format!("{version}");
-        self.store
-            .wrote_at(Owner::default(), Name::EMPTY, Name::LEASES_RESOURCE, &text);
+        let version_text = format!("{version}");
+        self.consistency_store.wrote_at(
+            Owner::default(),
+            Name::EMPTY,
+            Name::LEASES_RESOURCE,
+            &version_text,
+        );
         cx.report("CB-6", || NodeEffect::LeaseRecorded { node, version });
         Err(SkipReason::Stale)
     }
@@ -331,7 +341,7 @@ impl NodeLifecycle {
     /// Upstream: `markNodeForTainting` (NT-7).
     fn mark_for_tainting(&mut self, cx: &mut NodeContext<'_>, node: &Object, taint: Name) {
         let (name, zone, now) = (node.meta.name, ZoneKey::of(node), cx.now);
-        let Some(queue) = self.queue_of(cx, zone, name) else {
+        let Some(queue) = self.zone_queue(cx, zone, name) else {
             return;
         };
         let was_queued = !taints::has_taint(node, taint, Name::NO_EXECUTE) && queue.remove(name);
@@ -342,8 +352,8 @@ impl NodeLifecycle {
 }
 
 /// Counts the node for its zone. A node without a Ready condition counts as not ready (NL-7.4, ZN-2).
-fn count(pass: &mut Pass, node: &Object, current: Option<ConditionStatus>) {
-    let (ready, not_ready) = pass.counted.entry(ZoneKey::of(node)).or_default();
+fn count_node_in_zone(pass: &mut Pass, node: &Object, current: Option<ConditionStatus>) {
+    let (ready, not_ready) = pass.zone_counts.entry(ZoneKey::of(node)).or_default();
     if current == Some(ConditionStatus::True) {
         *ready += 1;
     } else {
@@ -351,7 +361,7 @@ fn count(pass: &mut Pass, node: &Object, current: Option<ConditionStatus>) {
     }
 }
 
-pub(super) fn ready_of(node: &Object) -> Option<NodeCondition> {
+pub(super) fn ready_condition(node: &Object) -> Option<NodeCondition> {
     taints::facts_of(node)?.condition(Name::READY).copied()
 }
 
@@ -360,7 +370,7 @@ fn is_unknown(node: &Object, kind: Name) -> bool {
     condition.is_some_and(|condition| condition.status == ConditionStatus::Unknown)
 }
 
-fn created(node: &Object) -> Time {
+fn creation_time(node: &Object) -> Time {
     node.meta.creation_timestamp.unwrap_or(Time::START)
 }
 
@@ -370,13 +380,13 @@ fn assumed_ready_condition(node: &Object) -> NodeCondition {
         kind: Name::READY,
         status: ConditionStatus::Unknown,
         reason: Name::EMPTY,
-        last_heartbeat: Some(created(node)),
-        last_transition: Some(created(node)),
+        last_heartbeat: Some(creation_time(node)),
+        last_transition: Some(creation_time(node)),
     }
 }
 
 /// Returns a copy of the node with the [`MONITORED_CONDITIONS`] set to `Unknown` (NL-13).
-fn with_unknown(node: &Object, now: Time) -> Object {
+fn with_unknown_conditions(node: &Object, now: Time) -> Object {
     let facts = taints::facts_of(node).cloned().unwrap_or_default();
     let mut conditions: Vec<NodeCondition> = facts.conditions.to_vec();
     for kind in MONITORED_CONDITIONS {
@@ -405,7 +415,7 @@ fn with_unknown(node: &Object, now: Time) -> Object {
     }
 }
 
-fn seen_lease(stores: &dyn NodeStores, node: Name) -> Option<SeenLease> {
+fn cached_lease(stores: &dyn NodeStores, node: Name) -> Option<SeenLease> {
     let lease = stores.lease(node)?;
     let renew_time = match lease.facts {
         Facts::Lease(facts) => facts.renew_time,

@@ -20,7 +20,7 @@ pub struct Kubelets {
     report_interval: Duration,
     /// Whether the first periodic report after a status change is shifted by up to half of `report_interval`, as it is
     /// since 1.34 (KL-3).
-    offsets_reports: bool,
+    jitters_reports: bool,
     /// The nodes that are down from the start.
     initially_down: Set<Name>,
     nodes: SortedMap<Name, Kubelet>,
@@ -31,8 +31,8 @@ pub struct Kubelets {
 /// A summary of the heartbeats of one step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct HeartbeatSummary {
-    pub(super) leases: u32,
-    pub(super) statuses: u32,
+    pub(super) lease_count: u32,
+    pub(super) status_count: u32,
     /// Whether any posted status differed from the stored one.
     pub(super) status_changed: bool,
 }
@@ -62,7 +62,7 @@ impl Kubelets {
         Kubelets {
             renew_interval: config.nodes.renew_interval,
             report_interval: config.nodes.report_interval,
-            offsets_reports: config.switches().has(Switch::KubeletStatusOffset),
+            jitters_reports: config.switches().has(Switch::KubeletStatusOffset),
             initially_down: config.silent_nodes.clone(),
             nodes: SortedMap::new(),
             due: SortedMap::new(),
@@ -84,7 +84,7 @@ impl Kubelets {
             _ => None,
         };
         let hash = cluster.names.hash_of(name).cast_signed();
-        let next = next_periodic_time(now, self.renew_interval, hash);
+        let next_renewal = next_periodic_time(now, self.renew_interval, hash);
         let kubelet = Kubelet {
             down: ready == Some(ConditionStatus::Unknown) || self.initially_down.contains(&name),
             renews: true,
@@ -94,11 +94,11 @@ impl Kubelets {
                 _ => ConditionStatus::True,
             },
             behind: Duration::ZERO,
-            next,
+            next: next_renewal,
             next_report: next_periodic_time(now, self.report_interval, hash.wrapping_shr(7)),
         };
         if self.nodes.insert(name, kubelet).is_none() {
-            self.due.entry(next).or_default().push(name);
+            self.due.entry(next_renewal).or_default().push(name);
         }
     }
 
@@ -116,19 +116,23 @@ impl Kubelets {
 
     /// The time of the earliest pending heartbeat.
     pub fn next_due(&self) -> Option<Time> {
-        self.due.first_key_value().map(|(&at, _)| at)
+        self.due.first_key_value().map(|(&due_time, _)| due_time)
     }
 
     /// The time of the first heartbeat after `now`, ignoring those that are already due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = Time(now.0.saturating_add(1));
-        self.due.range_from(&from).next().map(|(&at, _)| at)
+        self.due.range_from(&from).next().map(|(&due_time, _)| due_time)
     }
 
-    /// Starts or ends a fault. `nodes` lists the nodes of a zone. Returns the nodes that came back up.
-    pub fn fault(&mut self, fault: NodeFault, nodes: impl Fn(ZoneKey) -> Vec<Name>) -> Vec<Name> {
+    /// Starts or ends a fault. Returns the nodes that came back up.
+    pub fn apply_fault(
+        &mut self,
+        node_fault: NodeFault,
+        nodes_in_zone: impl Fn(ZoneKey) -> Vec<Name>,
+    ) -> Vec<Name> {
         let mut recovered = Vec::new();
-        let mut set = |node: Name, change: &mut dyn FnMut(&mut Kubelet)| {
+        let mut update_kubelet = |node: Name, change: &mut dyn FnMut(&mut Kubelet)| {
             if let Some(kubelet) = self.nodes.get_mut(&node) {
                 let was_down = kubelet.down;
                 change(kubelet);
@@ -137,17 +141,20 @@ impl Kubelets {
                 }
             }
         };
-        match fault {
-            NodeFault::Node { node, down } => set(node, &mut |kubelet| kubelet.down = down),
+        match node_fault {
+            NodeFault::Node { node, down } => update_kubelet(node, &mut |kubelet| kubelet.down = down),
             NodeFault::Zone { zone, down } => {
-                for node in nodes(zone) {
-                    set(node, &mut |kubelet| kubelet.down = down);
+                for node in nodes_in_zone(zone) {
+                    update_kubelet(node, &mut |kubelet| kubelet.down = down);
                 }
             }
-            NodeFault::Lease { node, stops } => set(node, &mut |kubelet| kubelet.renews = !stops),
-            NodeFault::Status { node, stops } => set(node, &mut |kubelet| kubelet.posts = !stops),
-            NodeFault::Clock { node, behind } => set(node, &mut |kubelet| kubelet.behind = behind),
-            NodeFault::Ready { node, ready } => set(node, &mut |kubelet| kubelet.ready = ready),
+            NodeFault::Lease { node, stops } => update_kubelet(node, &mut |kubelet| kubelet.renews = !stops),
+            NodeFault::Status { node, stops } => update_kubelet(node, &mut |kubelet| kubelet.posts = !stops),
+            NodeFault::Clock {
+                node,
+                behind: clock_lag,
+            } => update_kubelet(node, &mut |kubelet| kubelet.behind = clock_lag),
+            NodeFault::Ready { node, ready } => update_kubelet(node, &mut |kubelet| kubelet.ready = ready),
             NodeFault::Cache { .. } | NodeFault::Refuse(_) => {}
         }
         recovered
@@ -155,43 +162,44 @@ impl Kubelets {
 
     /// The nodes whose heartbeats are due, earliest first.
     pub fn due_at(&self, now: Time) -> impl Iterator<Item = Name> {
-        let due = self.due.iter().take_while(move |(at, _)| **at <= now);
+        let due = self.due.iter().take_while(move |(due_time, _)| **due_time <= now);
         due.flat_map(|(_, names)| names.iter().copied())
     }
 
-    /// Removes and returns up to `limit` due nodes. If `only` names a node, considers just that one.
-    fn take_due(&mut self, now: Time, only: Option<Name>, limit: usize) -> Vec<Name> {
-        let mut taken = Vec::new();
-        if let Some(name) = only {
-            let found = self.due.iter().take_while(|(at, _)| **at <= now);
-            let mut found =
-                found.filter_map(|(&at, names)| Some((at, names.iter().position(|&other| other == name)?)));
-            if let Some((at, index)) = found.next()
-                && let Some(names) = self.due.get_mut(&at)
+    /// Removes and returns up to `limit` due nodes. If `only_node` is set, considers just that node.
+    fn take_due(&mut self, now: Time, only_node: Option<Name>, limit: usize) -> Vec<Name> {
+        let mut due_nodes = Vec::new();
+        if let Some(name) = only_node {
+            let due_entries = self.due.iter().take_while(|(due_time, _)| **due_time <= now);
+            let mut positions = due_entries.filter_map(|(&due_time, names)| {
+                Some((due_time, names.iter().position(|&other| other == name)?))
+            });
+            if let Some((due_time, index)) = positions.next()
+                && let Some(names) = self.due.get_mut(&due_time)
             {
-                taken.push(names.remove(index));
+                due_nodes.push(names.remove(index));
                 if names.is_empty() {
-                    self.due.remove(&at);
+                    self.due.remove(&due_time);
                 }
             }
-            return taken;
+            return due_nodes;
         }
-        while taken.len() < limit
-            && let Some((at, mut names)) = self.due.pop_first_if(|due| *due <= now)
+        while due_nodes.len() < limit
+            && let Some((due_time, mut names)) = self.due.pop_first_if(|due| *due <= now)
         {
-            let rest = names.split_off(names.len().min(limit - taken.len()));
-            taken.append(&mut names);
+            let rest = names.split_off(names.len().min(limit - due_nodes.len()));
+            due_nodes.append(&mut names);
             if !rest.is_empty() {
-                self.due.insert(at, rest);
+                self.due.insert(due_time, rest);
             }
         }
-        taken
+        due_nodes
     }
 
-    /// Sends the due heartbeats of up to `limit` nodes. If `only` names a node, considers just that one.
+    /// Sends the due heartbeats of up to `limit` nodes. If `only_node` is set, considers just that node.
     pub(super) fn send_heartbeats(
         &mut self,
-        (only, limit): (Option<Name>, usize),
+        (only_node, limit): (Option<Name>, usize),
         api: &mut ApiServer,
         cluster: &mut Cluster,
         (node_kind, lease_kind): (KindId, KindId),
@@ -199,50 +207,54 @@ impl Kubelets {
         fx: &mut Effects,
     ) -> HeartbeatSummary {
         let mut summary = HeartbeatSummary::default();
-        for name in self.take_due(now, only, limit) {
+        for name in self.take_due(now, only_node, limit) {
             let Some(kubelet) = self.nodes.get_mut(&name) else {
                 continue;
             };
             kubelet.next = now + self.renew_interval;
-            let next = kubelet.next;
+            let next_renewal = kubelet.next;
             let key = ObjectKey {
                 kind: node_kind,
                 namespace: Name::EMPTY,
                 name,
             };
-            let at = Time(now.0.saturating_sub(kubelet.behind.0));
+            let node_time = Time(now.0.saturating_sub(kubelet.behind.0));
             if let Some(node) = api.get(&key).cloned().filter(|_| !kubelet.down) {
-                let mut discarded = Effects::off();
+                let mut discarded_effects = Effects::off();
                 if kubelet.renews {
                     let mut heartbeat = Heartbeat {
                         cluster: &mut *cluster,
                         now,
-                        at,
-                        fx: &mut discarded,
+                        at: node_time,
+                        fx: &mut discarded_effects,
                     };
                     api.renew_lease(&mut heartbeat, lease_kind, &node);
-                    summary.leases += 1;
+                    summary.lease_count += 1;
                 }
-                let status_changed = ready_of(&node) != Some(kubelet.ready);
+                let status_changed = ready_status(&node) != Some(kubelet.ready);
                 if kubelet.posts && (status_changed || kubelet.next_report <= now) {
                     // Only a changed status is reported as an effect.
                     let mut heartbeat = Heartbeat {
                         cluster: &mut *cluster,
                         now,
-                        at,
-                        fx: if status_changed { &mut *fx } else { &mut discarded },
+                        at: node_time,
+                        fx: if status_changed {
+                            &mut *fx
+                        } else {
+                            &mut discarded_effects
+                        },
                     };
                     api.post_status(&mut heartbeat, &node, kubelet.ready);
-                    summary.statuses += 1;
+                    summary.status_count += 1;
                     summary.status_changed |= status_changed;
                     kubelet.next_report = now + self.report_interval;
-                    if status_changed && self.offsets_reports {
+                    if status_changed && self.jitters_reports {
                         let seed = cluster.names.hash_of(name).wrapping_add(now.0.cast_unsigned());
                         kubelet.next_report = kubelet.next_report + report_offset(self.report_interval, seed);
                     }
                 }
             }
-            self.due.entry(next).or_default().push(name);
+            self.due.entry(next_renewal).or_default().push(name);
         }
         summary
     }
@@ -267,7 +279,7 @@ impl Kubelets {
     }
 }
 
-fn ready_of(node: &Object) -> Option<ConditionStatus> {
+fn ready_status(node: &Object) -> Option<ConditionStatus> {
     match &node.facts {
         Facts::Node(facts) => Some(facts.condition(Name::READY)?.status),
         _ => None,

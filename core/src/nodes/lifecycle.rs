@@ -15,9 +15,10 @@ use alloc::vec::Vec;
 
 /// The node lifecycle controller.
 ///
-/// A monitor pass (upstream: `monitorNodeHealth`) consists of [`begin_pass`](Self::begin_pass), one
-/// [`evaluate_next`](Self::evaluate_next) per node, and [`end_pass`](Self::end_pass). The caller may run the taint loop
-/// ([`taint_tick`](Self::taint_tick)) between these calls, as can happen upstream (ZN-8).
+/// A monitor pass (upstream: `monitorNodeHealth`) checks the health of all nodes. It consists of
+/// [`begin_pass`](Self::begin_pass), one [`evaluate_next`](Self::evaluate_next) per node, and
+/// [`end_pass`](Self::end_pass). The caller may run the taint loop ([`taint_tick`](Self::taint_tick)), which adds
+/// NoExecute taints, between these calls, as can happen upstream (ZN-8).
 #[derive(Clone, Debug)]
 pub struct NodeLifecycle {
     pub(super) flags: NodeFlags,
@@ -26,31 +27,32 @@ pub struct NodeLifecycle {
     /// Whether the controller stops where upstream would panic. If `false`, it skips the affected node (ZN-17).
     pub(super) strict: bool,
     /// The names of the cached nodes, sorted.
-    pub(super) listed: Vec<Name>,
+    pub(super) node_names: Vec<Name>,
     /// The pods of each node, in no particular order.
     pods: Map<Name, Vec<PodId>>,
     /// The UID of each registered node, by name (upstream: `knownNodeSet`, ST-2).
-    pub(super) known: Map<Name, Name>,
+    pub(super) known_nodes: Map<Name, Name>,
     /// Upstream: `nodeHealthMap` (ST-1). `None` is the nil entry that upstream stores for a node that was skipped
     /// before its first evaluation (CB-11). Entries are never removed.
     pub(super) health: Map<Name, Option<Health>>,
     /// Zone states and taint queues, sorted by key (ST-3, ST-4).
     zones: Vec<Zone>,
     /// The nodes whose pods could not all be marked not ready (upstream: `nodesToRetry`, ST-5).
-    pub(super) retry: Set<Name>,
+    pub(super) nodes_to_retry: Set<Name>,
     /// The version that the Lease cache must reach. Until then, the circuit breaker skips every node (ST-6).
-    pub(super) store: ConsistencyStore,
+    pub(super) consistency_store: ConsistencyStore,
     pub(super) pass: Option<Pass>,
     pub(super) crash: Option<Crash>,
     /// The number of attempts to update a node's health in one pass.
-    pub(super) tries: u32,
-    /// Whether the first pass treats existing nodes as already registered. See `NodesConfig::found_running`.
-    pub(super) found_running: bool,
+    pub(super) max_tries: u32,
+    /// Whether the controller is assumed to have been running before the objects were loaded. The first pass then
+    /// treats existing nodes as already registered. See `NodesConfig::found_running`.
+    pub(super) was_already_running: bool,
     /// The nodes that the last pass skipped.
-    pub(super) skipped: Vec<(Name, SkipReason)>,
+    pub(super) skipped_nodes: Vec<(Name, SkipReason)>,
     node_queue: VecDeque<Name>,
     /// The nodes in `node_queue`.
-    node_dirty: Set<Name>,
+    queued_nodes: Set<Name>,
     pub(super) pod_queue: PodQueue,
 }
 
@@ -73,20 +75,20 @@ impl NodeLifecycle {
             switches,
             zone_order,
             strict: false,
-            listed: Vec::new(),
+            node_names: Vec::new(),
             pods: Map::default(),
-            known: Map::default(),
+            known_nodes: Map::default(),
             health: Map::default(),
             zones: Vec::new(),
-            retry: Set::default(),
-            store: ConsistencyStore::default(),
+            nodes_to_retry: Set::default(),
+            consistency_store: ConsistencyStore::default(),
             pass: None,
             crash: None,
-            tries: Self::MIN_TRIES + 1,
-            found_running: false,
-            skipped: Vec::new(),
+            max_tries: Self::MIN_TRIES + 1,
+            was_already_running: false,
+            skipped_nodes: Vec::new(),
             node_queue: VecDeque::new(),
-            node_dirty: Set::default(),
+            queued_nodes: Set::default(),
             pod_queue: PodQueue::default(),
         }
     }
@@ -100,19 +102,21 @@ impl NodeLifecycle {
     /// Handles a Node event from the informer (NL-19).
     pub fn observe_node(&mut self, cluster: &Cluster, change: Change, node: &Object) {
         let (name, names) = (node.meta.name, &cluster.names);
-        let index = self.listed.binary_search_by(|&other| names.compare(other, name));
+        let index = self
+            .node_names
+            .binary_search_by(|&other| names.compare(other, name));
         match (change, index) {
             (Change::Deleted, index) => {
                 if let Ok(index) = index {
-                    self.listed.remove(index);
+                    self.node_names.remove(index);
                 }
-                self.retry.remove(&name);
+                self.nodes_to_retry.remove(&name);
                 return;
             }
-            (_, Err(index)) => self.listed.insert(index, name),
+            (_, Err(index)) => self.node_names.insert(index, name),
             (_, Ok(_)) => {}
         }
-        if self.node_dirty.insert(name) {
+        if self.queued_nodes.insert(name) {
             self.node_queue.push_back(name);
         }
     }
@@ -120,17 +124,17 @@ impl NodeLifecycle {
     /// Handles a Pod event from the informer (NL-18).
     pub fn observe_pod(&mut self, change: Change, old: Option<&Object>, pod: &Object) {
         let id = PodId::of(pod);
-        let (before, after) = (old.map_or(Name::EMPTY, node_of), node_of(pod));
-        let left_node = change == Change::Deleted || before != after;
-        if let Some(pods) = self.pods.get_mut(&before).filter(|_| left_node)
+        let (old_node, new_node) = (old.map_or(Name::EMPTY, node_of), node_of(pod));
+        let left_node = change == Change::Deleted || old_node != new_node;
+        if let Some(pods) = self.pods.get_mut(&old_node).filter(|_| left_node)
             && let Some(index) = pods.iter().position(|&other| other == id)
         {
             pods.swap_remove(index);
         }
-        if change == Change::Deleted || after == Name::EMPTY || before == after {
+        if change == Change::Deleted || new_node == Name::EMPTY || old_node == new_node {
             return;
         }
-        self.pods.entry(after).or_default().push(id);
+        self.pods.entry(new_node).or_default().push(id);
         self.pod_queue.add(id);
     }
 
@@ -140,10 +144,10 @@ impl NodeLifecycle {
     /// is not requeued after an error.
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<(Name, bool)> {
         let name = self.node_queue.pop_front()?;
-        self.node_dirty.remove(&name);
-        let tainted = no_schedule::reconcile_taints(cx, name);
-        let labelled = no_schedule::reconcile_labels(cx, name);
-        Some((name, tainted && labelled))
+        self.queued_nodes.remove(&name);
+        let taints_ok = no_schedule::reconcile_taints(cx, name);
+        let labels_ok = no_schedule::reconcile_labels(cx, name);
+        Some((name, taints_ok && labels_ok))
     }
 
     /// Moves `node` to the front of the node queue. Returns `false` if it is not queued.
@@ -225,7 +229,7 @@ impl NodeLifecycle {
         }
         let zone = ZoneKey::of(node);
         let name = node.meta.name;
-        let Some(queue) = self.queue_of(cx, zone, name) else {
+        let Some(queue) = self.zone_queue(cx, zone, name) else {
             return false;
         };
         let removed = queue.remove(name);
@@ -236,7 +240,7 @@ impl NodeLifecycle {
     }
 
     /// Returns the zone's taint queue. If there is none, records that upstream would panic (ZN-17 b).
-    pub(super) fn queue_of(
+    pub(super) fn zone_queue(
         &mut self,
         cx: &mut NodeContext<'_>,
         zone: ZoneKey,
@@ -259,8 +263,8 @@ impl NodeLifecycle {
         self.strict && self.crash.is_some()
     }
 
-    pub(super) fn event(&self, cx: &mut NodeContext<'_>, node: &Object, reason: EventReason) {
-        taints::event(cx, node.key(), node.meta.uid, reason);
+    pub(super) fn record_event(&self, cx: &mut NodeContext<'_>, node: &Object, reason: EventReason) {
+        taints::record_event(cx, node.key(), node.meta.uid, reason);
     }
 
     pub(super) fn pods_of(&self, node: Name, names: &Names) -> Vec<PodId> {
@@ -291,17 +295,17 @@ impl NodeLifecycle {
 
     /// The nodes whose pods could not all be marked not ready, in no particular order.
     pub fn nodes_to_retry(&self) -> impl Iterator<Item = Name> {
-        self.retry.iter().copied()
+        self.nodes_to_retry.iter().copied()
     }
 
     /// The Lease versions that the circuit breaker waits for the cache to reach.
     pub fn consistency(&self) -> &ConsistencyStore {
-        &self.store
+        &self.consistency_store
     }
 
     /// The names of the cached nodes, sorted.
-    pub fn listed(&self) -> &[Name] {
-        &self.listed
+    pub fn node_names(&self) -> &[Name] {
+        &self.node_names
     }
 
     /// The first situation in which upstream would have panicked.
@@ -311,10 +315,10 @@ impl NodeLifecycle {
 
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         let names = &cluster.names;
-        for &name in &self.listed {
+        for &name in &self.node_names {
             digester.name(names, name);
-            digester.number(u64::from(self.known.contains_key(&name)));
-            digester.number(u64::from(self.retry.contains(&name)));
+            digester.number(u64::from(self.known_nodes.contains_key(&name)));
+            digester.number(u64::from(self.nodes_to_retry.contains(&name)));
         }
         // The map is unordered, so use an order-independent sum.
         let mut sum: u128 = 0;
@@ -339,7 +343,7 @@ impl NodeLifecycle {
                 queue.digest(names, digester);
             }
         }
-        for (_, _, _, version) in self.store.records() {
+        for (_, _, _, version) in self.consistency_store.records() {
             digester.number(version.len() as u64);
             version.bytes().for_each(|byte| digester.number(u64::from(byte)));
         }
@@ -354,11 +358,11 @@ impl NodeLifecycle {
             digester.name(names, node.meta.name);
             digester.number(node.meta.resource_version);
         }
-        digester.number(pass.next as u64);
+        digester.number(pass.next_index as u64);
         digester.number(pass.claimed.len() as u64);
         digester.number(pass.skipped.len() as u64);
         for zone in &self.zones {
-            let (ready, not_ready) = pass.counted.get(&zone.key).copied().unwrap_or_default();
+            let (ready, not_ready) = pass.zone_counts.get(&zone.key).copied().unwrap_or_default();
             digester.number(u64::from(ready) << 32 | u64::from(not_ready));
         }
     }

@@ -16,13 +16,13 @@ pub(super) struct Pass {
     /// The nodes as listed at the start of the pass.
     pub(super) nodes: Vec<Arc<Object>>,
     /// The index in `nodes` of the first node that no worker has claimed or evaluated.
-    pub(super) next: usize,
-    /// Nodes that workers have taken, to be evaluated before `nodes[next]`. The flag is set if the worker has already
-    /// passed the circuit breaker, the check that the Lease cache is not stale (ND-1, ND-8).
+    pub(super) next_index: usize,
+    /// Nodes that workers have claimed, to be evaluated before `nodes[next_index]`. The flag is set if the worker has
+    /// already passed the circuit breaker, the check that the Lease cache is not stale (ND-1, ND-8).
     pub(super) claimed: Vec<(Arc<Object>, bool)>,
     /// The numbers of ready and not ready nodes, by zone. Skipped nodes and those with the `exclude-disruption` label
     /// are not counted (ZN-2).
-    pub(super) counted: Map<ZoneKey, (u32, u32)>,
+    pub(super) zone_counts: Map<ZoneKey, (u32, u32)>,
     pub(super) skipped: Vec<(Name, SkipReason)>,
 }
 
@@ -31,13 +31,13 @@ impl NodeLifecycle {
     ///
     /// The nodes are evaluated in `order`, or sorted by name if it is `None`.
     pub fn begin_pass(&mut self, cx: &mut NodeContext<'_>, order: Option<&[Name]>) {
-        let names = order.unwrap_or(&self.listed);
+        let names = order.unwrap_or(&self.node_names);
         let mut nodes = Vec::with_capacity(names.len());
         nodes.extend(names.iter().filter_map(|&name| cx.stores.node(name).cloned()));
         let added: Vec<usize> = (0..nodes.len())
-            .filter(|&index| !self.known.contains_key(&nodes[index].meta.name))
+            .filter(|&index| !self.known_nodes.contains_key(&nodes[index].meta.name))
             .collect();
-        let deleted = self.deleted(&nodes, added.len(), &cx.cluster.names);
+        let deleted = self.deleted_nodes(&nodes, added.len(), &cx.cluster.names);
         let mut added_indexes = added.iter().copied().peekable();
         for (index, node) in nodes.iter().enumerate() {
             // A known node may be in a new zone. The zones of added nodes are initialized below.
@@ -47,29 +47,29 @@ impl NodeLifecycle {
         }
         for &index in &added {
             let node = &nodes[index];
-            self.known.insert(node.meta.name, node.meta.uid);
-            if self.found_running {
+            self.known_nodes.insert(node.meta.name, node.meta.uid);
+            if self.was_already_running {
                 self.ensure_zone(cx, ZoneKey::of(node));
                 self.restore_queue_entry(cx, node);
                 continue;
             }
-            self.event(cx, node, EventReason::RegisteredNode);
+            self.record_event(cx, node, EventReason::RegisteredNode);
             self.ensure_zone(cx, ZoneKey::of(node));
             self.mark_reachable(cx, node);
         }
         for name in deleted {
-            let uid = self.known.remove(&name).unwrap_or(Name::EMPTY);
+            let uid = self.known_nodes.remove(&name).unwrap_or(Name::EMPTY);
             if FixedSwitch::NodeHealthForgotten.is_on_in(cx.cluster.minor) {
                 self.health.remove(&name);
             }
             let key = cx.node_key(name);
-            taints::event(cx, key, uid, EventReason::RemovingNode);
+            taints::record_event(cx, key, uid, EventReason::RemovingNode);
         }
         self.pass = Some(Pass {
             nodes,
-            next: 0,
+            next_index: 0,
             claimed: Vec::new(),
-            counted: Map::default(),
+            zone_counts: Map::default(),
             skipped: Vec::new(),
         });
     }
@@ -77,10 +77,13 @@ impl NodeLifecycle {
     /// If the node already has a NoExecute taint, records it as processed by its zone's queue (RQ-2).
     fn restore_queue_entry(&mut self, cx: &mut NodeContext<'_>, node: &Object) {
         let (name, now) = (node.meta.name, cx.now);
-        let tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
+        let is_tainted = [Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY]
             .into_iter()
             .any(|key| taints::has_taint(node, key, Name::NO_EXECUTE));
-        if let Some(queue) = self.queue_of(cx, ZoneKey::of(node), name).filter(|_| tainted) {
+        if let Some(queue) = self
+            .zone_queue(cx, ZoneKey::of(node), name)
+            .filter(|_| is_tainted)
+        {
             queue.add(name, now);
             queue.succeeded(QueueEntry {
                 value: name,
@@ -90,14 +93,17 @@ impl NodeLifecycle {
         }
     }
 
-    /// The known nodes that are no longer listed. Like upstream, this searches only if the numbers of known and `added`
-    /// nodes do not add up to the number of listed nodes (NL-5).
-    fn deleted(&self, nodes: &[Arc<Object>], added: usize, names: &Names) -> Vec<Name> {
-        if self.known.len() + added == nodes.len() {
+    /// The known nodes that are no longer listed. Like upstream, this searches only if the number of known nodes plus
+    /// `added_count` differs from the number of listed nodes (NL-5).
+    fn deleted_nodes(&self, nodes: &[Arc<Object>], added_count: usize, names: &Names) -> Vec<Name> {
+        if self.known_nodes.len() + added_count == nodes.len() {
             return Vec::new();
         }
-        let listed: Set<Name> = nodes.iter().map(|node| node.meta.name).collect();
-        let deleted = self.known.keys().filter(|name| !listed.contains(*name));
+        let listed_names: Set<Name> = nodes.iter().map(|node| node.meta.name).collect();
+        let deleted = self
+            .known_nodes
+            .keys()
+            .filter(|name| !listed_names.contains(*name));
         let mut deleted: Vec<Name> = deleted.copied().collect();
         sort_by(&mut deleted, |&left, &right| names.compare(left, right));
         deleted
@@ -110,8 +116,8 @@ impl NodeLifecycle {
         };
         let (node, past_breaker) = if !pass.claimed.is_empty() {
             pass.claimed.remove(0)
-        } else if let Some(node) = pass.nodes.get(pass.next).cloned() {
-            pass.next += 1;
+        } else if let Some(node) = pass.nodes.get(pass.next_index).cloned() {
+            pass.next_index += 1;
             (node, false)
         } else {
             return false;
@@ -122,7 +128,9 @@ impl NodeLifecycle {
 
     /// The nodes of the current pass that no worker has claimed or evaluated, in order.
     pub fn unevaluated(&self) -> &[Arc<Object>] {
-        self.pass.as_ref().map_or(&[], |pass| &pass.nodes[pass.next..])
+        self.pass
+            .as_ref()
+            .map_or(&[], |pass| &pass.nodes[pass.next_index..])
     }
 
     /// The nodes of the current pass that workers have claimed but not yet evaluated, in order.
@@ -139,10 +147,13 @@ impl NodeLifecycle {
         if move_to_front(&mut pass.claimed, |(other, _)| other.meta.name == node) {
             return true;
         }
-        let found = move_to_front(&mut pass.nodes[pass.next..], |other| other.meta.name == node);
+        let found = move_to_front(&mut pass.nodes[pass.next_index..], |other| {
+            other.meta.name == node
+        });
         if found {
-            pass.claimed.insert(0, (pass.nodes[pass.next].clone(), false));
-            pass.next += 1;
+            pass.claimed
+                .insert(0, (pass.nodes[pass.next_index].clone(), false));
+            pass.next_index += 1;
         }
         found
     }
@@ -160,28 +171,30 @@ impl NodeLifecycle {
 
     /// Ends the pass and updates the zone states (NL-4.7).
     pub fn end_pass(&mut self, cx: &mut NodeContext<'_>) {
-        self.end_pass_in(cx, self.zone_order);
+        self.end_pass_with_zone_order(cx, self.zone_order);
     }
 
     /// Like [`Self::end_pass`], but visits the zones in `order`.
-    pub(super) fn end_pass_in(&mut self, cx: &mut NodeContext<'_>, order: ZoneOrder) {
+    pub(super) fn end_pass_with_zone_order(&mut self, cx: &mut NodeContext<'_>, order: ZoneOrder) {
         let Some(mut pass) = self.pass.take() else {
             return;
         };
-        self.skipped = core::mem::take(&mut pass.skipped);
-        let (nodes, skipped) = (pass.nodes.len(), self.skipped.len());
+        self.skipped_nodes = core::mem::take(&mut pass.skipped);
+        let (node_count, skipped_count) = (pass.nodes.len(), self.skipped_nodes.len());
         cx.report("NL-4", || NodeEffect::Passed {
-            nodes: u32::try_from(nodes).unwrap_or(u32::MAX),
-            skipped: u32::try_from(skipped).unwrap_or(u32::MAX),
+            nodes: u32::try_from(node_count).unwrap_or(u32::MAX),
+            skipped: u32::try_from(skipped_count).unwrap_or(u32::MAX),
         });
         self.handle_disruption(cx, &pass, order);
-        self.found_running = false;
+        self.was_already_running = false;
     }
 
     /// The nodes skipped by the current pass, or by the last one if none is in progress. The name is empty for
     /// [`SkipReason::Other`].
     pub fn skipped(&self) -> &[(Name, SkipReason)] {
-        self.pass.as_ref().map_or(&self.skipped, |pass| &pass.skipped)
+        self.pass
+            .as_ref()
+            .map_or(&self.skipped_nodes, |pass| &pass.skipped)
     }
 
     /// Whether a monitor pass has begun and not yet ended.

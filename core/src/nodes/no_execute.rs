@@ -1,12 +1,12 @@
 //! The taint loop, which adds NoExecute taints to queued nodes at each zone's eviction rate.
 
-use super::evaluate::ready_of;
+use super::evaluate::ready_condition;
 use super::{Crash, NodeContext, NodeLifecycle, TryOutcome, taints};
 use crate::model::{NodeEffect, ZoneKey};
 use crate::object::{ConditionStatus, Duration, Name, Time};
 
 /// The retry delay for a node that cannot be read or has no Ready condition (K-12).
-const LOOKUP_RETRY: Duration = Duration::from_millis(50);
+const LOOKUP_RETRY_DELAY: Duration = Duration::from_millis(50);
 
 enum TaintOutcome {
     Tainted,
@@ -67,23 +67,23 @@ impl NodeLifecycle {
     /// Taints the node according to its cached Ready condition, which may have changed since the node was queued.
     fn taint_no_execute(&mut self, cx: &mut NodeContext<'_>, name: Name) -> TaintOutcome {
         if cx.stores.node_read_fails(name) {
-            return TaintOutcome::Failed(LOOKUP_RETRY);
+            return TaintOutcome::Failed(LOOKUP_RETRY_DELAY);
         }
         let Some(node) = cx.stores.node(name).cloned() else {
             return TaintOutcome::NotNeeded;
         };
-        let (add, remove) = match ready_of(&node).map(|ready| ready.status) {
+        let (to_add, to_remove) = match ready_condition(&node).map(|ready| ready.status) {
             None => {
                 if !self.switches.missing_ready_retries {
                     self.record_crash(cx, Crash::NoReady(name), name);
                 }
-                return TaintOutcome::Failed(LOOKUP_RETRY);
+                return TaintOutcome::Failed(LOOKUP_RETRY_DELAY);
             }
             Some(ConditionStatus::True) => return TaintOutcome::NotNeeded,
             Some(ConditionStatus::False) => (Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE),
             Some(ConditionStatus::Unknown) => (Name::TAINT_UNREACHABLE, Name::TAINT_NOT_READY),
         };
-        if !taints::swap(cx, &node, &[add], &[remove], Name::NO_EXECUTE) {
+        if !taints::swap(cx, &node, &[to_add], &[to_remove], Name::NO_EXECUTE) {
             return TaintOutcome::Failed(Duration::ZERO);
         }
         let zone = self.zone_entry(ZoneKey::of(&node), &cx.cluster.names);
@@ -94,8 +94,8 @@ impl NodeLifecycle {
     /// The earliest time from `now` on at which a zone with queued nodes has a token. Earlier runs of the taint loop
     /// would do nothing, because failing to take a token does not change the bucket (RQ-5).
     pub fn next_token(&self, now: Time) -> Option<Time> {
-        let waiting = self.zones().iter().filter_map(|zone| zone.queue.as_ref());
-        waiting
+        let queues = self.zones().iter().filter_map(|zone| zone.queue.as_ref());
+        queues
             .filter(|queue| queue.queue().head().is_some())
             .filter_map(|queue| queue.limiter().next_token(now))
             .min()

@@ -39,7 +39,7 @@ fn is_managed(taint: &Taint) -> bool {
         )
 }
 
-fn desired(facts: &NodeFacts) -> Vec<Name> {
+fn desired_taint_keys(facts: &NodeFacts) -> Vec<Name> {
     let conditions = facts.conditions.iter();
     let mut desired: Vec<Name> = conditions
         .filter_map(|condition| taint_for_condition(condition.kind, condition.status))
@@ -61,18 +61,19 @@ pub(super) fn reconcile_taints(cx: &mut NodeContext<'_>, name: Name) -> bool {
     let Some(facts) = taints::facts_of(&node) else {
         return true;
     };
-    let desired = desired(facts);
+    let desired = desired_taint_keys(facts);
     let managed = || facts.taints.iter().filter(|taint| is_managed(taint));
-    let add: Vec<Name> = desired
+    let to_add: Vec<Name> = desired
         .iter()
         .copied()
         .filter(|&key| managed().all(|taint| taint.key != key))
         .collect();
-    let remove: Vec<Name> = managed()
+    let to_remove: Vec<Name> = managed()
         .map(|taint| taint.key)
         .filter(|key| !desired.contains(key))
         .collect();
-    add.is_empty() && remove.is_empty() || taints::swap(cx, &node, &add, &remove, Name::NO_SCHEDULE)
+    to_add.is_empty() && to_remove.is_empty()
+        || taints::swap(cx, &node, &to_add, &to_remove, Name::NO_SCHEDULE)
 }
 
 /// Upstream: `reconcileNodeLabels` (NL-19). Returns `false` on an error.
@@ -89,9 +90,9 @@ pub(super) fn reconcile_labels(cx: &mut NodeContext<'_>, name: Name) -> bool {
     };
     let updates: Vec<(Name, Option<Name>)> = MIRRORED_LABELS
         .into_iter()
-        .filter_map(|(from, to)| Some((to, label(from)?)))
-        .filter(|&(to, value)| label(to) != Some(value))
-        .map(|(to, value)| (to, Some(value)))
+        .filter_map(|(stable_label, beta_label)| Some((beta_label, label(stable_label)?)))
+        .filter(|&(beta_label, value)| label(beta_label) != Some(value))
+        .map(|(beta_label, value)| (beta_label, Some(value)))
         .collect();
     if updates.is_empty() {
         return true;

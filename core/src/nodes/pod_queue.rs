@@ -26,11 +26,11 @@ impl Default for PodQueue {
 
 impl PodQueue {
     pub(super) fn add(&mut self, pod: PodId) {
-        let index = self.index(pod);
+        let index = self.get_or_insert_index(pod);
         self.queue.add(index);
     }
 
-    fn index(&mut self, pod: PodId) -> usize {
+    fn get_or_insert_index(&mut self, pod: PodId) -> usize {
         let next = self.pods.len();
         let index = *self.indexes.entry(pod).or_insert(next);
         if index == next {

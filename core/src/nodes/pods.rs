@@ -15,25 +15,25 @@ pub(super) fn mark_not_ready(cx: &mut NodeContext<'_>, node: Name, pods: &[PodId
             continue;
         };
         if node_of(&pod) == node {
-            all_succeeded &= mark_pod(cx, &pod);
+            all_succeeded &= mark_pod_not_ready(cx, &pod);
         }
     }
     all_succeeded
 }
 
-fn mark_pod(cx: &mut NodeContext<'_>, pod: &Object) -> bool {
+fn mark_pod_not_ready(cx: &mut NodeContext<'_>, pod: &Object) -> bool {
     let Some(facts) = not_ready_facts(cx, pod) else {
         return true;
     };
-    let marked = Object {
+    let updated_pod = Object {
         facts: Facts::Pod(facts),
         ..pod.clone()
     };
-    let response = cx.request(pod.key(), Verb::UpdateStatus(Box::new(marked)));
-    if taints::not_found(&response) {
+    let response = cx.request(pod.key(), Verb::UpdateStatus(Box::new(updated_pod)));
+    if taints::is_not_found(&response) {
         return true;
     }
-    taints::event(cx, pod.key(), pod.meta.uid, EventReason::PodNodeNotReady);
+    taints::record_event(cx, pod.key(), pod.meta.uid, EventReason::PodNodeNotReady);
     response.is_success()
 }
 

@@ -12,19 +12,20 @@ use crate::object::Time;
 impl NodeLifecycle {
     /// A zone in which the taint loop could taint a node now, but whose evictions stop when the current pass ends.
     pub(super) fn racing_zone(&self, now: Time) -> Option<ZoneKey> {
-        let counted = &self.pass.as_ref()?.counted;
-        let state_of = |&(ready, not_ready): &(u32, u32)| ZoneState::of(ready, not_ready, &self.flags);
-        let all_down = counted
+        let zone_counts = &self.pass.as_ref()?.zone_counts;
+        let state_of =
+            |&(ready, not_ready): &(u32, u32)| ZoneState::from_counts(ready, not_ready, &self.flags);
+        let all_disrupted = zone_counts
             .values()
             .all(|counts| state_of(counts) == ZoneState::FullDisruption);
-        let racing = self.zones().iter().find(|zone| {
-            let stops = |counts: &(u32, u32)| {
+        let racing_zone = self.zones().iter().find(|zone| {
+            let stops_evictions = |counts: &(u32, u32)| {
                 let state = state_of(counts);
                 let rate = eviction_rate_for(&self.flags, state, counts.0 + counts.1);
-                all_down || zone.state != Some(state) && rate.is_some_and(|rate| rate.get() <= 0.0)
+                all_disrupted || zone.state != Some(state) && rate.is_some_and(|rate| rate.get() <= 0.0)
             };
-            zone.can_taint_node(now) && counted.get(&zone.key).is_some_and(stops)
+            zone.can_taint_node(now) && zone_counts.get(&zone.key).is_some_and(stops_evictions)
         });
-        racing.map(|zone| zone.key)
+        racing_zone.map(|zone| zone.key)
     }
 }

@@ -89,7 +89,7 @@ impl UniqueQueue {
     }
 
     /// The values that are in the set but not in the heap, in no particular order.
-    pub fn set_only(&self) -> impl Iterator<Item = Name> {
+    pub fn processed_values(&self) -> impl Iterator<Item = Name> {
         let processed = self.heap_indexes.iter().filter(|(_, index)| index.is_none());
         processed.map(|(&value, _)| value)
     }
@@ -131,8 +131,8 @@ impl UniqueQueue {
     }
 
     /// Returns whether the entry moved.
-    fn sift_down(&mut self, from: usize) -> bool {
-        let mut parent = from;
+    fn sift_down(&mut self, start: usize) -> bool {
+        let mut parent = start;
         loop {
             let mut child = 2 * parent + 1;
             if child >= self.heap.len() {
@@ -148,7 +148,7 @@ impl UniqueQueue {
             self.swap(child, parent);
             parent = child;
         }
-        parent > from
+        parent > start
     }
 
     fn swap(&mut self, left: usize, right: usize) {
@@ -170,7 +170,7 @@ impl UniqueQueue {
             digester.signed(entry.process_at.0);
         }
         // The set is unordered, so use an order-independent sum.
-        let processed = self.set_only().map(|value| names.hash_of(value));
+        let processed = self.processed_values().map(|value| names.hash_of(value));
         digester.number(processed.fold(0, u64::wrapping_add));
     }
 }

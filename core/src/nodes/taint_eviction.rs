@@ -22,7 +22,7 @@ const RETRY_PAUSE: Duration = Duration::from_millis(10);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum WorkEntry {
     /// A scheduled deletion. `timer` is its key in `TaintEviction::timers`.
-    Waiting { created: Time, timer: (Time, u64) },
+    Waiting { created_at: Time, timer: (Time, u64) },
     /// A deletion in progress. Up to 1.32, also a completed deletion of a pod that still exists (TE-4).
     Running,
 }
@@ -40,27 +40,27 @@ pub struct Timer {
 pub struct TaintEviction {
     switches: NodeSwitches,
     /// The NoExecute taints of each node that has any.
-    tainted: Map<Name, List<Taint>>,
+    tainted_nodes: Map<Name, List<Taint>>,
     /// The pods of each node, in no particular order.
     pods: Map<Name, Vec<PodId>>,
-    work: Map<PodId, WorkEntry>,
-    /// Timers by firing time and sequence number. A timer fires even if its pod's entry in `work` was replaced (TE-8).
+    work_entries: Map<PodId, WorkEntry>,
+    /// Timers by firing time and sequence number. A timer fires even if its pod's work entry was replaced (TE-8).
     timers: SortedMap<(Time, u64), PodId>,
     sequence: u64,
     /// The node queue. `queued_nodes` holds the same items, for deduplication.
-    node_items: VecDeque<Name>,
+    node_queue: VecDeque<Name>,
     queued_nodes: Set<Name>,
     /// The pod queue, with the node of each pod. `queued_pods` holds the same items, for deduplication.
-    pod_items: VecDeque<(PodId, Name)>,
+    pod_queue: VecDeque<(PodId, Name)>,
     queued_pods: Set<(PodId, Name)>,
     /// The pods to evict without delay, whose deletion has been started (upstream: in a goroutine) but has sent no
     /// request yet.
-    started: VecDeque<PodId>,
+    started_deletions: VecDeque<PodId>,
     /// The number of pods deleted (ME-7).
-    deletions: u64,
+    deletion_count: u64,
     /// The time of the initial sync, if the controller is assumed to have been running before it. For timers created
     /// during that sync, the toleration time counts from the earliest `timeAdded` of the node's taints.
-    pub(super) found_running: Option<Time>,
+    pub(super) initial_sync_time: Option<Time>,
 }
 
 impl TaintEviction {
@@ -71,27 +71,27 @@ impl TaintEviction {
     pub fn new(switches: NodeSwitches) -> Self {
         TaintEviction {
             switches,
-            tainted: Map::default(),
+            tainted_nodes: Map::default(),
             pods: Map::default(),
-            work: Map::default(),
+            work_entries: Map::default(),
             timers: SortedMap::new(),
             sequence: 0,
-            node_items: VecDeque::new(),
+            node_queue: VecDeque::new(),
             queued_nodes: Set::default(),
-            pod_items: VecDeque::new(),
+            pod_queue: VecDeque::new(),
             queued_pods: Set::default(),
-            started: VecDeque::new(),
-            deletions: 0,
-            found_running: None,
+            started_deletions: VecDeque::new(),
+            deletion_count: 0,
+            initial_sync_time: None,
         }
     }
 
     /// Handles a Node event. An update is queued only if the NoExecute taints changed (TE-1).
     pub fn observe_node(&mut self, change: Change, old: Option<&Object>, node: &Object) {
-        let same = change == Change::Modified
+        let is_unchanged = change == Change::Modified
             && old.is_some_and(|old| no_execute_taints(old) == no_execute_taints(node));
-        if !same && self.queued_nodes.insert(node.meta.name) {
-            self.node_items.push_back(node.meta.name);
+        if !is_unchanged && self.queued_nodes.insert(node.meta.name) {
+            self.node_queue.push_back(node.meta.name);
         }
     }
 
@@ -99,38 +99,38 @@ impl TaintEviction {
     pub fn observe_pod(&mut self, change: Change, old: Option<&Object>, pod: &Object) {
         let id = PodId::of(pod);
         let node = node_of(pod);
-        let before = old.map_or(Name::EMPTY, node_of);
+        let old_node = old.map_or(Name::EMPTY, node_of);
         let is_deleted = change == Change::Deleted;
-        if (is_deleted || before != node)
-            && let Some(pods) = self.pods.get_mut(&before)
+        if (is_deleted || old_node != node)
+            && let Some(pods) = self.pods.get_mut(&old_node)
             && let Some(index) = pods.iter().position(|&other| other == id)
         {
             pods.swap_remove(index);
         }
-        if !is_deleted && node != Name::EMPTY && (old.is_none() || before != node) {
+        if !is_deleted && node != Name::EMPTY && (old.is_none() || old_node != node) {
             self.pods.entry(node).or_default().push(id);
         }
-        let same = change == Change::Modified
-            && before == node
+        let is_unchanged = change == Change::Modified
+            && old_node == node
             && old.is_some_and(|old| tolerations(old) == tolerations(pod));
-        if !same && self.queued_pods.insert((id, node)) {
-            self.pod_items.push_back((id, node));
+        if !is_unchanged && self.queued_pods.insert((id, node)) {
+            self.pod_queue.push_back((id, node));
         }
     }
 
     /// Processes the next queued node and returns its name (upstream: `handleNodeUpdate`, TE-2).
     pub fn work_on_next_node(&mut self, cx: &mut NodeContext<'_>) -> Option<Name> {
-        let name = self.node_items.pop_front()?;
+        let name = self.node_queue.pop_front()?;
         self.queued_nodes.remove(&name);
         let Some(node) = cx.stores.node(name).cloned() else {
-            self.tainted.remove(&name);
+            self.tainted_nodes.remove(&name);
             return Some(name);
         };
         let taints = no_execute_taints(&node);
         if taints.is_empty() {
-            self.tainted.remove(&name);
+            self.tainted_nodes.remove(&name);
         } else {
-            self.tainted.insert(name, taints.iter().copied().collect());
+            self.tainted_nodes.insert(name, taints.iter().copied().collect());
         }
         let mut pods = self.pods.get(&name).cloned().unwrap_or_default();
         sort_by(&mut pods, |left, right| left.compare(*right, &cx.cluster.names));
@@ -146,13 +146,13 @@ impl TaintEviction {
 
     /// Processes the next queued pod and returns it with its node (upstream: `handlePodUpdate`, TE-3).
     pub fn work_on_next_pod(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Name)> {
-        let item = self.pod_items.pop_front()?;
+        let item = self.pod_queue.pop_front()?;
         self.queued_pods.remove(&item);
         let (id, node) = item;
         match cx.stores.pod(id.namespace, id.name).cloned() {
             None => self.cancel(cx, id),
             Some(pod) if node != Name::EMPTY && node_of(&pod) == node => {
-                if let Some(taints) = self.tainted.get(&node).cloned() {
+                if let Some(taints) = self.tainted_nodes.get(&node).cloned() {
                     self.process_pod_on_node(cx, &pod, &taints);
                 }
             }
@@ -166,46 +166,53 @@ impl TaintEviction {
         let (id, now) = (PodId::of(pod), cx.now);
         let start_time = taints.iter().filter_map(|taint| taint.time_added).min();
         let start_time = start_time
-            .filter(|_| self.found_running == Some(now))
+            .filter(|_| self.initial_sync_time == Some(now))
             .map_or(now, |start_time| start_time.min(now));
-        let Some(time) = tolerated_for(tolerations(pod), taints, names_for_comparison(cx.cluster)) else {
+        let Some(toleration_time) = tolerated_for(tolerations(pod), taints, names_for_comparison(cx.cluster))
+        else {
             self.cancel(cx, id);
             self.add_work(cx, id, now);
             return;
         };
-        if time < Duration::ZERO {
+        if toleration_time < Duration::ZERO {
             self.cancel(cx, id);
             return;
         }
-        if let Some(WorkEntry::Waiting { created, .. }) = self.work.get(&id) {
+        if let Some(WorkEntry::Waiting { created_at, .. }) = self.work_entries.get(&id) {
             // Keep a timer that was created earlier, even if the toleration time has changed.
-            if *created < now {
+            if *created_at < now {
                 return;
             }
             self.cancel(cx, id);
         }
-        self.add_work(cx, id, start_time + time);
+        self.add_work(cx, id, start_time + toleration_time);
     }
 
-    /// Schedules the pod's deletion for `at`, unless the pod already has a work entry (upstream: `AddWork`).
-    fn add_work(&mut self, cx: &mut NodeContext<'_>, id: PodId, at: Time) {
-        if self.work.contains_key(&id) {
+    /// Schedules the pod's deletion for `fire_at`, unless the pod already has a work entry (upstream: `AddWork`).
+    fn add_work(&mut self, cx: &mut NodeContext<'_>, id: PodId, fire_at: Time) {
+        if self.work_entries.contains_key(&id) {
             return;
         }
         let now = cx.now;
-        if at <= now {
-            self.work.insert(id, WorkEntry::Running);
-            self.started.push_back(id);
+        if fire_at <= now {
+            self.work_entries.insert(id, WorkEntry::Running);
+            self.started_deletions.push_back(id);
             return;
         }
         self.sequence += 1;
-        let timer = (at, self.sequence);
+        let timer = (fire_at, self.sequence);
         self.timers.insert(timer, id);
-        self.work.insert(id, WorkEntry::Waiting { created: now, timer });
+        self.work_entries.insert(
+            id,
+            WorkEntry::Waiting {
+                created_at: now,
+                timer,
+            },
+        );
         cx.report("TE-4", || NodeEffect::EvictionSet {
             namespace: id.namespace,
             name: id.name,
-            at,
+            at: fire_at,
         });
     }
 
@@ -214,12 +221,12 @@ impl TaintEviction {
     ///
     /// Up to 1.34, a timer that is already due still deletes the pod, although it is reported as cancelled.
     fn cancel(&mut self, cx: &mut NodeContext<'_>, id: PodId) {
-        let entry = self.work.remove(&id);
+        let entry = self.work_entries.remove(&id);
         if let Some(WorkEntry::Waiting { timer, .. }) = entry {
             if timer.0 > cx.now || self.switches.cancel_beats_fired_timer {
                 self.timers.remove(&timer);
             }
-            self.pod_event(cx, id, Name::EMPTY, EventReason::CancellingDeletion);
+            self.record_pod_event(cx, id, Name::EMPTY, EventReason::CancellingDeletion);
             cx.report("TE-8", || NodeEffect::EvictionCancelled {
                 namespace: id.namespace,
                 name: id.name,
@@ -229,19 +236,22 @@ impl TaintEviction {
 
     /// Runs the oldest started deletion. Returns the pod and the time spent in retry pauses.
     pub fn run_started(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
-        let id = self.started.pop_front()?;
+        let id = self.started_deletions.pop_front()?;
         Some((id, self.delete(cx, id)))
     }
 
     /// Fires the earliest due timer. Returns the pod and the time spent in retry pauses.
     pub fn fire_next(&mut self, cx: &mut NodeContext<'_>) -> Option<(PodId, Duration)> {
-        let (_, id) = self.timers.pop_first_if(|(at, _)| *at <= cx.now)?;
+        let (_, id) = self.timers.pop_first_if(|(fire_at, _)| *fire_at <= cx.now)?;
         Some((id, self.delete(cx, id)))
     }
 
     /// Fires this pod's due timer ahead of the others. Returns the time spent in retry pauses.
-    pub(super) fn fire(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Option<Duration> {
-        let due = self.timers.iter().take_while(|((at, _), _)| *at <= cx.now);
+    pub(super) fn fire_timer(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Option<Duration> {
+        let due = self
+            .timers
+            .iter()
+            .take_while(|((fire_at, _), _)| *fire_at <= cx.now);
         let timer = due
             .filter(|&(_, &pod)| pod == id)
             .map(|(&timer, _)| timer)
@@ -252,107 +262,110 @@ impl TaintEviction {
 
     /// Moves `node` to the front of the node queue. Returns `false` if it is not queued.
     pub(super) fn prefer_node(&mut self, node: Name) -> bool {
-        move_to_front(self.node_items.make_contiguous(), |&other| other == node)
+        move_to_front(self.node_queue.make_contiguous(), |&other| other == node)
     }
 
     /// Moves the item for `pod` on `node` to the front of the pod queue. Returns `false` if it is not queued.
     pub(super) fn prefer_pod(&mut self, pod: PodId, node: Name) -> bool {
-        move_to_front(self.pod_items.make_contiguous(), |&other| other == (pod, node))
+        move_to_front(self.pod_queue.make_contiguous(), |&other| other == (pod, node))
     }
 
     /// Makes the started deletion of `pod` the next to run. Returns `false` if there is none.
-    pub(super) fn prefer_started(&mut self, pod: PodId) -> bool {
-        move_to_front(self.started.make_contiguous(), |&other| other == pod)
+    pub(super) fn prefer_started_deletion(&mut self, pod: PodId) -> bool {
+        move_to_front(self.started_deletions.make_contiguous(), |&other| other == pod)
     }
 
     /// Deletes the pod, and gives up permanently after [`DELETE_TRIES`] failures (TE-7). Afterwards it overwrites or
     /// removes the pod's work entry, even if the entry now belongs to a newer timer. Returns the time spent in retry
     /// pauses.
     fn delete(&mut self, cx: &mut NodeContext<'_>, id: PodId) -> Duration {
-        self.pod_event(cx, id, Name::EMPTY, EventReason::MarkingForDeletion);
-        let (start, mut spent) = (cx.now, Duration::ZERO);
+        self.record_pod_event(cx, id, Name::EMPTY, EventReason::MarkingForDeletion);
+        let (start, mut retry_time) = (cx.now, Duration::ZERO);
         let mut succeeded = false;
         for _ in 0..DELETE_TRIES {
             succeeded = mark_and_delete(cx, id, self.switches.condition_observed_generation);
             if succeeded {
-                self.deletions += 1;
+                self.deletion_count += 1;
                 break;
             }
-            spent = Duration(spent.0 + RETRY_PAUSE.0);
-            cx.now = start + spent;
+            retry_time = Duration(retry_time.0 + RETRY_PAUSE.0);
+            cx.now = start + retry_time;
         }
         cx.now = start;
         if succeeded && !self.switches.eviction_forgets_done_work {
-            self.work.insert(id, WorkEntry::Running);
+            self.work_entries.insert(id, WorkEntry::Running);
         } else {
-            self.work.remove(&id);
+            self.work_entries.remove(&id);
         }
-        spent
+        retry_time
     }
 
-    fn pod_event(&self, cx: &mut NodeContext<'_>, id: PodId, uid: Name, reason: EventReason) {
+    fn record_pod_event(&self, cx: &mut NodeContext<'_>, id: PodId, uid: Name, reason: EventReason) {
         let key = pod_key(cx, id);
-        taints::event(cx, key, uid, reason);
+        taints::record_event(cx, key, uid, reason);
     }
 
     /// When the next timer fires.
     pub fn next_due(&self) -> Option<Time> {
-        self.timers.first_key_value().map(|(&(at, _), _)| at)
+        self.timers.first_key_value().map(|(&(fire_at, _), _)| fire_at)
     }
 
     /// When the first timer after `now` fires, ignoring those that are already due.
     pub fn next_due_after(&self, now: Time) -> Option<Time> {
         let from = (Time(now.0.saturating_add(1)), 0);
-        self.timers.range_from(&from).next().map(|(&(at, _), _)| at)
+        self.timers
+            .range_from(&from)
+            .next()
+            .map(|(&(fire_at, _), _)| fire_at)
     }
 
     /// The queued nodes, in order.
     pub fn node_items(&self) -> impl ExactSizeIterator<Item = Name> {
-        self.node_items.iter().copied()
+        self.node_queue.iter().copied()
     }
 
     /// The queued pods with their nodes, in order.
     pub fn pod_items(&self) -> impl ExactSizeIterator<Item = (PodId, Name)> {
-        self.pod_items.iter().copied()
+        self.pod_queue.iter().copied()
     }
 
     /// The pods to evict without delay, whose deletion has been started but has sent no request yet, in order.
-    pub fn started(&self) -> impl ExactSizeIterator<Item = PodId> {
-        self.started.iter().copied()
+    pub fn started_deletions(&self) -> impl ExactSizeIterator<Item = PodId> {
+        self.started_deletions.iter().copied()
     }
 
     /// Sorts the node and pod queues by name, to match the order recorded from a real controller.
     pub fn sort_items(&mut self, names: &Names) {
-        let nodes = self.node_items.make_contiguous();
+        let nodes = self.node_queue.make_contiguous();
         sort_by(nodes, |&left, &right| names.compare(left, right));
-        let pods = self.pod_items.make_contiguous();
+        let pods = self.pod_queue.make_contiguous();
         sort_by(pods, |left, right| left.0.compare(right.0, names));
     }
 
     /// Every scheduled or running eviction, in no particular order.
     pub fn timers(&self) -> impl Iterator<Item = Timer> {
-        self.work.iter().map(|(&pod, entry)| Timer {
+        self.work_entries.iter().map(|(&pod, entry)| Timer {
             pod,
             waiting: match *entry {
-                WorkEntry::Waiting { created, timer } => Some((created, timer.0)),
+                WorkEntry::Waiting { created_at, timer } => Some((created_at, timer.0)),
                 WorkEntry::Running => None,
             },
         })
     }
 
     /// The timers that will fire, earliest first.
-    pub fn due(&self) -> impl Iterator<Item = (Time, PodId)> {
-        self.timers.iter().map(|(&(at, _), &pod)| (at, pod))
+    pub fn scheduled_deletions(&self) -> impl Iterator<Item = (Time, PodId)> {
+        self.timers.iter().map(|(&(fire_at, _), &pod)| (fire_at, pod))
     }
 
     /// The NoExecute taints that the controller has recorded for each node, in no particular order.
     pub fn tainted(&self) -> impl Iterator<Item = (Name, &[Taint])> {
-        self.tainted.iter().map(|(&node, taints)| (node, &**taints))
+        self.tainted_nodes.iter().map(|(&node, taints)| (node, &**taints))
     }
 
     /// The number of pods deleted (ME-7).
     pub fn deletions(&self) -> u64 {
-        self.deletions
+        self.deletion_count
     }
 
     /// The index of the worker for this node: the FNV-1a hash of its name, modulo [`Self::WORKERS`] (TE-1).
@@ -365,29 +378,29 @@ impl TaintEviction {
 
     pub fn digest(&self, cluster: &Cluster, digester: &mut Digester) {
         let names = &cluster.names;
-        for (&(at, _), pod) in &self.timers {
-            digester.signed(at.0);
+        for (&(fire_at, _), pod) in &self.timers {
+            digester.signed(fire_at.0);
             digester.name(names, pod.namespace);
             digester.name(names, pod.name);
         }
-        for &node in &self.node_items {
+        for &node in &self.node_queue {
             digester.name(names, node);
         }
-        for (pod, node) in &self.pod_items {
+        for (pod, node) in &self.pod_queue {
             digester.name(names, pod.namespace);
             digester.name(names, pod.name);
             digester.name(names, *node);
         }
-        for pod in &self.started {
+        for pod in &self.started_deletions {
             digester.name(names, pod.name);
         }
         // The map is unordered, so use an order-independent sum.
-        let tainted = self.tainted.iter();
+        let tainted = self.tainted_nodes.iter();
         let sum = tainted.fold(0_u64, |sum, (&node, taints)| {
             sum.wrapping_add(names.hash_of(node).wrapping_mul(1 + taints.len() as u64))
         });
         digester.number(sum);
-        digester.number(self.work.len() as u64);
+        digester.number(self.work_entries.len() as u64);
     }
 }
 
@@ -395,8 +408,8 @@ impl TaintEviction {
 /// succeeded. NotFound counts as a failure.
 fn mark_and_delete(cx: &mut NodeContext<'_>, id: PodId, tracks_generation: bool) -> bool {
     let key = pod_key(cx, id);
-    let read = cx.request(key, Verb::Get);
-    let Some(pod) = read.as_object() else {
+    let response = cx.request(key, Verb::Get);
+    let Some(pod) = response.as_object() else {
         return false;
     };
     if let Some(condition) = disruption_condition(cx.now, pod, tracks_generation) {
@@ -443,11 +456,11 @@ fn disruption_condition(now: Time, pod: &Object, tracks_generation: bool) -> Opt
                 ..new
             };
             // A different observedGeneration alone does not cause a write.
-            let same = PodCondition {
+            let with_old_generation = PodCondition {
                 observed_generation: old.observed_generation,
                 ..updated
             };
-            (same != *old).then_some(updated)
+            (with_old_generation != *old).then_some(updated)
         }
     }
 }

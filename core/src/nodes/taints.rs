@@ -15,7 +15,7 @@ const CONFLICT_TRIES: u32 = 5;
 pub(super) fn swap(
     cx: &mut NodeContext<'_>,
     node: &Object,
-    add: &[Name],
+    to_add: &[Name],
     to_remove: &[Name],
     effect: Name,
 ) -> bool {
@@ -26,9 +26,9 @@ pub(super) fn swap(
         effect,
         time_added: Some(now),
     };
-    let add: Vec<Taint> = add.iter().map(new_taint).collect();
+    let to_add: Vec<Taint> = to_add.iter().map(new_taint).collect();
     let to_remove: Vec<(Name, Name)> = to_remove.iter().map(|&key| (key, effect)).collect();
-    add_or_update(cx, node.meta.name, &add) && remove(cx, node, &to_remove)
+    add_or_update(cx, node.meta.name, &to_add) && remove(cx, node, &to_remove)
 }
 
 /// Upstream: `AddOrUpdateTaintOnNode`. An existing taint is updated in place with the new `timeAdded`. The write is
@@ -42,9 +42,9 @@ fn add_or_update(cx: &mut NodeContext<'_>, node: Name, taints: &[Taint]) -> bool
         let mut changed = false;
         for taint in taints {
             match new.iter_mut().find(|other| other.is(taint.key, taint.effect)) {
-                Some(same) if same == taint => {}
-                Some(other) => {
-                    *other = *taint;
+                Some(existing) if existing == taint => {}
+                Some(existing) => {
+                    *existing = *taint;
                     changed = true;
                 }
                 None => {
@@ -69,25 +69,29 @@ pub(super) fn remove(cx: &mut NodeContext<'_>, node: &Object, taints: &[(Name, N
     }
     patch_taints(cx, node.meta.name, |stored| {
         let is_removed = |taint: &Taint| taints.iter().any(|&(key, effect)| taint.is(key, effect));
-        let kept: Vec<Taint> = stored
+        let remaining: Vec<Taint> = stored
             .iter()
             .copied()
             .filter(|taint| !is_removed(taint))
             .collect();
-        (kept.len() < stored.len()).then_some(kept)
+        (remaining.len() < stored.len()).then_some(remaining)
     })
 }
 
-/// Reads the node and patches its taints to the result of `new`, unless that is `None`. The first read may be served
-/// from the API server's cache; reads after a conflict are not.
-fn patch_taints(cx: &mut NodeContext<'_>, node: Name, new: impl Fn(&[Taint]) -> Option<Vec<Taint>>) -> bool {
+/// Reads the node and patches its taints to the result of `update`, unless that is `None`. The first read may be
+/// served from the API server's cache; reads after a conflict are not.
+fn patch_taints(
+    cx: &mut NodeContext<'_>,
+    node: Name,
+    update: impl Fn(&[Taint]) -> Option<Vec<Taint>>,
+) -> bool {
     let key = cx.node_key(node);
     for attempt in 0..CONFLICT_TRIES {
-        let read = cx.send(key, Verb::Get, attempt == 0);
-        let Some(stored) = read.as_object().cloned() else {
+        let get_response = cx.send(key, Verb::Get, attempt == 0);
+        let Some(stored) = get_response.as_object().cloned() else {
             return false;
         };
-        let Some(mut taints) = new(taints_of(&stored)) else {
+        let Some(mut taints) = update(taints_of(&stored)) else {
             return true;
         };
         for taint in &mut taints {
@@ -126,19 +130,19 @@ pub(super) fn has_taint(node: &Object, key: Name, effect: Name) -> bool {
 }
 
 /// Records an Event about an object.
-pub(super) fn event(cx: &mut NodeContext<'_>, about: ObjectKey, uid: Name, reason: EventReason) {
-    let kind = cx.cluster.kinds.get(about.kind);
+pub(super) fn record_event(cx: &mut NodeContext<'_>, key: ObjectKey, uid: Name, reason: EventReason) {
+    let kind = cx.cluster.kinds.get(key.kind);
     let regarding = Identity {
         api_version: kind.preferred(),
         kind: kind.kind,
-        namespace: about.namespace,
-        name: about.name,
+        namespace: key.namespace,
+        name: key.name,
         uid,
     };
     cx.fx
         .push(|| Effect::EventRecorded(EventRecord { regarding, reason }));
 }
 
-pub(super) fn not_found(response: &Response) -> bool {
+pub(super) fn is_not_found(response: &Response) -> bool {
     response.reason() == Some(Reason::NotFound)
 }

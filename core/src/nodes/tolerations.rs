@@ -14,17 +14,17 @@ pub fn tolerated_for(
     taints: &[Taint],
     names: Option<&Names>,
 ) -> Option<Duration> {
-    let mut used = alloc::vec::Vec::with_capacity(taints.len());
+    let mut toleration_seconds = alloc::vec::Vec::with_capacity(taints.len());
     for taint in taints {
         // The first matching toleration counts, even if a later one lasts longer.
-        used.push(
+        toleration_seconds.push(
             tolerations
                 .iter()
                 .find(|toleration| tolerates(toleration, taint, names))?
                 .seconds,
         );
     }
-    Some(min_toleration_time(&used))
+    Some(min_toleration_time(&toleration_seconds))
 }
 
 /// Returns the string table that the `Lt` and `Gt` operators need to parse their values. Returns `None` if the
@@ -37,7 +37,7 @@ pub fn names_for_comparison(cluster: &Cluster) -> Option<&Names> {
 
 /// Whether the toleration tolerates the taint (TE-10). Pass the result of [`names_for_comparison`] as `names`.
 pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) -> bool {
-    let matches = |pattern: Name, given: Name| pattern == Name::EMPTY || pattern == given;
+    let matches = |pattern: Name, value: Name| pattern == Name::EMPTY || pattern == value;
     matches(toleration.effect, taint.effect)
         && matches(toleration.key, taint.key)
         && match toleration.operator {
@@ -50,7 +50,7 @@ pub fn tolerates(toleration: &Toleration, taint: &Taint, names: Option<&Names>) 
 }
 
 fn is_less(names: Option<&Names>, left: Name, right: Name) -> bool {
-    let number = |names: &Names, name: Name| {
+    let parse_number = |names: &Names, name: Name| {
         let text = names.text(name);
         // Only canonical integers are valid: no plus sign and no leading zeros.
         text.parse::<i64>()
@@ -58,7 +58,7 @@ fn is_less(names: Option<&Names>, left: Name, right: Name) -> bool {
             .filter(|number| number.to_string() == text)
     };
     names.is_some_and(|names| {
-        let (left, right) = (number(names, left), number(names, right));
+        let (left, right) = (parse_number(names, left), parse_number(names, right));
         left.is_some() && right.is_some() && left < right
     })
 }
@@ -71,11 +71,11 @@ pub fn min_toleration_time(seconds: &[Option<i64>]) -> Duration {
     if seconds.is_empty() {
         return Duration::ZERO;
     }
-    let given = || seconds.iter().copied().flatten();
-    if given().any(|seconds| seconds <= 0) {
+    let limits = || seconds.iter().copied().flatten();
+    if limits().any(|seconds| seconds <= 0) {
         return Duration::ZERO;
     }
-    match given().min() {
+    match limits().min() {
         None | Some(i64::MAX) => Duration(-1),
         Some(seconds) => Duration(seconds.wrapping_mul(NANOS_PER_SECOND)),
     }

@@ -5,7 +5,8 @@ use crate::object::{Duration, Time};
 /// The values of a zone's metrics (ME-1 to ME-4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ZoneMetrics {
-    /// The number of nodes that the last monitor pass counted towards the zone's health (ZN-2).
+    /// The number of nodes that the last monitor pass (the periodic health check of all nodes) counted towards the
+    /// zone's health (ZN-2).
     pub size: u32,
     /// The number of those nodes that are not ready.
     pub unhealthy: u32,

@@ -10,13 +10,13 @@ use alloc::vec::Vec;
 pub fn builtin_kinds(names: &mut Names, minor: u32) -> Kinds {
     let minor = minor.clamp(*COMPARED_MINORS.start(), *COMPARED_MINORS.end());
     let mut kinds = Kinds::default();
-    for row in TABLE {
+    for row in KIND_TABLE {
         let versions: Vec<ServedVersion> = row
             .versions
             .iter()
             .filter(|version| (version.since..=version.until).contains(&minor))
             .map(|version| ServedVersion {
-                api_version: api_version(names, row.group, version.text),
+                api_version: api_version(names, row.group, version.name),
                 served: version.served,
             })
             .collect();
@@ -49,7 +49,7 @@ fn api_version(names: &mut Names, group: &str, version: &str) -> Name {
     }
 }
 
-struct Row {
+struct KindRow {
     group: &'static str,
     kind: &'static str,
     resource: &'static str,
@@ -64,13 +64,13 @@ struct Row {
 
 /// An API version, with the inclusive range of minor versions that have it.
 struct Version {
-    text: &'static str,
+    name: &'static str,
     since: u32,
     until: u32,
     served: bool,
 }
 
-impl Row {
+impl KindRow {
     const fn new(
         group: &'static str,
         kind: &'static str,
@@ -78,7 +78,7 @@ impl Row {
         scope: Scope,
         versions: &'static [Version],
     ) -> Self {
-        Row {
+        KindRow {
             group,
             kind,
             resource,
@@ -89,21 +89,21 @@ impl Row {
         }
     }
 
-    /// New objects get `generation: 1`.
-    const fn generation(self) -> Self {
-        self.generation_since(0)
+    /// Marks a kind whose new objects get `generation: 1`.
+    const fn with_generation(self) -> Self {
+        self.with_generation_since(0)
     }
 
-    const fn generation_since(self, minor: u32) -> Self {
-        Row {
+    const fn with_generation_since(self, minor: u32) -> Self {
+        KindRow {
             generation_since: Some(minor),
             ..self
         }
     }
 
     /// Marks a kind that can only be created, or only be read.
-    const fn unstored(self) -> Self {
-        Row {
+    const fn not_stored(self) -> Self {
+        KindRow {
             stored: false,
             ..self
         }
@@ -120,9 +120,9 @@ impl Row {
 }
 
 /// A version that is served by default.
-const fn on(text: &'static str, since: u32) -> Version {
+const fn served_since(name: &'static str, since: u32) -> Version {
     Version {
-        text,
+        name,
         since,
         until: u32::MAX,
         served: true,
@@ -130,9 +130,9 @@ const fn on(text: &'static str, since: u32) -> Version {
 }
 
 /// A version that is served by default, and removed after `until`.
-const fn on_until(text: &'static str, since: u32, until: u32) -> Version {
+const fn served_between(name: &'static str, since: u32, until: u32) -> Version {
     Version {
-        text,
+        name,
         since,
         until,
         served: true,
@@ -140,9 +140,9 @@ const fn on_until(text: &'static str, since: u32, until: u32) -> Version {
 }
 
 /// A version that is disabled by default.
-const fn off(text: &'static str, since: u32, until: u32) -> Version {
+const fn disabled_between(name: &'static str, since: u32, until: u32) -> Version {
     Version {
-        text,
+        name,
         since,
         until,
         served: false,
@@ -152,14 +152,14 @@ const fn off(text: &'static str, since: u32, until: u32) -> Version {
 const NAMESPACED: Scope = Scope::Namespaced;
 const CLUSTER: Scope = Scope::Cluster;
 const LATEST: u32 = u32::MAX;
-const V1: &[Version] = &[on("v1", 0)];
+const V1: &[Version] = &[served_since("v1", 0)];
 
 const ADMISSION: &str = "admissionregistration.k8s.io";
 const AUTHENTICATION: &str = "authentication.k8s.io";
 const AUTHORIZATION: &str = "authorization.k8s.io";
 const CERTIFICATES: &str = "certificates.k8s.io";
 const COORDINATION: &str = "coordination.k8s.io";
-const FLOW: &str = "flowcontrol.apiserver.k8s.io";
+const FLOW_CONTROL: &str = "flowcontrol.apiserver.k8s.io";
 const LIFECYCLE: &str = "lifecycle.k8s.io";
 const NETWORKING: &str = "networking.k8s.io";
 const RBAC: &str = "rbac.authorization.k8s.io";
@@ -167,367 +167,397 @@ const RESOURCE: &str = "resource.k8s.io";
 const SCHEDULING: &str = "scheduling.k8s.io";
 const STORAGE: &str = "storage.k8s.io";
 
-const FLOW_VERSIONS: &[Version] = &[on("v1", 29), on_until("v1beta3", 26, 31)];
-const VALIDATING_POLICY_VERSIONS: &[Version] = &[on("v1", 30), off("v1beta1", 28, 33)];
+const FLOW_CONTROL_VERSIONS: &[Version] = &[served_since("v1", 29), served_between("v1beta3", 26, 31)];
+const VALIDATING_POLICY_VERSIONS: &[Version] = &[served_since("v1", 30), disabled_between("v1beta1", 28, 33)];
 const MUTATING_POLICY_VERSIONS: &[Version] = &[
-    on("v1", 36),
-    off("v1beta1", 34, LATEST),
-    off("v1alpha1", 32, LATEST),
+    served_since("v1", 36),
+    disabled_between("v1beta1", 34, LATEST),
+    disabled_between("v1alpha1", 32, LATEST),
 ];
-const ADDRESS_VERSIONS: &[Version] = &[on("v1", 33), off("v1beta1", 31, 36), off("v1alpha1", 27, 32)];
+const ADDRESS_VERSIONS: &[Version] = &[
+    served_since("v1", 33),
+    disabled_between("v1beta1", 31, 36),
+    disabled_between("v1alpha1", 27, 32),
+];
 const CLAIM_VERSIONS: &[Version] = &[
-    on("v1", 34),
-    off("v1beta2", 33, LATEST),
-    off("v1beta1", 32, 37),
-    off("v1alpha3", 31, 33),
-    off("v1alpha2", 26, 30),
+    served_since("v1", 34),
+    disabled_between("v1beta2", 33, LATEST),
+    disabled_between("v1beta1", 32, 37),
+    disabled_between("v1alpha3", 31, 33),
+    disabled_between("v1alpha2", 26, 30),
 ];
 
-const TABLE: &[Row] = &[
-    Row::new("", "Binding", "bindings", NAMESPACED, V1).unstored(),
-    Row::new("", "ComponentStatus", "componentstatuses", CLUSTER, V1).unstored(),
-    Row::new("", "ConfigMap", "configmaps", NAMESPACED, V1),
-    Row::new("", "Endpoints", "endpoints", NAMESPACED, V1),
-    Row::new("", "Event", "events", NAMESPACED, V1),
-    Row::new("", "LimitRange", "limitranges", NAMESPACED, V1),
-    Row::new("", "Namespace", "namespaces", CLUSTER, V1),
-    Row::new("", "Node", "nodes", CLUSTER, V1),
-    Row::new("", "PersistentVolume", "persistentvolumes", CLUSTER, V1),
-    Row::new(
+const KIND_TABLE: &[KindRow] = &[
+    KindRow::new("", "Binding", "bindings", NAMESPACED, V1).not_stored(),
+    KindRow::new("", "ComponentStatus", "componentstatuses", CLUSTER, V1).not_stored(),
+    KindRow::new("", "ConfigMap", "configmaps", NAMESPACED, V1),
+    KindRow::new("", "Endpoints", "endpoints", NAMESPACED, V1),
+    KindRow::new("", "Event", "events", NAMESPACED, V1),
+    KindRow::new("", "LimitRange", "limitranges", NAMESPACED, V1),
+    KindRow::new("", "Namespace", "namespaces", CLUSTER, V1),
+    KindRow::new("", "Node", "nodes", CLUSTER, V1),
+    KindRow::new("", "PersistentVolume", "persistentvolumes", CLUSTER, V1),
+    KindRow::new(
         "",
         "PersistentVolumeClaim",
         "persistentvolumeclaims",
         NAMESPACED,
         V1,
     ),
-    Row::new("", "Pod", "pods", NAMESPACED, V1).generation(),
-    Row::new("", "PodTemplate", "podtemplates", NAMESPACED, V1).generation(),
-    Row::new(
+    KindRow::new("", "Pod", "pods", NAMESPACED, V1).with_generation(),
+    KindRow::new("", "PodTemplate", "podtemplates", NAMESPACED, V1).with_generation(),
+    KindRow::new(
         "",
         "ReplicationController",
         "replicationcontrollers",
         NAMESPACED,
         V1,
     )
-    .generation(),
-    Row::new("", "ResourceQuota", "resourcequotas", NAMESPACED, V1),
-    Row::new("", "Secret", "secrets", NAMESPACED, V1),
-    Row::new("", "Service", "services", NAMESPACED, V1),
-    Row::new("", "ServiceAccount", "serviceaccounts", NAMESPACED, V1),
-    Row::new(
+    .with_generation(),
+    KindRow::new("", "ResourceQuota", "resourcequotas", NAMESPACED, V1),
+    KindRow::new("", "Secret", "secrets", NAMESPACED, V1),
+    KindRow::new("", "Service", "services", NAMESPACED, V1),
+    KindRow::new("", "ServiceAccount", "serviceaccounts", NAMESPACED, V1),
+    KindRow::new(
         ADMISSION,
         "MutatingAdmissionPolicy",
         "mutatingadmissionpolicies",
         CLUSTER,
         MUTATING_POLICY_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         ADMISSION,
         "MutatingAdmissionPolicyBinding",
         "mutatingadmissionpolicybindings",
         CLUSTER,
         MUTATING_POLICY_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         ADMISSION,
         "MutatingWebhookConfiguration",
         "mutatingwebhookconfigurations",
         CLUSTER,
         V1,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         ADMISSION,
         "ValidatingAdmissionPolicy",
         "validatingadmissionpolicies",
         CLUSTER,
         VALIDATING_POLICY_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         ADMISSION,
         "ValidatingAdmissionPolicyBinding",
         "validatingadmissionpolicybindings",
         CLUSTER,
         VALIDATING_POLICY_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         ADMISSION,
         "ValidatingWebhookConfiguration",
         "validatingwebhookconfigurations",
         CLUSTER,
         V1,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         "apiextensions.k8s.io",
         "CustomResourceDefinition",
         "customresourcedefinitions",
         CLUSTER,
         V1,
     )
-    .generation(),
-    Row::new("apiregistration.k8s.io", "APIService", "apiservices", CLUSTER, V1),
-    Row::new(
+    .with_generation(),
+    KindRow::new("apiregistration.k8s.io", "APIService", "apiservices", CLUSTER, V1),
+    KindRow::new(
         "apps",
         "ControllerRevision",
         "controllerrevisions",
         NAMESPACED,
         V1,
     ),
-    Row::new("apps", "DaemonSet", "daemonsets", NAMESPACED, V1).generation(),
-    Row::new("apps", "Deployment", "deployments", NAMESPACED, V1).generation(),
-    Row::new("apps", "ReplicaSet", "replicasets", NAMESPACED, V1).generation(),
-    Row::new("apps", "StatefulSet", "statefulsets", NAMESPACED, V1).generation(),
-    Row::new(
+    KindRow::new("apps", "DaemonSet", "daemonsets", NAMESPACED, V1).with_generation(),
+    KindRow::new("apps", "Deployment", "deployments", NAMESPACED, V1).with_generation(),
+    KindRow::new("apps", "ReplicaSet", "replicasets", NAMESPACED, V1).with_generation(),
+    KindRow::new("apps", "StatefulSet", "statefulsets", NAMESPACED, V1).with_generation(),
+    KindRow::new(
         AUTHENTICATION,
         "SelfSubjectReview",
         "selfsubjectreviews",
         CLUSTER,
         V1,
     )
-    .unstored(),
-    Row::new(AUTHENTICATION, "TokenReview", "tokenreviews", CLUSTER, V1).unstored(),
-    Row::new(
+    .not_stored(),
+    KindRow::new(AUTHENTICATION, "TokenReview", "tokenreviews", CLUSTER, V1).not_stored(),
+    KindRow::new(
         AUTHORIZATION,
         "LocalSubjectAccessReview",
         "localsubjectaccessreviews",
         NAMESPACED,
         V1,
     )
-    .unstored(),
-    Row::new(
+    .not_stored(),
+    KindRow::new(
         AUTHORIZATION,
         "SelfSubjectAccessReview",
         "selfsubjectaccessreviews",
         CLUSTER,
         V1,
     )
-    .unstored(),
-    Row::new(
+    .not_stored(),
+    KindRow::new(
         AUTHORIZATION,
         "SelfSubjectRulesReview",
         "selfsubjectrulesreviews",
         CLUSTER,
         V1,
     )
-    .unstored(),
-    Row::new(
+    .not_stored(),
+    KindRow::new(
         AUTHORIZATION,
         "SubjectAccessReview",
         "subjectaccessreviews",
         CLUSTER,
         V1,
     )
-    .unstored(),
-    Row::new(
+    .not_stored(),
+    KindRow::new(
         "autoscaling",
         "HorizontalPodAutoscaler",
         "horizontalpodautoscalers",
         NAMESPACED,
-        &[on("v2", 23), on("v1", 0)],
+        &[served_since("v2", 23), served_since("v1", 0)],
     )
-    .generation_since(37),
-    Row::new("batch", "CronJob", "cronjobs", NAMESPACED, V1).generation(),
-    Row::new("batch", "Job", "jobs", NAMESPACED, V1).generation(),
-    Row::new(
+    .with_generation_since(37),
+    KindRow::new("batch", "CronJob", "cronjobs", NAMESPACED, V1).with_generation(),
+    KindRow::new("batch", "Job", "jobs", NAMESPACED, V1).with_generation(),
+    KindRow::new(
         CERTIFICATES,
         "CertificateSigningRequest",
         "certificatesigningrequests",
         CLUSTER,
         V1,
     ),
-    Row::new(
+    KindRow::new(
         CERTIFICATES,
         "ClusterTrustBundle",
         "clustertrustbundles",
         CLUSTER,
-        &[on("v1", 37), off("v1beta1", 33, LATEST), off("v1alpha1", 27, 36)],
+        &[
+            served_since("v1", 37),
+            disabled_between("v1beta1", 33, LATEST),
+            disabled_between("v1alpha1", 27, 36),
+        ],
     )
-    .generation_since(38),
-    Row::new(
+    .with_generation_since(38),
+    KindRow::new(
         CERTIFICATES,
         "PodCertificateRequest",
         "podcertificaterequests",
         NAMESPACED,
-        &[on("v1", 37), off("v1beta1", 35, LATEST), off("v1alpha1", 34, 34)],
+        &[
+            served_since("v1", 37),
+            disabled_between("v1beta1", 35, LATEST),
+            disabled_between("v1alpha1", 34, 34),
+        ],
     )
-    .generation_since(38),
-    Row::new(COORDINATION, "Lease", "leases", NAMESPACED, V1),
-    Row::new(
+    .with_generation_since(38),
+    KindRow::new(COORDINATION, "Lease", "leases", NAMESPACED, V1),
+    KindRow::new(
         COORDINATION,
         "LeaseCandidate",
         "leasecandidates",
         NAMESPACED,
         &[
-            off("v1beta1", 33, LATEST),
-            off("v1alpha2", 32, LATEST),
-            off("v1alpha1", 31, 31),
+            disabled_between("v1beta1", 33, LATEST),
+            disabled_between("v1alpha2", 32, LATEST),
+            disabled_between("v1alpha1", 31, 31),
         ],
     ),
-    Row::new(
+    KindRow::new(
         "discovery.k8s.io",
         "EndpointSlice",
         "endpointslices",
         NAMESPACED,
         V1,
     )
-    .generation(),
-    Row::new("events.k8s.io", "Event", "events", NAMESPACED, V1),
-    Row::new(FLOW, "FlowSchema", "flowschemas", CLUSTER, FLOW_VERSIONS).generation(),
-    Row::new(
-        FLOW,
+    .with_generation(),
+    KindRow::new("events.k8s.io", "Event", "events", NAMESPACED, V1),
+    KindRow::new(
+        FLOW_CONTROL,
+        "FlowSchema",
+        "flowschemas",
+        CLUSTER,
+        FLOW_CONTROL_VERSIONS,
+    )
+    .with_generation(),
+    KindRow::new(
+        FLOW_CONTROL,
         "PriorityLevelConfiguration",
         "prioritylevelconfigurations",
         CLUSTER,
-        FLOW_VERSIONS,
+        FLOW_CONTROL_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         "internal.apiserver.k8s.io",
         "StorageVersion",
         "storageversions",
         CLUSTER,
-        &[off("v1alpha1", 20, LATEST)],
+        &[disabled_between("v1alpha1", 20, LATEST)],
     ),
-    Row::new(
+    KindRow::new(
         LIFECYCLE,
         "Eviction",
         "evictions",
         NAMESPACED,
-        &[off("v1alpha1", 37, LATEST)],
+        &[disabled_between("v1alpha1", 37, LATEST)],
     ),
-    Row::new(
+    KindRow::new(
         LIFECYCLE,
         "EvictionRequest",
         "evictionrequests",
         NAMESPACED,
-        &[off("v1alpha1", 37, LATEST)],
+        &[disabled_between("v1alpha1", 37, LATEST)],
     ),
-    Row::new(NETWORKING, "IPAddress", "ipaddresses", CLUSTER, ADDRESS_VERSIONS),
-    Row::new(NETWORKING, "Ingress", "ingresses", NAMESPACED, V1).generation(),
-    Row::new(NETWORKING, "IngressClass", "ingressclasses", CLUSTER, V1).generation(),
-    Row::new(NETWORKING, "NetworkPolicy", "networkpolicies", NAMESPACED, V1).generation(),
-    Row::new(
+    KindRow::new(NETWORKING, "IPAddress", "ipaddresses", CLUSTER, ADDRESS_VERSIONS),
+    KindRow::new(NETWORKING, "Ingress", "ingresses", NAMESPACED, V1).with_generation(),
+    KindRow::new(NETWORKING, "IngressClass", "ingressclasses", CLUSTER, V1).with_generation(),
+    KindRow::new(NETWORKING, "NetworkPolicy", "networkpolicies", NAMESPACED, V1).with_generation(),
+    KindRow::new(
         NETWORKING,
         "ServiceCIDR",
         "servicecidrs",
         CLUSTER,
         ADDRESS_VERSIONS,
     ),
-    Row::new("node.k8s.io", "RuntimeClass", "runtimeclasses", CLUSTER, V1),
-    Row::new(
+    KindRow::new("node.k8s.io", "RuntimeClass", "runtimeclasses", CLUSTER, V1),
+    KindRow::new(
         "policy",
         "PodDisruptionBudget",
         "poddisruptionbudgets",
         NAMESPACED,
         V1,
     )
-    .generation(),
-    Row::new(RBAC, "ClusterRole", "clusterroles", CLUSTER, V1),
-    Row::new(RBAC, "ClusterRoleBinding", "clusterrolebindings", CLUSTER, V1),
-    Row::new(RBAC, "Role", "roles", NAMESPACED, V1),
-    Row::new(RBAC, "RoleBinding", "rolebindings", NAMESPACED, V1),
-    Row::new(RESOURCE, "DeviceClass", "deviceclasses", CLUSTER, CLAIM_VERSIONS).generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(RBAC, "ClusterRole", "clusterroles", CLUSTER, V1),
+    KindRow::new(RBAC, "ClusterRoleBinding", "clusterrolebindings", CLUSTER, V1),
+    KindRow::new(RBAC, "Role", "roles", NAMESPACED, V1),
+    KindRow::new(RBAC, "RoleBinding", "rolebindings", NAMESPACED, V1),
+    KindRow::new(RESOURCE, "DeviceClass", "deviceclasses", CLUSTER, CLAIM_VERSIONS).with_generation(),
+    KindRow::new(
         RESOURCE,
         "DeviceTaintRule",
         "devicetaintrules",
         CLUSTER,
         &[
-            on("v1", 37),
-            off("v1beta2", 36, LATEST),
-            off("v1alpha3", 33, LATEST),
+            served_since("v1", 37),
+            disabled_between("v1beta2", 36, LATEST),
+            disabled_between("v1alpha3", 33, LATEST),
         ],
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         RESOURCE,
         "ResourceClaim",
         "resourceclaims",
         NAMESPACED,
         CLAIM_VERSIONS,
     ),
-    Row::new(
+    KindRow::new(
         RESOURCE,
         "ResourceClaimTemplate",
         "resourceclaimtemplates",
         NAMESPACED,
         CLAIM_VERSIONS,
     ),
-    Row::new(
+    KindRow::new(
         RESOURCE,
         "ResourcePoolStatusRequest",
         "resourcepoolstatusrequests",
         CLUSTER,
-        &[off("v1alpha3", 36, LATEST)],
+        &[disabled_between("v1alpha3", 36, LATEST)],
     ),
-    Row::new(
+    KindRow::new(
         RESOURCE,
         "ResourceSlice",
         "resourceslices",
         CLUSTER,
         CLAIM_VERSIONS,
     )
-    .generation(),
-    Row::new(
+    .with_generation(),
+    KindRow::new(
         SCHEDULING,
         "CompositePodGroup",
         "compositepodgroups",
         NAMESPACED,
-        &[off("v1beta1", 38, LATEST), off("v1alpha3", 37, LATEST)],
+        &[
+            disabled_between("v1beta1", 38, LATEST),
+            disabled_between("v1alpha3", 37, LATEST),
+        ],
     ),
-    Row::new(
+    KindRow::new(
         SCHEDULING,
         "PodGroup",
         "podgroups",
         NAMESPACED,
         &[
-            off("v1beta1", 37, LATEST),
-            off("v1alpha3", 37, LATEST),
-            off("v1alpha2", 36, 36),
+            disabled_between("v1beta1", 37, LATEST),
+            disabled_between("v1alpha3", 37, LATEST),
+            disabled_between("v1alpha2", 36, 36),
         ],
     ),
-    Row::new(SCHEDULING, "PriorityClass", "priorityclasses", CLUSTER, V1).generation(),
-    Row::new(
+    KindRow::new(SCHEDULING, "PriorityClass", "priorityclasses", CLUSTER, V1).with_generation(),
+    KindRow::new(
         SCHEDULING,
         "Workload",
         "workloads",
         NAMESPACED,
         &[
-            off("v1beta1", 37, LATEST),
-            off("v1alpha3", 37, LATEST),
-            off("v1alpha2", 36, 36),
-            off("v1alpha1", 35, 35),
+            disabled_between("v1beta1", 37, LATEST),
+            disabled_between("v1alpha3", 37, LATEST),
+            disabled_between("v1alpha2", 36, 36),
+            disabled_between("v1alpha1", 35, 35),
         ],
     ),
-    Row::new(STORAGE, "CSIDriver", "csidrivers", CLUSTER, V1).generation(),
-    Row::new(STORAGE, "CSINode", "csinodes", CLUSTER, V1),
-    Row::new(
+    KindRow::new(STORAGE, "CSIDriver", "csidrivers", CLUSTER, V1).with_generation(),
+    KindRow::new(STORAGE, "CSINode", "csinodes", CLUSTER, V1),
+    KindRow::new(
         STORAGE,
         "CSIStorageCapacity",
         "csistoragecapacities",
         NAMESPACED,
         V1,
     ),
-    Row::new(STORAGE, "StorageClass", "storageclasses", CLUSTER, V1),
-    Row::new(STORAGE, "VolumeAttachment", "volumeattachments", CLUSTER, V1),
-    Row::new(
+    KindRow::new(STORAGE, "StorageClass", "storageclasses", CLUSTER, V1),
+    KindRow::new(STORAGE, "VolumeAttachment", "volumeattachments", CLUSTER, V1),
+    KindRow::new(
         STORAGE,
         "VolumeAttributesClass",
         "volumeattributesclasses",
         CLUSTER,
-        &[on("v1", 34), off("v1beta1", 31, 36), off("v1alpha1", 29, 34)],
+        &[
+            served_since("v1", 34),
+            disabled_between("v1beta1", 31, 36),
+            disabled_between("v1alpha1", 29, 34),
+        ],
     ),
-    Row::new(
+    KindRow::new(
         "storagemigration.k8s.io",
         "StorageVersionMigration",
         "storageversionmigrations",
         CLUSTER,
-        &[on("v1", 37), off("v1beta1", 35, LATEST), off("v1alpha1", 30, 34)],
+        &[
+            served_since("v1", 37),
+            disabled_between("v1beta1", 35, LATEST),
+            disabled_between("v1alpha1", 30, 34),
+        ],
     ),
 ];
 
@@ -535,7 +565,7 @@ const TABLE: &[Row] = &[
 mod tests {
     use super::*;
 
-    fn kind(names: &mut Names, minor: u32, api_version: &str, kind: &str) -> Option<Kind> {
+    fn served_kind(names: &mut Names, minor: u32, api_version: &str, kind: &str) -> Option<Kind> {
         let kinds = builtin_kinds(names, minor);
         let (api_version, kind) = (names.intern(api_version), names.intern(kind));
         let id = kinds.served(api_version, kind)?;
@@ -545,7 +575,7 @@ mod tests {
     #[test]
     fn table_has_no_duplicate_kinds() {
         let kinds = builtin_kinds(&mut Names::default(), 37);
-        assert_eq!(kinds.len(), TABLE.len());
+        assert_eq!(kinds.len(), KIND_TABLE.len());
     }
 
     #[test]
@@ -570,21 +600,24 @@ mod tests {
             ("v1", "ComponentStatus"),
             ("authorization.k8s.io/v1", "SubjectAccessReview"),
         ] {
-            assert!(!kind(names, 37, api_version, name).unwrap().monitored, "{name}");
+            assert!(
+                !served_kind(names, 37, api_version, name).unwrap().monitored,
+                "{name}"
+            );
         }
-        assert!(kind(names, 37, "v1", "Namespace").unwrap().monitored);
+        assert!(served_kind(names, 37, "v1", "Namespace").unwrap().monitored);
     }
 
     #[test]
     fn served_versions_depend_on_the_minor_version() {
         let names = &mut Names::default();
-        let hpa = kind(names, 37, "autoscaling/v1", "HorizontalPodAutoscaler").unwrap();
+        let hpa = served_kind(names, 37, "autoscaling/v1", "HorizontalPodAutoscaler").unwrap();
         assert_eq!(names.text(hpa.preferred()), "autoscaling/v2");
-        assert!(kind(names, 31, FLOW, "FlowSchema").is_none());
-        assert!(kind(names, 31, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_some());
-        assert!(kind(names, 32, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_none());
-        assert!(kind(names, 37, "resource.k8s.io/v1beta1", "ResourceClaim").is_none());
-        assert!(kind(names, 37, "resource.k8s.io/v1", "ResourceClaim").is_some());
-        assert!(kind(names, 37, "extensions/v1beta1", "Deployment").is_none());
+        assert!(served_kind(names, 31, FLOW_CONTROL, "FlowSchema").is_none());
+        assert!(served_kind(names, 31, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_some());
+        assert!(served_kind(names, 32, "flowcontrol.apiserver.k8s.io/v1beta3", "FlowSchema").is_none());
+        assert!(served_kind(names, 37, "resource.k8s.io/v1beta1", "ResourceClaim").is_none());
+        assert!(served_kind(names, 37, "resource.k8s.io/v1", "ResourceClaim").is_some());
+        assert!(served_kind(names, 37, "extensions/v1beta1", "Deployment").is_none());
     }
 }

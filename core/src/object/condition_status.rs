@@ -17,7 +17,7 @@ impl ConditionStatus {
         }
     }
 
-    /// Returns the status as it is spelled in the API.
+    /// Returns the status as it is written in the API.
     pub fn text(self) -> &'static str {
         match self {
             ConditionStatus::True => "True",

@@ -67,12 +67,12 @@ mod tests {
             error: GroupError::Stale,
         };
         let (v1, v10, other) = (failure("a/v1"), failure("a/v10"), failure("b/v1"));
-        let failed = DiscoveryFailure::from_groups(names, [other, v1, v10, v1]);
+        let discovery_failure = DiscoveryFailure::from_groups(names, [other, v1, v10, v1]);
         assert_eq!(
-            failed,
+            discovery_failure,
             Some(DiscoveryFailure::Groups([v10, v1, other].into_iter().collect()))
         );
-        assert!(failed.is_some_and(|failed| failed.affects(v10.group_version)));
+        assert!(discovery_failure.is_some_and(|failure| failure.affects(v10.group_version)));
         assert_eq!(DiscoveryFailure::from_groups(names, []), None);
     }
 }

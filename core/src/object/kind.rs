@@ -88,15 +88,15 @@ impl Kinds {
     /// Adds `kind`, or replaces the entry with the same group and kind. Returns its ID.
     pub fn add(&mut self, kind: Kind) -> KindId {
         self.revision += 1;
-        let known = self.by_group.get(&(kind.group, kind.kind)).copied();
-        let id = known.unwrap_or(KindId(
+        let existing_id = self.by_group.get(&(kind.group, kind.kind)).copied();
+        let id = existing_id.unwrap_or(KindId(
             u32::try_from(self.table.len()).expect("the number of kinds fits in u32"),
         ));
         for version in &kind.versions {
             self.by_version.insert((version.api_version, kind.kind), id);
         }
         self.by_group.insert((kind.group, kind.kind), id);
-        match known {
+        match existing_id {
             Some(_) => self.table[id.0 as usize] = kind,
             None => self.table.push(kind),
         }
@@ -108,8 +108,8 @@ impl Kinds {
     /// The kind is added as not served and [`Kinds::revision`] stays the same, so the simulation is not affected. An
     /// existing entry with the same group and kind is left unchanged.
     pub fn declare(&mut self, mut kind: Kind) -> KindId {
-        if let Some(known) = self.find_by_group(kind.group, kind.kind) {
-            return known;
+        if let Some(existing_id) = self.find_by_group(kind.group, kind.kind) {
+            return existing_id;
         }
         for version in &mut kind.versions {
             version.served = false;
@@ -120,10 +120,10 @@ impl Kinds {
         id
     }
 
-    /// Calls [`Kinds::declare`] for each kind that is in `later`, a newer copy of this table, but not in this table.
-    /// Each kind gets the same ID as in `later`.
-    pub fn declare_later(&mut self, later: &Kinds) {
-        for kind in later.table.get(self.table.len()..).unwrap_or_default() {
+    /// Calls [`Kinds::declare`] for each kind that is in `newer`, a later copy of this table, but not in this table.
+    /// Each kind gets the same ID as in `newer`.
+    pub fn declare_missing_from(&mut self, newer: &Kinds) {
+        for kind in newer.table.get(self.table.len()..).unwrap_or_default() {
             self.declare(kind.clone());
         }
     }
@@ -141,12 +141,12 @@ impl Kinds {
     /// Looks up a kind as the REST mapper does. Returns `None` if this version is unknown or not currently served.
     pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
         let id = self.known(api_version, kind)?;
-        let served = self
+        let is_served = self
             .get(id)
             .versions
             .iter()
             .any(|version| version.api_version == api_version && version.served);
-        served.then_some(id)
+        is_served.then_some(id)
     }
 
     /// Looks up a kind by API version, whether or not that version is served.

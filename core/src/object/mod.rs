@@ -1,4 +1,5 @@
-//! Kubernetes objects and their kinds. An object consists of its metadata and the [`Facts`] that the controllers read.
+//! Kubernetes objects and their kinds. An object consists of its metadata and its [`Facts`]: the `spec` and `status`
+//! fields that the controllers read.
 
 mod api_status;
 mod builtin;

@@ -184,11 +184,11 @@ impl Names {
     /// Returns the name for `text`, interning it if it is new.
     pub fn intern(&mut self, text: &str) -> Name {
         let hash = hash(text);
-        if let Some(found) = self
+        if let Some(index) = self
             .table
-            .find(fold_hash(hash), |index| self.at(index as u32) == text)
+            .find(fold_hash(hash), |index| self.text_at(index as u32) == text)
         {
-            return Name(found as u32);
+            return Name(index as u32);
         }
         let index = u32::try_from(self.ends.len()).expect("fewer than four billion names");
         self.text.push_str(text);
@@ -202,17 +202,17 @@ impl Names {
     /// Returns the name for `text` if it is already interned.
     pub fn find(&self, text: &str) -> Option<Name> {
         self.table
-            .find(fold_hash(hash(text)), |index| self.at(index as u32) == text)
+            .find(fold_hash(hash(text)), |index| self.text_at(index as u32) == text)
             .map(|index| Name(index as u32))
     }
 
     pub fn text(&self, name: Name) -> &str {
-        self.at(name.0)
+        self.text_at(name.0)
     }
 
     /// Whether `name` resolves to `text`. Most strings differ in length, which is checked first.
     #[inline]
-    pub(crate) fn is(&self, name: Name, text: &str) -> bool {
+    pub(crate) fn text_equals(&self, name: Name, text: &str) -> bool {
         let span = self.span(name.0);
         span.len() == text.len() && self.text.as_bytes()[span] == *text.as_bytes()
     }
@@ -251,7 +251,7 @@ impl Names {
     pub fn iter(&self) -> impl Iterator<Item = (Name, &str)> {
         (0..)
             .take(self.ends.len())
-            .map(|index| (Name(index), self.at(index)))
+            .map(|index| (Name(index), self.text_at(index)))
     }
 
     /// Returns the number of interned strings.
@@ -264,7 +264,7 @@ impl Names {
         self.ends.is_empty()
     }
 
-    fn at(&self, index: u32) -> &str {
+    fn text_at(&self, index: u32) -> &str {
         &self.text[self.span(index)]
     }
 

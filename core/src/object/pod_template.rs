@@ -8,7 +8,7 @@ pub struct PodTemplate {
     pub labels: List<(Name, Name)>,
     /// `metadata.finalizers`.
     pub finalizers: List<Name>,
-    /// The initial facts of a pod that is created from the template.
+    /// The initial `spec` and `status` fields of a pod that is created from the template.
     pub pod: PodFacts,
     /// A digest of all other fields. Semantically equal templates have the same digest (HS-6).
     pub content: u128,
@@ -18,11 +18,15 @@ pub struct PodTemplate {
 }
 
 impl PodTemplate {
-    /// Whether the templates are equal apart from the label `ignored` (upstream: `EqualIgnoreHash`, HS-6).
-    pub fn equals_ignoring(&self, other: &PodTemplate, ignored: Name) -> bool {
+    /// Whether the templates are equal apart from `ignored_label` (upstream: `EqualIgnoreHash`, HS-6).
+    pub fn equals_ignoring(&self, other: &PodTemplate, ignored_label: Name) -> bool {
         let labels = |template: &'_ PodTemplate| {
-            let others = template.labels.iter().filter(|(key, _)| *key != ignored).copied();
-            others.collect::<List<(Name, Name)>>()
+            let other_labels = template
+                .labels
+                .iter()
+                .filter(|(key, _)| *key != ignored_label)
+                .copied();
+            other_labels.collect::<List<(Name, Name)>>()
         };
         self.content == other.content && self.finalizers == other.finalizers && labels(self) == labels(other)
     }

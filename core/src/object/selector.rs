@@ -42,7 +42,7 @@ impl Operator {
         }
     }
 
-    /// Returns the operator as it is spelled in the API.
+    /// Returns the operator as it is written in the API.
     pub fn text(self, names: &Names) -> &str {
         match self {
             Operator::In => "In",
@@ -61,7 +61,7 @@ impl LabelSelector {
     }
 
     /// Returns the first invalid expression, if any.
-    pub fn invalid(&self) -> Option<&Expression> {
+    pub fn invalid_expression(&self) -> Option<&Expression> {
         self.expressions
             .iter()
             .find(|expression| match expression.operator {
@@ -71,7 +71,7 @@ impl LabelSelector {
             })
     }
 
-    /// Whether the selector matches these labels. Call this only if [`Self::invalid`] returns `None`.
+    /// Whether the selector matches these labels. Call this only if [`Self::invalid_expression`] returns `None`.
     pub fn matches(&self, labels: &[(Name, Name)]) -> bool {
         let value_of = |key: Name| {
             labels

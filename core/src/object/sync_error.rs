@@ -95,7 +95,7 @@ pub enum SyncError {
 /// controller (the workload that would adopt the orphan), not the orphan.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CannotAdopt {
-    /// The controller is being deleted.
+    /// The controller is being deleted. `at` is its `deletionTimestamp`.
     JustDeleted { namespace: Name, name: Name, at: Time },
     /// The controller was replaced by another object with the same name.
     Gone {
@@ -111,7 +111,7 @@ pub enum CannotAdopt {
     Get(ApiError),
 }
 
-/// A cache that the consistency store found to be behind the controller's own writes (RS-32).
+/// An informer cache that is behind the controller's own writes (RS-32).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Stale {
     /// The kind of the cache that is behind.

@@ -56,9 +56,9 @@ impl Timestamp {
         if !matches!(separator, b'T' | b't' | b' ') || second > 60 {
             return None;
         }
-        let (nanosecond, zone) = split_fraction(rest);
-        let (offset_s, go_zone) = match *zone {
-            [b'Z' | b'z'] => (0, zone == b"Z"),
+        let (nanosecond, offset_text) = split_fraction(rest);
+        let (offset_s, go_accepts_offset) = match *offset_text {
+            [b'Z' | b'z'] => (0, offset_text == b"Z"),
             [sign @ (b'+' | b'-'), h0, h1, b':', m0, m1] => {
                 let (hours, minutes) = (two_digits(h0, h1)?, two_digits(m0, m1)?);
                 let sign = if sign == b'-' { -1 } else { 1 };
@@ -67,11 +67,11 @@ impl Timestamp {
             }
             _ => return None,
         };
-        let local = DateTime::new(year, month, day, hour, minute, 0, 0).ok()?;
+        let local_time = DateTime::new(year, month, day, hour, minute, 0, 0).ok()?;
         Some(Timestamp {
-            unix_s: local.duration_since(UNIX_EPOCH).as_secs() + i64::from(second) - offset_s,
+            unix_s: local_time.duration_since(UNIX_EPOCH).as_secs() + i64::from(second) - offset_s,
             nanosecond,
-            accepted_by_go: separator == b'T' && second < 60 && go_zone,
+            accepted_by_go: separator == b'T' && second < 60 && go_accepts_offset,
         })
     }
 }

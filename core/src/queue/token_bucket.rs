@@ -11,10 +11,10 @@ const NANOS_PER_SECOND: i64 = 1_000_000_000;
 pub struct TokenBucket {
     per_second: f64,
     burst: f64,
-    /// The number of tokens at the time `last`.
+    /// The number of tokens at `last_taken_at`.
     tokens: f64,
     /// When a token was last taken.
-    last: Option<Time>,
+    last_taken_at: Option<Time>,
 }
 
 impl TokenBucket {
@@ -24,14 +24,14 @@ impl TokenBucket {
             per_second,
             burst: f64::from(burst),
             tokens: f64::from(burst),
-            last: None,
+            last_taken_at: None,
         }
     }
 
     /// Takes one token, even if the balance becomes negative, and returns the delay until that token is available.
     pub fn reserve(&mut self, now: Time) -> Duration {
         self.tokens = self.tokens(now) - 1.0;
-        self.last = Some(now);
+        self.last_taken_at = Some(now);
         self.refill_time(-self.tokens)
     }
 
@@ -43,13 +43,13 @@ impl TokenBucket {
             return false;
         }
         self.tokens = remaining;
-        self.last = Some(now);
+        self.last_taken_at = Some(now);
         true
     }
 
     /// The number of tokens at `now`. Negative if tokens were reserved in advance.
     pub fn tokens(&self, now: Time) -> f64 {
-        let elapsed = (now - self.last.unwrap_or(now).min(now)).0;
+        let elapsed = (now - self.last_taken_at.unwrap_or(now).min(now)).0;
         if self.per_second <= 0.0 {
             return self.tokens.min(self.burst);
         }
@@ -85,20 +85,20 @@ impl TokenBucket {
 
     /// The number of tokens left when one was last taken, and when that was. The time is `None` if none has been taken.
     pub fn last_taken(&self) -> (f64, Option<Time>) {
-        (self.tokens, self.last)
+        (self.tokens, self.last_taken_at)
     }
 
     /// The time from `now` until the bucket is full, rounded up.
-    pub fn fills_in(&self, now: Time) -> Duration {
-        let missing = self.burst - self.tokens(now);
-        if missing <= 0.0 {
+    pub fn time_until_full(&self, now: Time) -> Duration {
+        let missing_tokens = self.burst - self.tokens(now);
+        if missing_tokens <= 0.0 {
             return Duration::ZERO;
         }
-        Duration(self.refill_time(missing).0.saturating_add(1))
+        Duration(self.refill_time(missing_tokens).0.saturating_add(1))
     }
 
     pub fn digest(&self, digester: &mut Digester) {
         digester.number(self.tokens.to_bits());
-        digester.signed(self.last.unwrap_or(Time::START).0);
+        digester.signed(self.last_taken_at.unwrap_or(Time::START).0);
     }
 }

@@ -49,7 +49,7 @@ pub struct WorkQueue<K> {
     processing: Vec<K>,
     retries: Map<K, RetryState>,
     /// Delayed adds, by due time and sequence number.
-    delayed: SortedMap<(Time, u64), Waiting<K>>,
+    delayed: SortedMap<(Time, u64), DelayedEntry<K>>,
     sequence: u64,
     shut_down: bool,
     counts: QueueCounts,
@@ -71,11 +71,11 @@ pub struct QueueCounts {
 struct RetryState {
     failures: u32,
     /// The item's key in `WorkQueue::delayed`: the due time and a sequence number.
-    slot: Option<(Time, u64)>,
+    delayed_key: Option<(Time, u64)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Waiting<K> {
+struct DelayedEntry<K> {
     item: K,
     failures: u32,
 }
@@ -170,19 +170,19 @@ impl<K: QueueKey> WorkQueue<K> {
             return self.add(item);
         }
         let retry = self.retries.entry(item).or_default();
-        let slot = match retry.slot {
-            Some(slot) if slot.0 <= now + delay => slot,
+        let delayed_key = match retry.delayed_key {
+            Some(delayed_key) if delayed_key.0 <= now + delay => delayed_key,
             existing => {
-                if let Some(slot) = existing {
-                    self.delayed.remove(&slot);
+                if let Some(delayed_key) = existing {
+                    self.delayed.remove(&delayed_key);
                 }
                 self.sequence += 1;
                 (now + delay, self.sequence)
             }
         };
-        retry.slot = Some(slot);
-        self.delayed.insert(slot, Waiting { item, failures });
-        Added::At(slot.0)
+        retry.delayed_key = Some(delayed_key);
+        self.delayed.insert(delayed_key, DelayedEntry { item, failures });
+        Added::At(delayed_key.0)
     }
 
     /// `Forget` (WQ-4): resets the item's failure count. Does not cancel a delayed add.
@@ -200,7 +200,7 @@ impl<K: QueueKey> WorkQueue<K> {
         if self
             .retries
             .get(&item)
-            .is_some_and(|retry| retry.failures == 0 && retry.slot.is_none())
+            .is_some_and(|retry| retry.failures == 0 && retry.delayed_key.is_none())
         {
             self.retries.remove(&item);
         }
@@ -230,10 +230,10 @@ impl<K: QueueKey> WorkQueue<K> {
     /// Adds the first delayed item that is due at `now`, and returns it with the result. Call this until it returns
     /// `None`. Items that are due at the same time are added in the order in which they were delayed.
     pub fn add_due(&mut self, now: Time) -> Option<(K, Added)> {
-        let (_, waiting) = self.delayed.pop_first_if(|(due, _)| *due <= now)?;
-        let item = waiting.item;
+        let (_, entry) = self.delayed.pop_first_if(|(due, _)| *due <= now)?;
+        let item = entry.item;
         if let Some(retry) = self.retries.get_mut(&item) {
-            retry.slot = None;
+            retry.delayed_key = None;
             self.prune_retry_state(item);
         }
         Some((item, self.add(item)))
@@ -244,7 +244,7 @@ impl<K: QueueKey> WorkQueue<K> {
         self.shut_down = true;
         self.delayed.clear();
         self.retries.retain(|_, retry| {
-            retry.slot = None;
+            retry.delayed_key = None;
             retry.failures > 0
         });
     }
@@ -344,10 +344,10 @@ impl<K: Copy> WorkQueue<K> {
 
     /// The delayed items, in the order in which they will be added.
     pub fn delayed(&self) -> impl ExactSizeIterator<Item = Delayed<K>> {
-        self.delayed.iter().map(|(&(due, _), waiting)| Delayed {
-            item: waiting.item,
+        self.delayed.iter().map(|(&(due, _), entry)| Delayed {
+            item: entry.item,
             due,
-            failures: waiting.failures,
+            failures: entry.failures,
         })
     }
 
@@ -368,7 +368,7 @@ impl<K: Copy> WorkQueue<K> {
 
 /// The exponential backoff of an item after `failures` earlier failures (WQ-3).
 fn backoff(config: &QueueConfig, failures: u32) -> Duration {
-    let doubled = 1_i64.checked_shl(failures).filter(|&factor| factor > 0);
-    let delay = doubled.and_then(|factor| config.base_delay.0.checked_mul(factor));
+    let factor = 1_i64.checked_shl(failures).filter(|&factor| factor > 0);
+    let delay = factor.and_then(|factor| config.base_delay.0.checked_mul(factor));
     Duration(delay.unwrap_or(i64::MAX)).min(config.max_delay)
 }

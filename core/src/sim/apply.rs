@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 impl World {
     /// Applies an action and returns the step with its effects. A rejected action leaves the world unchanged.
     pub fn apply(&mut self, action: &Action) -> Result<Step, Rejected> {
-        let mut fx = self.effects(true);
+        let mut fx = self.new_effects(true);
         self.apply_with(action, &mut fx)?;
         Ok(Step {
             number: self.steps - 1,
@@ -25,7 +25,7 @@ impl World {
 
     /// Like [`World::apply`], but does not collect effects.
     pub fn apply_silently(&mut self, action: &Action) -> Result<(), Rejected> {
-        let mut fx = self.effects(false);
+        let mut fx = self.new_effects(false);
         self.apply_with(action, &mut fx)
     }
 
@@ -40,7 +40,7 @@ impl World {
                 self.informers.lose_matching_events(informer_of(kind), loss)
             }
             // An extended action is encoded as a placeholder client request, which the caller should have replaced with
-            // a real request. If the placeholder gets here, the API server refuses it.
+            // a real request. If the placeholder gets here, the API server rejects it.
             ActionKind::Basic | ActionKind::Extended { .. } => self.apply_basic(action, fx)?,
         }
         self.update_discovery(fx);
@@ -62,15 +62,18 @@ impl World {
     fn apply_basic(&mut self, action: &Action, fx: &mut Effects) -> Result<(), Rejected> {
         match action {
             Action::Client(request) => {
-                self.client_request((**request).clone(), fx);
+                self.send_client_request((**request).clone(), fx);
             }
             Action::Deliver(informer) => self.deliver(*informer, fx)?,
             Action::Drop(informer) => self.drop_event(*informer, fx)?,
             Action::Graph => self.graph_step(fx)?,
             Action::Discover => self.discover(fx)?,
-            Action::Attempt(worker) => self.attempt(*worker, fx)?,
+            Action::Attempt(worker) => self.run_attempt(*worker, fx)?,
             Action::Take(worker) => self.take_step(*worker, fx)?,
-            Action::Call { worker, answer } => self.call_step(*worker, *answer, fx)?,
+            Action::Call {
+                worker,
+                answer: injected_error,
+            } => self.call_step(*worker, *injected_error, fx)?,
             Action::Advance => {
                 let due = self.next_due().ok_or(Rejected::NothingDue)?;
                 self.move_clock(due, fx);
@@ -82,34 +85,34 @@ impl World {
                 | Fault::Relist(_)
                 | Fault::Quota { .. }
                 | Fault::Expectations(_)),
-            ) => self.workload_fault(fault),
+            ) => self.apply_workload_fault(fault),
             Action::Fault(Fault::RestartControllers) => self.restart_controllers(fx),
-            Action::Fault(Fault::Sleep(until)) => {
-                if *until < self.now {
+            Action::Fault(Fault::Sleep(wake_time)) => {
+                if *wake_time < self.now {
                     return Err(Rejected::TimePassed);
                 }
-                self.move_clock(*until, fx);
+                self.move_clock(*wake_time, fx);
             }
-            Action::Nodes(action) => self.node_action(*action, fx)?,
-            Action::Fault(Fault::Nodes(fault)) => self.node_fault(*fault, fx)?,
+            Action::Nodes(action) => self.apply_node_action(*action, fx)?,
+            Action::Fault(Fault::Nodes(fault)) => self.apply_node_fault(*fault, fx)?,
             Action::Fault(Fault::Discovery(failure)) => {
                 self.cluster.discovery_failure = failure.clone();
                 self.record_change();
             }
-            Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor(*kind, *fails, fx),
+            Action::Fault(Fault::Monitor { kind, fails }) => self.set_monitor_failing(*kind, *fails, fx),
         }
         Ok(())
     }
 
     /// Sends a request to the API server and publishes the resulting watch events.
-    pub(super) fn call(&mut self, by: Actor, request: Request, fx: &mut Effects) -> Response {
-        let refusal = self.admission_refusal(by, &request, fx);
+    pub(super) fn call(&mut self, actor: Actor, request: Request, fx: &mut Effects) -> Response {
+        let rejection = self.admission_rejection(actor, &request, fx);
         let response =
-            refusal.unwrap_or_else(|| self.api.handle(&mut self.cluster, self.now, by, &request, fx));
+            rejection.unwrap_or_else(|| self.api.handle(&mut self.cluster, self.now, actor, &request, fx));
         self.publish();
         fx.push(|| {
             Effect::Call(Box::new(Call {
-                by,
+                by: actor,
                 request,
                 response: response.clone(),
                 injected: false,
@@ -131,10 +134,10 @@ impl World {
         }
         let relisted = self.informers.is_relisted(informer);
         let mut count = 0;
-        for stored in self.informers.update_store(informer, self.now) {
+        for delivery in self.informers.update_store(informer, self.now) {
             count += 1;
             if informer.watcher == Watcher::Workloads {
-                self.controllers.workloads.store(stored);
+                self.controllers.workloads.store(delivery);
             }
         }
         if count > 1 {
@@ -152,7 +155,7 @@ impl World {
         });
         let (controllers, mut cx) = self.split(fx);
         controllers
-            .watching(informer.watcher)
+            .controller_for_watcher(informer.watcher)
             .on_delivery(informer, delivery, relisted, &mut cx);
         Ok(())
     }
@@ -187,6 +190,7 @@ impl World {
         Ok(())
     }
 
+    /// Runs one step of an agent: a simulated kubelet, finalizer controller or CustomResourceDefinition cleanup.
     fn wake(&mut self, agent: Agent, fx: &mut Effects) -> Result<(), Rejected> {
         if !self
             .controllers
@@ -197,7 +201,7 @@ impl World {
             return Err(Rejected::AgentIdle);
         }
         if let Agent::Kubelet(pod) = agent
-            && let Some(node) = self.silent_kubelet(&pod)
+            && let Some(node) = self.down_node_of(&pod)
         {
             self.controllers.agents.suspend(agent, node);
             fx.push(|| Effect::Nodes {
@@ -221,7 +225,7 @@ impl World {
             controllers.agents.suspend(agent, Name::EMPTY);
             return Ok(());
         }
-        let by = match agent {
+        let actor = match agent {
             Agent::Kubelet(_) => Actor::Kubelet,
             Agent::Finalizer { .. } => Actor::FinalizerController,
             Agent::CrdCleanup(_) => Actor::CrdCleanup,
@@ -231,16 +235,16 @@ impl World {
         // moved back.
         let mut agents = core::mem::take(&mut self.controllers.agents);
         let cluster = self.cluster.clone();
-        let mut written = Vec::new();
+        let mut events = Vec::new();
         let (nodes, config) = (self.controllers.nodes.as_deref(), &*self.config);
         // If the pod cannot start, treat its kubelet as unresponsive, so that the pod is bound but not marked ready.
-        let is_silent = |node: Name| blocker.is_some() || super::nodes::is_silent(nodes, config, node);
-        agents.wake(&cluster, agent, self.now, &is_silent, &mut |request| {
-            let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
-            written.extend(self.api.take_log());
+        let is_unresponsive = |node: Name| blocker.is_some() || super::nodes::is_silent(nodes, config, node);
+        agents.wake(&cluster, agent, self.now, &is_unresponsive, &mut |request| {
+            let response = self.api.handle(&mut self.cluster, self.now, actor, &request, fx);
+            events.extend(self.api.take_log());
             fx.push(|| {
                 Effect::Call(Box::new(Call {
-                    by,
+                    by: actor,
                     request,
                     response: response.clone(),
                     injected: false,
@@ -249,17 +253,17 @@ impl World {
             response
         });
         self.controllers.agents = agents;
-        self.publish_events(&written);
+        self.publish_events(&events);
         Ok(())
     }
 
-    fn move_clock(&mut self, to: Time, fx: &mut Effects) {
+    fn move_clock(&mut self, time: Time, fx: &mut Effects) {
         // If the collector's monitors have synced, end its wait for them first, so that the wait ends before the clock
         // moves.
         self.update_discovery(fx);
-        self.now = to;
-        fx.push(|| Effect::ClockMoved { to });
-        self.busy.retain(|_, until| *until > to);
+        self.now = time;
+        fx.push(|| Effect::ClockMoved { to: time });
+        self.busy_until.retain(|_, busy_until| *busy_until > time);
         self.for_each_controller(fx, |controller, cx| controller.on_clock(cx));
     }
 }

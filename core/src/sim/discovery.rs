@@ -11,22 +11,23 @@ use crate::object::{DiscoveryFailure, Time};
 
 /// The deletable resources that discovery reports now, each in its first served version whose discovery succeeds.
 fn deletable_resources(cluster: &Cluster) -> Deletable {
-    let mut found = Deletable::default();
+    let mut deletable = Deletable::default();
     if let Some(DiscoveryFailure::Groups(groups)) = &cluster.discovery_failure {
-        found.failed = groups.iter().map(|failure| failure.group_version).collect();
+        deletable.failed = groups.iter().map(|failure| failure.group_version).collect();
     }
     for id in cluster.kinds.ids() {
         let kind = cluster.kinds.get(id);
         let mut versions = kind.versions.iter();
-        let version = versions.find(|version| version.served && !found.failed.contains(&version.api_version));
+        let version =
+            versions.find(|version| version.served && !deletable.failed.contains(&version.api_version));
         if let Some(version) = version.filter(|_| kind.is_deletable()) {
-            found.resources.insert(Resource {
+            deletable.resources.insert(Resource {
                 api_version: version.api_version,
                 resource: kind.resource,
             });
         }
     }
-    found
+    deletable
 }
 
 impl World {
@@ -81,10 +82,10 @@ impl World {
 
     /// The first discovery deadline after now: a round, or the opening of the start gate.
     pub(super) fn discovery_due(&self) -> Option<(Time, DueReason)> {
-        let later = |due: &Time| *due > self.now;
-        let round = self.discovery_state.next_round().filter(later);
+        let is_after_now = |due: &Time| *due > self.now;
+        let round = self.discovery_state.next_round().filter(is_after_now);
         let round = round.filter(|_| !self.is_waiting_for_synced_monitors());
-        let gate = self.discovery_state.opens_after(self.now);
+        let gate = self.discovery_state.start_gate_deadline(self.now);
         let gate = gate.filter(|_| !self.informers.are_synced(Watcher::GarbageCollector));
         let gate = gate.map(|due| (due, DueReason::StartGate));
         round
@@ -98,9 +99,9 @@ impl World {
     /// them.
     fn run_discovery_round(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
         self.mark_synced_monitors();
-        let found = deletable_resources(&self.cluster);
+        let deletable = deletable_resources(&self.cluster);
         let DiscoveryState { sync, mapper, .. } = &mut self.discovery_state;
-        let round = sync.round(&self.cluster.names, &found, |_| true, self.now);
+        let round = sync.round(&self.cluster.names, &deletable, |_| true, self.now);
         fx.push(|| Effect::DiscoveryRound {
             round,
             rule: Rule("GC-71"),
@@ -110,7 +111,7 @@ impl World {
             fx.push(|| Effect::MapperReset { rule: Rule("GC-71") });
         }
         self.discovery_state.last_discovery = discovery_fingerprint(&self.cluster);
-        self.discovery_state.due = None;
+        self.discovery_state.next_round_due = None;
         if round != Round::NothingFound && round != Round::Unchanged {
             self.sync_monitors(lists_due, fx);
         }
@@ -127,7 +128,7 @@ impl World {
         }
         sync.poll_monitors(self.now);
         gate.monitors_synced(self.now);
-        self.discovery_state.started = true;
+        self.discovery_state.workers_started = true;
     }
 
     /// Runs after every step. Ends the collector's wait for its monitors if they have synced, and schedules a round if
@@ -137,11 +138,12 @@ impl World {
             return;
         }
         let is_waiting = self.discovery_state.sync.waits_until().is_some();
-        let unfinished = self.discovery_state.sync.is_resyncing();
-        if is_waiting || unfinished || !self.discovery_state.started {
+        let is_resyncing = self.discovery_state.sync.is_resyncing();
+        if is_waiting || is_resyncing || !self.discovery_state.workers_started {
             let synced = self.informers.are_synced(Watcher::GarbageCollector);
             // If the workers start without having waited for the monitors, no effect is reported.
-            let is_immediate_start = !self.discovery_state.started && !self.discovery_state.waited;
+            let is_immediate_start =
+                !self.discovery_state.workers_started && !self.discovery_state.workers_waited;
             if is_waiting && synced {
                 self.mark_synced_monitors();
                 let round = self.discovery_state.sync.poll_monitors(self.now);
@@ -154,28 +156,31 @@ impl World {
                 }
             }
             self.update_start_gate(synced, is_immediate_start, fx);
-            if unfinished && !is_waiting && synced && self.discovery_state.due.is_none() {
+            if is_resyncing && !is_waiting && synced && self.discovery_state.next_round_due.is_none() {
                 // The monitors have synced, so the retry of the unfinished round will succeed.
-                self.discovery_state.due = Some(self.discovery_state.sync.next_due().max(self.now));
+                self.discovery_state.next_round_due =
+                    Some(self.discovery_state.sync.next_due().max(self.now));
             }
         }
-        let differs = self.discovery_state.last_discovery.0 != self.cluster.kinds.revision()
+        let discovery_changed = self.discovery_state.last_discovery.0 != self.cluster.kinds.revision()
             || self.discovery_state.last_discovery.1 != self.cluster.discovery_failure;
-        if differs && self.discovery_state.due.is_none() && self.discovery_state.sync.waits_until().is_none()
+        if discovery_changed
+            && self.discovery_state.next_round_due.is_none()
+            && self.discovery_state.sync.waits_until().is_none()
         {
-            self.discovery_state.due = Some(self.discovery_state.sync.round_at_or_after(self.now));
+            self.discovery_state.next_round_due = Some(self.discovery_state.sync.round_at_or_after(self.now));
         }
     }
 
     fn update_start_gate(&mut self, synced: bool, is_immediate_start: bool, fx: &mut Effects) {
-        if self.discovery_state.started {
+        if self.discovery_state.workers_started {
             return;
         }
         if synced {
             self.discovery_state.gate.monitors_synced(self.now);
         }
         if self.discovery_state.gate.is_open(self.now) {
-            self.discovery_state.started = true;
+            self.discovery_state.workers_started = true;
             if !is_immediate_start {
                 fx.push(|| Effect::WorkersStarted {
                     all_synced: synced,
@@ -183,7 +188,7 @@ impl World {
                 });
             }
         } else {
-            self.discovery_state.waited = true;
+            self.discovery_state.workers_waited = true;
         }
     }
 
@@ -201,7 +206,7 @@ mod tests {
     use crate::sim::{Action, Config, Fault, Schedule};
     use alloc::sync::Arc;
 
-    fn world(minor: u32) -> World {
+    fn new_world(minor: u32) -> World {
         let mut cluster = Cluster {
             minor,
             ..Cluster::default()
@@ -214,7 +219,7 @@ mod tests {
         World::new(config, cluster, 1)
     }
 
-    fn kind(world: &World, kind: &str) -> KindId {
+    fn kind_id(world: &World, kind: &str) -> KindId {
         let names = &world.cluster().names;
         let kind = names.find(kind).expect("the kind is built in");
         let ids = world.cluster().kinds.ids();
@@ -243,7 +248,7 @@ mod tests {
 
     #[test]
     fn rounds_without_changes_are_skipped() {
-        let mut world = world(37);
+        let mut world = new_world(37);
         assert!(
             world.run_silently(Schedule::Fair, None, 100),
             "the world becomes quiescent"
@@ -254,17 +259,17 @@ mod tests {
 
     #[test]
     fn next_round_stops_and_restarts_the_monitor_of_a_removed_and_restored_kind() {
-        let mut world = world(37);
-        let jobs = kind(&world, "Job");
+        let mut world = new_world(37);
+        let jobs = kind_id(&world, "Job");
         assert!(is_watched(&world, jobs));
         let sleep = Action::Fault(Fault::Sleep(Time::from_secs(95)));
         world.apply_silently(&sleep).expect("the time is in the future");
         set_served(&mut world, jobs, false);
         assert!(is_watched(&world, jobs), "the monitor runs until the next round");
         let job = world.cluster().kinds.get(jobs);
-        let names = (job.preferred(), job.kind);
+        let type_meta = (job.preferred(), job.kind);
         assert_eq!(
-            world.discovery_state().mapper().served(names.0, names.1),
+            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
             Some(jobs)
         );
         assert_eq!(
@@ -275,22 +280,28 @@ mod tests {
         assert!(world.run_silently(Schedule::Fair, None, 100));
         assert_eq!(world.now(), Time::from_secs(120));
         assert!(!is_watched(&world, jobs));
-        assert_eq!(world.discovery_state().mapper().served(names.0, names.1), None);
+        assert_eq!(
+            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            None
+        );
         set_served(&mut world, jobs, true);
-        assert_eq!(world.discovery_state().mapper().served(names.0, names.1), None);
+        assert_eq!(
+            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
+            None
+        );
         assert!(world.run_silently(Schedule::Fair, None, 100));
         assert_eq!(world.now(), Time::from_secs(150));
         assert!(is_watched(&world, jobs));
         assert_eq!(
-            world.discovery_state().mapper().served(names.0, names.1),
+            world.discovery_state().mapper().served(type_meta.0, type_meta.1),
             Some(jobs)
         );
     }
 
     #[test]
     fn synced_monitors_survive_a_discovery_failure_of_their_group() {
-        let mut world = world(37);
-        let (jobs, pods) = (kind(&world, "Job"), kind(&world, "Pod"));
+        let mut world = new_world(37);
+        let (jobs, pods) = (kind_id(&world, "Job"), kind_id(&world, "Pod"));
         let batch = world.cluster().kinds.get(jobs).preferred();
         let failure = DiscoveryFailure::from_groups(
             &world.cluster().names.clone(),
@@ -299,8 +310,10 @@ mod tests {
                 error: crate::object::GroupError::Stale,
             }],
         );
-        let fails = Action::Fault(Fault::Discovery(failure));
-        world.apply_silently(&fails).expect("faults are always accepted");
+        let fail_discovery = Action::Fault(Fault::Discovery(failure));
+        world
+            .apply_silently(&fail_discovery)
+            .expect("faults are always accepted");
         assert!(world.run_silently(Schedule::Fair, None, 100));
         assert!(is_watched(&world, jobs) && is_watched(&world, pods));
         // A restart discards the synced monitor, and the failing group gets no new one.
@@ -314,14 +327,18 @@ mod tests {
     #[test]
     fn unsynced_monitor_delays_the_workers() {
         // Up to 1.31, the collector retries after 100 ms and waits another 30 s each time.
-        for (minor, opens, failures) in [(31, false, [1, 1, 3]), (32, true, [1; 3]), (37, true, [1; 3])] {
-            let mut world = world(minor);
-            let (jobs, now) = (kind(&world, "Job"), world.now());
-            let fails = Action::Fault(Fault::Monitor {
+        for (minor, workers_may_run, expected_errors) in
+            [(31, false, [1, 1, 3]), (32, true, [1; 3]), (37, true, [1; 3])]
+        {
+            let mut world = new_world(minor);
+            let (jobs, now) = (kind_id(&world, "Job"), world.now());
+            let fail_monitor = Action::Fault(Fault::Monitor {
                 kind: jobs,
                 fails: true,
             });
-            world.apply_silently(&fails).expect("faults are always accepted");
+            world
+                .apply_silently(&fail_monitor)
+                .expect("faults are always accepted");
             assert!(
                 world.discovery_state().workers_may_run(now),
                 "the monitor had already synced"
@@ -338,18 +355,18 @@ mod tests {
             assert_eq!(world.now(), Time::from_secs(30), "1.{minor}");
             assert_eq!(
                 world.discovery_state().workers_may_run(world.now()),
-                opens,
+                workers_may_run,
                 "1.{minor}"
             );
             let errors = [30, 60, 91]
                 .map(|seconds| world.discovery_state().sync().errors_at(Time::from_secs(seconds)));
-            assert_eq!(errors, failures, "1.{minor}");
-            let recovers = Action::Fault(Fault::Monitor {
+            assert_eq!(errors, expected_errors, "1.{minor}");
+            let recover_monitor = Action::Fault(Fault::Monitor {
                 kind: jobs,
                 fails: false,
             });
             world
-                .apply_silently(&recovers)
+                .apply_silently(&recover_monitor)
                 .expect("faults are always accepted");
             assert!(world.run_silently(Schedule::Fair, None, 100));
             assert!(world.discovery_state().workers_may_run(world.now()), "1.{minor}");
@@ -358,9 +375,9 @@ mod tests {
 
     #[test]
     fn each_round_runs_once() {
-        let mut world = world(37);
+        let mut world = new_world(37);
         assert_eq!(world.apply(&Action::Discover), Err(Rejected::NothingDue));
-        let jobs = kind(&world, "Job");
+        let jobs = kind_id(&world, "Job");
         set_served(&mut world, jobs, false);
         let sleep = Action::Fault(Fault::Sleep(Time::from_secs(31)));
         world.apply_silently(&sleep).expect("the time is in the future");

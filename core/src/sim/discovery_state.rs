@@ -15,11 +15,11 @@ pub struct DiscoveryState {
     /// The [`discovery_fingerprint`] at the time of the last discovery round.
     pub(super) last_discovery: (u64, Option<DiscoveryFailure>),
     /// The time of the next round that can find a change, if any. Rounds that would find no change are skipped.
-    pub(super) due: Option<Time>,
+    pub(super) next_round_due: Option<Time>,
     /// Whether the workers had to wait for the monitors at startup.
-    pub(super) waited: bool,
+    pub(super) workers_waited: bool,
     /// Whether the world has noticed that `gate` is open, and so has started the workers.
-    pub(super) started: bool,
+    pub(super) workers_started: bool,
 }
 
 impl DiscoveryState {
@@ -30,9 +30,9 @@ impl DiscoveryState {
             mapper: RestMapper::new(cluster),
             monitors: SortedMap::new(),
             last_discovery: discovery_fingerprint(cluster),
-            due: None,
-            waited: false,
-            started: false,
+            next_round_due: None,
+            workers_waited: false,
+            workers_started: false,
         }
     }
 
@@ -57,19 +57,19 @@ impl DiscoveryState {
 
     /// When the next round that can find a change is due, or else when the wait for the monitors times out.
     pub fn next_round(&self) -> Option<Time> {
-        self.due.or(self.sync.waits_until())
+        self.next_round_due.or(self.sync.waits_until())
     }
 
     /// When the workers will start without synced monitors, if they are still waiting.
-    pub(super) fn opens_after(&self, now: Time) -> Option<Time> {
+    pub(super) fn start_gate_deadline(&self, now: Time) -> Option<Time> {
         self.gate.opens_after(now)
     }
 
     pub(super) fn digest(&self, cluster: &Cluster, now: Time, digester: &mut super::Digester) {
         digester.number(u64::from(self.gate.is_open(now)));
-        digester.signed(self.gate.opens_after(now).map_or(i64::MIN, |at| at.0));
+        digester.signed(self.gate.opens_after(now).map_or(i64::MIN, |time| time.0));
         digester.number(u64::from(self.sync.workers_may_run()));
-        digester.signed(self.next_round().map_or(i64::MIN, |at| at.0));
+        digester.signed(self.next_round().map_or(i64::MIN, |time| time.0));
         self.mapper.digest(cluster, digester);
         digester.number(self.monitors.len() as u64);
     }

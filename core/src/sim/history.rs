@@ -106,13 +106,13 @@ impl History {
 
     /// The number of steps in the current branch, including those inherited from its ancestors.
     pub fn len(&self) -> usize {
-        self.base(self.current) + self.branches[self.current.0].actions.len()
+        self.fork_position_of(self.current) + self.branches[self.current.0].actions.len()
     }
 
     /// The number of steps in `branch`, including those inherited from its ancestors.
     pub fn len_of(&self, branch: BranchId) -> Option<usize> {
         let found = self.branches.get(branch.0)?;
-        Some(self.base(branch) + found.actions.len())
+        Some(self.fork_position_of(branch) + found.actions.len())
     }
 
     pub fn limits(&self) -> HistoryLimits {
@@ -134,14 +134,14 @@ impl History {
         self.branches
             .iter()
             .enumerate()
-            .map(|(number, branch)| (BranchId(number), branch.parent))
+            .map(|(index, branch)| (BranchId(index), branch.parent))
     }
 
     /// The action of step `number` in the current branch.
     pub fn action(&self, number: usize) -> Option<&Action> {
         let mut branch = self.current;
         loop {
-            let base = self.base(branch);
+            let base = self.fork_position_of(branch);
             if number >= base {
                 return self.branches[branch.0].actions.get(number - base);
             }
@@ -157,8 +157,10 @@ impl History {
     }
 
     /// The position at which the branch forks from its parent, or 0 for the root.
-    fn base(&self, branch: BranchId) -> usize {
-        self.branches[branch.0].parent.map_or(0, |(_, at)| at)
+    fn fork_position_of(&self, branch: BranchId) -> usize {
+        self.branches[branch.0]
+            .parent
+            .map_or(0, |(_, fork_position)| fork_position)
     }
 
     /// Applies an action at the current position.
@@ -185,7 +187,7 @@ impl History {
         }
         self.position += 1;
         if !is_replay {
-            self.checkpoint();
+            self.save_checkpoint_if_due();
         }
         Ok(step)
     }
@@ -193,14 +195,17 @@ impl History {
     /// The branch that has `action` at the current position.
     fn branch_with_action(&self, action: &Action) -> Option<BranchId> {
         let owner = self.owner_of(self.position);
-        let own = self.position - self.base(owner);
-        if self.branches[owner.0].actions.get(own) == Some(action) {
+        let offset = self.position - self.fork_position_of(owner);
+        if self.branches[owner.0].actions.get(offset) == Some(action) {
             return Some(owner);
         }
-        let begins_here = |branch: &Branch| {
+        let forks_here_with_action = |branch: &Branch| {
             branch.parent == Some((owner, self.position)) && branch.actions.first() == Some(action)
         };
-        self.branches.iter().position(begins_here).map(BranchId)
+        self.branches
+            .iter()
+            .position(forks_here_with_action)
+            .map(BranchId)
     }
 
     /// Discards the steps of the current branch after the current position, except those that other branches inherit.
@@ -210,22 +215,24 @@ impl History {
     pub fn discard_later_steps(&mut self) -> Option<BranchId> {
         let branch = self.current;
         let forks = self.branches.iter().filter_map(|other| other.parent);
-        let kept = forks
+        let retained_len = forks
             .filter(|(parent, _)| *parent == branch)
-            .map(|(_, at)| at)
+            .map(|(_, fork_position)| fork_position)
             .fold(self.position, usize::max);
-        let own = kept.saturating_sub(self.base(branch));
-        if let Some((parent, _)) = self.branches[branch.0].parent.filter(|_| own == 0) {
+        let own_len = retained_len.saturating_sub(self.fork_position_of(branch));
+        if let Some((parent, _)) = self.branches[branch.0].parent.filter(|_| own_len == 0) {
             self.branches.remove(branch.0);
-            for (other, _) in self.branches.iter_mut().filter_map(|other| other.parent.as_mut()) {
-                other.0 -= usize::from(other.0 > branch.0);
+            for (parent_id, _) in self.branches.iter_mut().filter_map(|other| other.parent.as_mut()) {
+                parent_id.0 -= usize::from(parent_id.0 > branch.0);
             }
             self.current = parent;
             return Some(branch);
         }
-        let truncated = &mut self.branches[branch.0];
-        truncated.actions.truncate(own);
-        truncated.checkpoints.retain(|(at, _)| *at <= kept);
+        let current_branch = &mut self.branches[branch.0];
+        current_branch.actions.truncate(own_len);
+        current_branch
+            .checkpoints
+            .retain(|(position, _)| *position <= retained_len);
         None
     }
 
@@ -235,25 +242,25 @@ impl History {
     /// position at which `branch` forked. The root branch cannot be removed.
     pub fn remove(&mut self, branch: BranchId) -> Result<Vec<BranchId>, HistoryError> {
         let fork = self.branches.get(branch.0).and_then(|found| found.parent);
-        let (parent, at) = fork.ok_or(HistoryError::NoSuchStep)?;
+        let (parent, fork_position) = fork.ok_or(HistoryError::NoSuchStep)?;
         // A branch always has a higher id than its parent.
         let mut removed = alloc::vec![branch];
-        for (number, other) in self.branches.iter().enumerate().skip(branch.0 + 1) {
+        for (index, other) in self.branches.iter().enumerate().skip(branch.0 + 1) {
             if other.parent.is_some_and(|(parent, _)| removed.contains(&parent)) {
-                removed.push(BranchId(number));
+                removed.push(BranchId(index));
             }
         }
         if removed.contains(&self.current) {
-            self.switch(parent, at)?;
+            self.switch(parent, fork_position)?;
         }
         for id in removed.iter().rev() {
             self.branches.remove(id.0);
         }
-        let renumbered = |old: BranchId| BranchId(old.0 - removed.iter().filter(|id| id.0 < old.0).count());
-        for (other, _) in self.branches.iter_mut().filter_map(|other| other.parent.as_mut()) {
-            *other = renumbered(*other);
+        let renumber = |old: BranchId| BranchId(old.0 - removed.iter().filter(|id| id.0 < old.0).count());
+        for (parent_id, _) in self.branches.iter_mut().filter_map(|other| other.parent.as_mut()) {
+            *parent_id = renumber(*parent_id);
         }
-        self.current = renumbered(self.current);
+        self.current = renumber(self.current);
         Ok(removed)
     }
 
@@ -278,8 +285,8 @@ impl History {
     /// The current branch or the ancestor that owns the state at `position`. A fork point belongs to the parent.
     fn owner_of(&self, position: usize) -> BranchId {
         let mut branch = self.current;
-        while let Some((parent, at)) = self.branches[branch.0].parent {
-            if position > at {
+        while let Some((parent, fork_position)) = self.branches[branch.0].parent {
+            if position > fork_position {
                 break;
             }
             branch = parent;
@@ -289,7 +296,7 @@ impl History {
 
     /// Saves a copy of the world at regular intervals. If there are too many copies, drops every second one and doubles
     /// the interval.
-    fn checkpoint(&mut self) {
+    fn save_checkpoint_if_due(&mut self) {
         let branch = &mut self.branches[self.current.0];
         if !branch.actions.len().is_multiple_of(branch.checkpoint_interval) {
             return;
@@ -297,10 +304,10 @@ impl History {
         branch.checkpoints.push((self.position, self.world.clone()));
         if branch.checkpoints.len() > self.limits.checkpoints {
             branch.checkpoint_interval *= 2;
-            let mut number = 0;
+            let mut count = 0;
             branch.checkpoints.retain(|_| {
-                number += 1;
-                number % 2 == 0
+                count += 1;
+                count % 2 == 0
             });
         }
     }
@@ -310,9 +317,9 @@ impl History {
         if position > self.len() {
             return Err(HistoryError::NoSuchStep);
         }
-        let (from, world) = self.nearest_checkpoint(position);
-        let forward_from_here = self.position <= position && self.position >= from;
-        if !forward_from_here {
+        let (checkpoint_position, world) = self.nearest_checkpoint(position);
+        let can_replay_from_current = self.position <= position && self.position >= checkpoint_position;
+        if !can_replay_from_current {
             // Names and kinds are only ever added, so the newest tables are valid for every earlier state. Whether a
             // kind is served does depend on the state.
             let newest = self.world.cluster().clone();
@@ -320,9 +327,9 @@ impl History {
             let cluster = self.world.cluster_mut();
             cluster.names = newest.names;
             if cluster.kinds.len() < newest.kinds.len() {
-                Arc::make_mut(&mut cluster.kinds).declare_later(&newest.kinds);
+                Arc::make_mut(&mut cluster.kinds).declare_missing_from(&newest.kinds);
             }
-            self.position = from;
+            self.position = checkpoint_position;
         }
         while self.position < position {
             let action = self
@@ -341,10 +348,12 @@ impl History {
     fn nearest_checkpoint(&self, position: usize) -> (usize, &World) {
         let mut branch = self.current;
         loop {
-            let kept = self.branches[branch.0].checkpoints.iter().rev();
-            let mut candidates = kept.filter(|(at, _)| *at <= position && self.owner_of(*at) == branch);
-            if let Some((at, world)) = candidates.next() {
-                return (*at, world);
+            let checkpoints = self.branches[branch.0].checkpoints.iter().rev();
+            let mut candidates = checkpoints.filter(|(checkpoint_position, _)| {
+                *checkpoint_position <= position && self.owner_of(*checkpoint_position) == branch
+            });
+            if let Some((checkpoint_position, world)) = candidates.next() {
+                return (*checkpoint_position, world);
             }
             match self.branches[branch.0].parent {
                 Some((parent, _)) => branch = parent,
@@ -358,30 +367,30 @@ impl History {
         if branch.0 >= self.branches.len() {
             return Err(HistoryError::NoSuchStep);
         }
-        let common = self.common_prefix(branch);
-        if self.position > common {
-            self.seek(common)?;
+        let prefix_len = self.common_prefix_len(branch);
+        if self.position > prefix_len {
+            self.seek(prefix_len)?;
         }
         self.current = branch;
         self.seek(position.min(self.len()))
     }
 
     /// The number of initial steps that the current branch shares with `other`.
-    fn common_prefix(&self, other: BranchId) -> usize {
-        let shared = self.len().min({
-            let base = self.base(other);
+    fn common_prefix_len(&self, other: BranchId) -> usize {
+        let shorter_len = self.len().min({
+            let base = self.fork_position_of(other);
             base + self.branches[other.0].actions.len()
         });
-        (0..shared)
+        (0..shorter_len)
             .find(|&number| self.branch_at(self.current, number) != self.branch_at(other, number))
-            .unwrap_or(shared)
+            .unwrap_or(shorter_len)
     }
 
     /// The branch that owns step `number` of `tip`: `tip` itself or one of its ancestors.
     fn branch_at(&self, tip: BranchId, number: usize) -> BranchId {
         let mut branch = tip;
-        while let Some((parent, at)) = self.branches[branch.0].parent {
-            if number >= at {
+        while let Some((parent, fork_position)) = self.branches[branch.0].parent {
+            if number >= fork_position {
                 break;
             }
             branch = parent;
@@ -439,7 +448,7 @@ mod tests {
     }
 
     /// Declares a kind, creates its CRD and an instance, and runs until quiescent. Returns the position and the digest.
-    fn define(history: &mut History, kind_name: &str) -> (usize, u128) {
+    fn define_custom_kind(history: &mut History, kind_name: &str) -> (usize, u128) {
         let cluster = history.world_mut().cluster_mut();
         let names = Arc::make_mut(&mut cluster.names);
         let group = names.intern("example.com");
@@ -452,7 +461,7 @@ mod tests {
             api_version: names.intern("example.com/v1"),
             served: true,
         }];
-        let declared = Arc::make_mut(&mut cluster.kinds).declare(Kind {
+        let kind_id = Arc::make_mut(&mut cluster.kinds).declare(Kind {
             group,
             kind,
             resource: plural,
@@ -465,7 +474,7 @@ mod tests {
             has_generation: true,
             monitored: true,
         });
-        assert!(!cluster.kinds.get(declared).is_served());
+        assert!(!cluster.kinds.get(kind_id).is_served());
         let names = &cluster.names;
         let crd = cluster
             .kinds
@@ -487,10 +496,10 @@ mod tests {
                 verb: Verb::Create(Box::new(Create::new(object))),
             }))
         };
-        let defines = Some(declared);
+        let defines = Some(kind_id);
         let actions = [
             create(crd, name, Facts::Crd(CrdFacts { defines })),
-            create(declared, kind, Facts::None),
+            create(kind_id, kind, Facts::None),
         ];
         for action in &actions {
             history
@@ -501,13 +510,13 @@ mod tests {
             history.apply(&action).expect("the scheduled action is enabled");
         }
         let world = history.world();
-        assert!(world.api().objects().any(|object| object.kind == declared));
+        assert!(world.api().objects().any(|object| object.kind == kind_id));
         assert!(
             world
                 .informers()
                 .get(InformerId {
                     watcher: Watcher::GarbageCollector,
-                    kind: declared
+                    kind: kind_id
                 })
                 .is_some()
         );
@@ -523,24 +532,28 @@ mod tests {
         cluster.kinds = Arc::new(builtin_kinds(Arc::make_mut(&mut cluster.names), 37));
         let mut history = History::new(World::new(Config::default(), cluster, 1));
         history.apply(&sleep(1)).expect("the time is in the future");
-        let (widgets, widgets_digest) = define(&mut history, "widget");
+        let (widgets, widgets_digest) = define_custom_kind(&mut history, "widget");
         history.seek(1).expect("the position exists");
-        let (gadgets, gadgets_digest) = define(&mut history, "gadget");
+        let (gadgets, gadgets_digest) = define_custom_kind(&mut history, "gadget");
         assert_ne!(widgets_digest, gadgets_digest);
         for (branch, end, digest) in [(0, widgets, widgets_digest), (1, gadgets, gadgets_digest)] {
             history.switch(BranchId(branch), 1).expect("the branch exists");
             let kinds = &history.world().cluster().kinds;
-            let own = kinds.ids().filter(|&id| kinds.get(id).custom);
+            let custom_kinds = kinds.ids().filter(|&id| kinds.get(id).custom);
             assert_eq!(
-                own.map(|id| kinds.get(id).is_served()).collect::<Vec<_>>(),
+                custom_kinds
+                    .map(|id| kinds.get(id).is_served())
+                    .collect::<Vec<_>>(),
                 [false, false]
             );
             history.seek(end).expect("the steps replay");
             assert_eq!(history.world().digest(), digest);
             let kinds = &history.world().cluster().kinds;
-            let own = kinds.ids().filter(|&id| kinds.get(id).custom);
+            let custom_kinds = kinds.ids().filter(|&id| kinds.get(id).custom);
             assert_eq!(
-                own.map(|id| kinds.get(id).is_served()).collect::<Vec<_>>(),
+                custom_kinds
+                    .map(|id| kinds.get(id).is_served())
+                    .collect::<Vec<_>>(),
                 [branch == 0, branch == 1]
             );
         }

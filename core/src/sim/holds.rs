@@ -1,7 +1,7 @@
 //! Starts and ends holds, which make the API server fail the requests for an object.
 
 use super::World;
-use crate::apiserver::{HeldRequest, Hold};
+use crate::apiserver::{FailingRequest, InjectedFailure};
 use crate::model::{Change, WatchEvent};
 use crate::object::ObjectKey;
 use alloc::sync::Arc;
@@ -9,20 +9,23 @@ use alloc::sync::Arc;
 impl World {
     /// Makes `requests` for `object` fail with an internal error. If `source` names an object, the requests stop
     /// failing once that object is deleted.
-    pub fn hold(&mut self, object: ObjectKey, requests: HeldRequest, source: Option<ObjectKey>) {
-        let holds = Arc::make_mut(&mut self.api.holds);
-        holds.entry(object).or_default().push(Hold { requests, source });
+    pub fn hold(&mut self, object: ObjectKey, requests: FailingRequest, source: Option<ObjectKey>) {
+        let holds = Arc::make_mut(&mut self.api.injected_failures);
+        holds
+            .entry(object)
+            .or_default()
+            .push(InjectedFailure { requests, source });
         self.hold_sources.extend(source);
     }
 
     /// If `event` deletes the source of a hold, sends the controllers a Modified event for each object that the hold
     /// applied to. Kubelets and reconcilers would otherwise not retry their failed requests.
-    pub(super) fn retry_released(&mut self, event: &WatchEvent) {
+    pub(super) fn retry_after_hold_ends(&mut self, event: &WatchEvent) {
         let source = event.object.key();
         if event.change != Change::Deleted || !self.hold_sources.contains(&source) {
             return;
         }
-        for (key, holds) in self.api.holds.clone().iter() {
+        for (key, holds) in self.api.injected_failures.clone().iter() {
             if holds.iter().any(|hold| hold.source == Some(source))
                 && let Some(object) = self.api.get(key).cloned()
             {

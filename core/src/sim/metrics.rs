@@ -60,7 +60,7 @@ impl World {
     /// The current metrics. A restart of the controllers resets the counters.
     pub fn metrics(&self) -> Metrics {
         let gc = &self.controllers.gc;
-        let running = crate::workloads::QUEUES
+        let workload_queues = crate::workloads::QUEUES
             .into_iter()
             .filter(|queue| self.controllers.workloads.queue(*queue).is_some());
         let queues = [
@@ -70,7 +70,7 @@ impl World {
             QueueName::Namespace,
         ]
         .into_iter()
-        .chain(running);
+        .chain(workload_queues);
         let (absent_owner_hits, absent_owner_misses) = gc.cache_hits_and_misses();
         let (delayed_calls, call_delay) = self.throttle.delays();
         Metrics {

@@ -14,7 +14,7 @@ pub(super) fn monitor_of(kind: KindId) -> InformerId {
 }
 
 impl World {
-    /// Starts and stops informers to match the monitors that the last round selected (GC-72).
+    /// Starts and stops informers to match the monitors that the last discovery round selected (GC-72).
     pub(super) fn sync_monitors(&mut self, lists_due: Option<Time>, fx: &mut Effects) {
         let desired: SortedSet<Resource> = self.discovery_state.sync.monitors().resources().collect();
         for id in self.cluster.kinds.ids() {
@@ -54,8 +54,8 @@ impl World {
         let broken = is_monitor && self.failing_monitors.contains(&id.kind);
         self.informers.start(id, broken);
         if let Some(due) = due {
-            let stored = self.api.list(&self.cluster.names, id.kind, Name::EMPTY);
-            self.informers.list_for(id, stored, self.now, due);
+            let objects = self.api.list(&self.cluster.names, id.kind, Name::EMPTY);
+            self.informers.list_for(id, objects, self.now, due);
         }
     }
 
@@ -73,7 +73,7 @@ impl World {
     }
 
     /// Makes the monitor of a kind fail or recover. A recovered monitor relists if its kind is still served.
-    pub(super) fn set_monitor(&mut self, kind: KindId, fails: bool, fx: &mut Effects) {
+    pub(super) fn set_monitor_failing(&mut self, kind: KindId, fails: bool, fx: &mut Effects) {
         let changed = if fails {
             self.failing_monitors.insert(kind)
         } else {
@@ -86,10 +86,10 @@ impl World {
         if fails {
             self.informers.fail_watch(id);
         } else if self.cluster.kinds.get(kind).is_served() {
-            let stored = self.api.list(&self.cluster.names, kind, Name::EMPTY);
+            let objects = self.api.list(&self.cluster.names, kind, Name::EMPTY);
             let due = self.now + self.config.api_latency;
             let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
-            self.informers.recover(id, &stored, self.now, due, deleted_first);
+            self.informers.recover(id, &objects, self.now, due, deleted_first);
         }
         self.record_change();
         fx.push(|| Effect::MonitorBroke { kind, fails });

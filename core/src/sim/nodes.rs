@@ -12,7 +12,7 @@ impl World {
         self.controllers.nodes.as_deref()
     }
 
-    pub(super) fn node_action(&mut self, action: NodeAction, fx: &mut Effects) -> Result<(), Rejected> {
+    pub(super) fn apply_node_action(&mut self, action: NodeAction, fx: &mut Effects) -> Result<(), Rejected> {
         let writes = self
             .with_nodes(fx, |nodes, env| nodes.act(action, env))
             .flatten()
@@ -24,11 +24,11 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn node_fault(&mut self, fault: NodeFault, fx: &mut Effects) -> Result<(), Rejected> {
-        let recovered = self
-            .with_nodes(fx, |nodes, env| nodes.fault(fault, env))
+    pub(super) fn apply_node_fault(&mut self, fault: NodeFault, fx: &mut Effects) -> Result<(), Rejected> {
+        let recovered_nodes = self
+            .with_nodes(fx, |nodes, env| nodes.apply_fault(fault, env))
             .ok_or(Rejected::NodesIdle)?;
-        for node in recovered {
+        for node in recovered_nodes {
             self.controllers.agents.resume(node, self.now);
         }
         Ok(())
@@ -59,15 +59,15 @@ impl World {
             self.publish_events(&writes.events);
             return;
         }
-        let arrives = self.now + self.config.watch_latency;
+        let arrival = self.now + self.config.watch_latency;
         for event in &writes.events {
-            self.informers.send_heartbeat(event, arrives);
+            self.informers.send_heartbeat(event, arrival);
         }
     }
 
     /// Pauses the newly started informers that a [`NodeFault::Cache`] has stalled, so that the fault outlasts a
     /// restart.
-    pub(super) fn hold_stalled_informers(&mut self) {
+    pub(super) fn pause_stalled_informers(&mut self) {
         for id in self.controllers.nodes.iter().flat_map(|nodes| nodes.stalled()) {
             self.informers.set_paused(id, true);
         }
@@ -79,16 +79,13 @@ impl World {
     }
 
     /// Returns the pod's node if that node is down.
-    pub(super) fn silent_kubelet(&self, pod: &ObjectKey) -> Option<Name> {
-        self.controllers
-            .nodes
-            .as_ref()?
-            .silent_kubelet(self.api.get(pod)?)
+    pub(super) fn down_node_of(&self, pod: &ObjectKey) -> Option<Name> {
+        self.controllers.nodes.as_ref()?.node_if_down(self.api.get(pod)?)
     }
 
     /// The action that delivers events to this informer. For a node controller's informer, it delivers all events that
     /// have arrived. For any other informer, it delivers one.
-    pub(super) fn delivery(&self, informer: InformerId) -> Action {
+    pub(super) fn delivery_action(&self, informer: InformerId) -> Action {
         if informer.watcher.is_node_controller() {
             Action::Nodes(NodeAction::Deliver(informer))
         } else {
@@ -107,8 +104,8 @@ impl World {
                 .informers
                 .get(*id)
                 .filter(|_| id.watcher.is_node_controller());
-            let mut arrived = informer.into_iter().flat_map(|informer| informer.pending());
-            arrived.nth(1).is_some_and(|(due, _)| due <= self.now)
+            let mut pending_events = informer.into_iter().flat_map(|informer| informer.pending());
+            pending_events.nth(1).is_some_and(|(due, _)| due <= self.now)
         };
         let events = self
             .informers

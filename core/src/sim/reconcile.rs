@@ -44,18 +44,21 @@ impl World {
     }
 
     /// Calls `read` with the reconcilers' view of their cache, and returns its result.
-    pub(crate) fn inspect<T>(&mut self, read: impl FnOnce(&mut ReconcileContext<'_>) -> T) -> T {
+    pub(crate) fn with_reconcile_context<T>(
+        &mut self,
+        read: impl FnOnce(&mut ReconcileContext<'_>) -> T,
+    ) -> T {
         let fx = &mut Effects::off();
         let (controllers, mut cx) = self.split(fx);
         read(&mut controllers.reconcilers.view(0, &mut cx))
     }
 
-    /// Starts the simulated operators, which remove their finalizers from every terminating object except those with
-    /// the `abandoned` uids.
-    pub(crate) fn start_operators(&mut self, abandoned: Set<Name>) {
+    /// Starts the simulated operators, which remove their finalizers from every terminating object except those in
+    /// `abandoned_uids`.
+    pub(crate) fn start_operators(&mut self, abandoned_uids: Set<Name>) {
         let fx = &mut Effects::off();
         let (controllers, mut cx) = self.split(fx);
-        controllers.reconcilers.start_operators(abandoned, &mut cx);
+        controllers.reconcilers.start_operators(abandoned_uids, &mut cx);
     }
 
     pub(super) fn schedule_reconcilers(&mut self, fx: &mut Effects) {
@@ -64,41 +67,44 @@ impl World {
     }
 
     /// Sends a client's request, and updates the [`World::fields`] of the object that it writes.
-    pub(super) fn client_request(&mut self, mut request: Request, fx: &mut Effects) {
+    pub(super) fn send_client_request(&mut self, mut request: Request, fx: &mut Effects) {
         let mut fields = detach_fields(&self.cluster.names, &mut request);
         if let (Verb::Patch(_) | Verb::Update(_), Some(name)) = (&request.verb, fields) {
             let stored = self.api().get(&request.target.key());
             let stored = stored.map(|object| self.fields(object)).unwrap_or_default();
-            let sent = self.parse_fields(name);
+            let request_fields = self.parse_fields(name);
             let is_patch = matches!(request.verb, Verb::Patch(_));
-            let mut new = if is_patch {
+            let mut new_fields = if is_patch {
                 stored.clone()
             } else {
-                updated_fields(&stored, &sent)
+                updated_fields(&stored, &request_fields)
             };
             if is_patch {
-                merge_fields(&mut new, &sent);
+                merge_fields(&mut new_fields, &request_fields);
             }
-            if stored.is_null() && new.as_object().is_some_and(serde_json::Map::is_empty) {
+            if stored.is_null() && new_fields.as_object().is_some_and(serde_json::Map::is_empty) {
                 fields = None;
-            } else if is_patch || new != sent {
-                fields = Some(crate::apiserver::intern(&mut self.cluster, &new.to_string()));
+            } else if is_patch || new_fields != request_fields {
+                fields = Some(crate::apiserver::intern(
+                    &mut self.cluster,
+                    &new_fields.to_string(),
+                ));
             }
         }
-        let created = match &request.verb {
+        let created_key = match &request.verb {
             Verb::Create(create) if self.config.is_snapshot() => Some(ObjectKey {
                 name: create.object.meta.name,
                 ..request.target.key()
             }),
             _ => None,
         };
-        let restores = created.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
+        let is_recreated = created_key.is_some_and(|key| self.controllers.reconcilers.fields(key).is_some());
         self.call_with_fields(Actor::Client, request, fields, fx);
         // The new object may be a missing dependency of pods that were rejected or cannot start.
-        if created.is_some() {
+        if created_key.is_some() {
             let (controllers, mut cx) = self.split(fx);
-            controllers.reconcilers.retry_refused(&mut cx);
-            if restores {
+            controllers.reconcilers.requeue_rejected_workloads(&mut cx);
+            if is_recreated {
                 controllers.agents.resume_bound_pods(cx.now);
             }
         }
@@ -107,22 +113,26 @@ impl World {
     /// In a world that started from a snapshot, returns the Forbidden response to a controller's request to create a
     /// pod whose ServiceAccount, PriorityClass or RuntimeClass is missing. Other worlds skip this check, because a
     /// scenario need not define these objects.
-    pub(super) fn admission_refusal(
+    pub(super) fn admission_rejection(
         &mut self,
-        by: Actor,
+        actor: Actor,
         request: &Request,
         fx: &mut Effects,
     ) -> Option<Response> {
         let Verb::Create(create) = &request.verb else {
             return None;
         };
-        if !self.config.is_snapshot() || by == Actor::Client || !matches!(create.object.facts, Facts::Pod(_))
+        if !self.config.is_snapshot()
+            || actor == Actor::Client
+            || !matches!(create.object.facts, Facts::Pod(_))
         {
             return None;
         }
         let (controllers, mut cx) = self.split(fx);
-        let message = controllers.reconcilers.refusal(&create.object, &mut cx)?;
-        let mut response = Response::refused(Reason::Forbidden);
+        let message = controllers
+            .reconcilers
+            .admission_rejection(&create.object, &mut cx)?;
+        let mut response = Response::failure(Reason::Forbidden);
         if let Body::Status(status) = &mut response.body {
             status.message = message;
         }
@@ -130,8 +140,8 @@ impl World {
     }
 
     /// Sends a request. If it returns an object, stores `fields` (interned JSON) as that object's [`World::fields`].
-    fn call_with_fields(&mut self, by: Actor, request: Request, fields: Option<Name>, fx: &mut Effects) {
-        let response = self.call(by, request, fx);
+    fn call_with_fields(&mut self, actor: Actor, request: Request, fields: Option<Name>, fx: &mut Effects) {
+        let response = self.call(actor, request, fx);
         if let Some((object, fields)) = response.as_object().zip(fields) {
             let (controllers, mut cx) = self.split(fx);
             controllers.reconcilers.set_fields(object.key(), fields, &mut cx);
@@ -151,13 +161,13 @@ impl World {
         fx: &mut Effects,
     ) -> Option<()> {
         let (controllers, mut cx) = self.split(fx);
-        let (by, plan, subject) = controllers.reconcilers.take(controller, key, &mut cx)?;
-        for (key, fields) in plan.statuses {
+        let (actor, plan, subject) = controllers.reconcilers.take_due_sync(controller, key, &mut cx)?;
+        for (key, fields) in plan.field_updates {
             controllers.reconcilers.set_fields(key, fields, &mut cx);
         }
         for write in plan.writes {
             let mut effects = Effects::default();
-            self.call_with_fields(by, write.request, write.fields, &mut effects);
+            self.call_with_fields(actor, write.request, write.fields, &mut effects);
             for mut effect in effects.take() {
                 if let Effect::Written {
                     rule,
@@ -165,7 +175,7 @@ impl World {
                     by: writer,
                     ..
                 } = &mut effect
-                    && *writer == by
+                    && *writer == actor
                 {
                     *rule = write.rule;
                     if let Some(subject) = subject.clone().filter(|subject| subject.key() != after.key()) {
@@ -182,7 +192,7 @@ impl World {
                 fx.push(|| effect);
             }
         }
-        if let Some((group_version, fails)) = plan.discovery {
+        if let Some((group_version, fails)) = plan.discovery_change {
             self.set_discovery_fails(group_version, fails);
         }
         Some(())
@@ -224,8 +234,8 @@ impl World {
 }
 
 /// The fields after a PUT. A PUT never changes the status, and a body without a spec keeps the stored spec.
-fn updated_fields(stored: &Value, sent: &Value) -> Value {
-    let mut fields = sent.as_object().cloned().unwrap_or_default();
+fn updated_fields(stored: &Value, request_fields: &Value) -> Value {
+    let mut fields = request_fields.as_object().cloned().unwrap_or_default();
     fields.remove("status");
     for key in ["spec", "status"] {
         if let Some(value) = stored.get(key) {

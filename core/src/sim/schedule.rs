@@ -43,7 +43,7 @@ impl World {
         let mut actions: Vec<Action> = self
             .informers
             .ready(self.now)
-            .map(|id| self.delivery(id))
+            .map(|id| self.delivery_action(id))
             .collect();
         if self.controllers.gc.graph_changes_len() > 0 {
             actions.push(Action::Graph);
@@ -84,24 +84,24 @@ impl World {
     /// collector's graph without running any worker.
     pub fn next_startup_action(&self) -> Option<Action> {
         match self.informers.next() {
-            Some((due, informer)) if due <= self.now => Some(self.delivery(informer)),
+            Some((due, informer)) if due <= self.now => Some(self.delivery_action(informer)),
             _ => (self.controllers.gc.graph_changes_len() > 0).then_some(Action::Graph),
         }
     }
 
     fn next_fair(&self) -> Option<Action> {
-        if let Some(action) = self.next_now() {
+        if let Some(action) = self.next_immediate_action() {
             return Some(action);
         }
         (self.next_due().is_some() && !self.is_quiescent()).then_some(Action::Advance)
     }
 
     /// The next action of the fair schedule that does not advance the clock.
-    fn next_now(&self) -> Option<Action> {
+    fn next_immediate_action(&self) -> Option<Action> {
         if let Some((due, informer)) = self.informers.next()
             && due <= self.now
         {
-            return Some(self.delivery(informer));
+            return Some(self.delivery_action(informer));
         }
         if self.controllers.gc.graph_changes_len() > 0 {
             return Some(Action::Graph);
@@ -131,7 +131,7 @@ impl World {
 
     fn next_random(&self) -> Option<Action> {
         let mut actions = self.enabled();
-        if self.next_now().is_none() && self.is_quiescent() {
+        if self.next_immediate_action().is_none() && self.is_quiescent() {
             return None;
         }
         // Seed a new generator for each step, so that the choice depends only on the seed and the step number. A
@@ -178,8 +178,8 @@ impl World {
             .map(|number| WorkerId { queue, number })
             .find(|worker| {
                 self.throttle.waits_until(*worker).is_none()
-                    && self.request(*worker).is_none()
-                    && self.busy.get(worker).is_none_or(|until| *until <= self.now)
+                    && self.pending_request(*worker).is_none()
+                    && self.busy_until.get(worker).is_none_or(|until| *until <= self.now)
             })
     }
 
@@ -209,7 +209,7 @@ impl World {
 
     fn next_free_worker(&self) -> Option<Time> {
         let has_queued_work = |worker: &WorkerId| self.can_take(worker.queue);
-        self.busy
+        self.busy_until
             .iter()
             .filter(|(worker, until)| **until > self.now && has_queued_work(worker))
             .map(|(_, until)| *until)
@@ -219,14 +219,14 @@ impl World {
     /// Whether nothing will change any more: no work is in progress, no timer is pending, and every requeued item has
     /// been retried without effect since the last change.
     pub fn is_quiescent(&self) -> bool {
-        let futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
+        let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
         self.is_settled()
             && !self.awaits_discovery()
             && self
                 .controllers
                 .all()
                 .iter()
-                .all(|controller| controller.is_quiescent(self.now, &futile))
+                .all(|controller| controller.is_quiescent(self.now, &is_futile))
     }
 
     /// Whether the controllers have caught up: no watch event is in transit, and no item is ready for a worker. Unlike
@@ -237,7 +237,7 @@ impl World {
             && QUEUE_ORDER
                 .iter()
                 .all(|&queue| !self.can_take(queue) || self.is_saturated(queue))
-            && !self.is_at_work()
+            && !self.has_pending_request()
     }
 
     /// Whether the queue holds nothing but futile retries. A few hundred stuck namespaces are requeued faster than the
@@ -258,12 +258,12 @@ impl World {
         if self.futile_retries < SKIP_AHEAD_RETRIES || !self.is_settled() || self.awaits_discovery() {
             return None;
         }
-        let futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
+        let is_futile = |item: &Item| self.futile_attempts.contains(&self.attempt_key(item));
         let active = self
             .controllers
             .all()
             .into_iter()
-            .filter(|controller| !controller.is_quiescent(self.now, &futile));
+            .filter(|controller| !controller.is_quiescent(self.now, &is_futile));
         Some(
             active
                 .filter_map(|controller| controller.deadline(self.now))
@@ -273,7 +273,7 @@ impl World {
     }
 
     /// Whether a worker of the garbage collector or the namespace controller has a pending request.
-    fn is_at_work(&self) -> bool {
+    fn has_pending_request(&self) -> bool {
         self.controllers.gc.is_busy() || self.controllers.namespaces.is_busy()
     }
 

@@ -11,7 +11,7 @@ pub struct Throttle {
     /// every step looks up every worker.
     waiting: [Vec<Option<Time>>; 2],
     /// The number of requests that had to wait.
-    delayed: u64,
+    delayed_count: u64,
     total_delay: Duration,
 }
 
@@ -25,13 +25,13 @@ impl Throttle {
                 TokenBucket::new(per_second, config.kube_api_burst.max(1))
             }),
             waiting: [Vec::new(), Vec::new()],
-            delayed: 0,
+            delayed_count: 0,
             total_delay: Duration::ZERO,
         }
     }
 
     /// Reserves a token for the worker's next request, and records the delay if it has to wait.
-    pub(super) fn claim(&mut self, worker: WorkerId, now: Time, fx: &mut Effects) {
+    pub(super) fn reserve(&mut self, worker: WorkerId, now: Time, fx: &mut Effects) {
         let (Some(bucket), Some(queue)) = (self.bucket.as_mut(), queue_index(worker.queue)) else {
             return;
         };
@@ -39,7 +39,7 @@ impl Throttle {
         if delay <= Duration::ZERO {
             return;
         }
-        self.delayed += 1;
+        self.delayed_count += 1;
         self.total_delay = Duration(self.total_delay.0.saturating_add(delay.0));
         let (waiting, number) = (&mut self.waiting[queue], worker.number as usize);
         if waiting.len() <= number {
@@ -61,7 +61,7 @@ impl Throttle {
     }
 
     /// Clears the worker's delay, because its request has been sent.
-    pub(super) fn sent(&mut self, worker: WorkerId) {
+    pub(super) fn mark_sent(&mut self, worker: WorkerId) {
         if let Some(waiting) = self.slot_mut(worker) {
             *waiting = None;
         }
@@ -86,12 +86,12 @@ impl Throttle {
     pub fn fills_in(&self, now: Time) -> Duration {
         self.bucket
             .as_ref()
-            .map_or(Duration::ZERO, |bucket| bucket.fills_in(now))
+            .map_or(Duration::ZERO, |bucket| bucket.time_until_full(now))
     }
 
     /// The number of delayed requests, and their total delay.
     pub fn delays(&self) -> (u64, Duration) {
-        (self.delayed, self.total_delay)
+        (self.delayed_count, self.total_delay)
     }
 
     /// The tokens available at `now`, or `None` if there is no rate limit.

@@ -31,17 +31,17 @@ impl World {
         }
     }
 
-    pub(super) fn workload_fault(&mut self, fault: &Fault) {
+    pub(super) fn apply_workload_fault(&mut self, fault: &Fault) {
         match *fault {
-            Fault::Lag { kind, by } => self.informers.set_lag(informer_of(kind), by),
+            Fault::Lag { kind, by: lag } => self.informers.set_lag(informer_of(kind), lag),
             Fault::LoseEvents { kind, count } => self.informers.lose_events(informer_of(kind), count),
             Fault::Relist(kind) => {
-                let listed = self
+                let objects = self
                     .api
                     .list(&self.cluster.names, kind, crate::object::Name::EMPTY);
                 let deleted_first = self.config.switches().has(Switch::InformerRelistDeletesFirst);
                 self.informers
-                    .relist(informer_of(kind), &listed, self.now, self.now, deleted_first);
+                    .relist(informer_of(kind), &objects, self.now, self.now, deleted_first);
                 self.controllers
                     .workloads
                     .set_last_seen_version(kind, self.api.last_version());

@@ -35,7 +35,7 @@ pub struct World {
     pub(super) seed: u64,
     pub(super) steps: u64,
     /// When each worker becomes free after an attempt (the processing of one queue item) that ran in a single step.
-    pub(super) busy: SortedMap<WorkerId, Time>,
+    pub(super) busy_until: SortedMap<WorkerId, Time>,
     /// The attempts that had no effect since the last change. Repeating them cannot have an effect either.
     pub(super) futile_attempts: Set<AttemptKey>,
     /// How many attempts since the last change repeated one in `futile_attempts`.
@@ -43,8 +43,8 @@ pub struct World {
     /// The `source` objects passed to [`World::hold`]. Deleting a source ends the request failures that it causes.
     pub(super) hold_sources: Set<crate::object::ObjectKey>,
     /// The number of calls of [`World::record_change`].
-    pub(super) changes: u64,
-    /// The attempts with a pending request: the item, its key, and the value of `changes` when the attempt began.
+    pub(super) change_count: u64,
+    /// The attempts with a pending request: the item, its key, and the value of `change_count` when the attempt began.
     pub(super) in_flight: SortedMap<WorkerId, (Item, AttemptKey, u64)>,
     pub(super) last_write: Time,
     /// See [`World::last_details`].
@@ -89,11 +89,11 @@ impl World {
             seed,
             steps: 0,
             last_details: Vec::new(),
-            busy: SortedMap::new(),
+            busy_until: SortedMap::new(),
             futile_attempts: Set::default(),
             futile_retries: 0,
             hold_sources: Set::default(),
-            changes: 0,
+            change_count: 0,
             in_flight: SortedMap::new(),
             last_write: Time::START,
         };
@@ -103,11 +103,11 @@ impl World {
     }
 
     /// An empty world with this world's settings and time.
-    pub(crate) fn emptied(&self, cluster: Cluster) -> Self {
+    pub(crate) fn empty_copy(&self, cluster: Cluster) -> Self {
         let mut world = World::new(Config::clone(&self.config), cluster, self.seed);
         world.now = self.now;
         world.api.namespaces_assumed = self.api.namespaces_assumed;
-        world.api.holds = self.api.holds.clone();
+        world.api.injected_failures = self.api.injected_failures.clone();
         world.hold_sources.clone_from(&self.hold_sources);
         world
             .controllers
@@ -170,7 +170,7 @@ impl World {
             self.start_informer(id, None);
         }
         self.prepare_workloads();
-        self.hold_stalled_informers();
+        self.pause_stalled_informers();
     }
 
     /// The controllers, and their view of the rest of the world.
@@ -179,7 +179,7 @@ impl World {
             cluster: &mut self.cluster,
             config: &self.config,
             now: self.now,
-            fx,
+            effects: fx,
             mapper: self.discovery_state.mapper(),
             informers: &self.informers,
         };
@@ -308,7 +308,7 @@ impl World {
             .reconcilers
             .digest(&self.cluster, &mut digester, pace)
             .await;
-        for (worker, until) in &self.busy {
+        for (worker, until) in &self.busy_until {
             digester.number(worker.queue as u64);
             digester.number(u64::from(worker.number));
             digester.signed(until.0);
@@ -321,7 +321,7 @@ impl World {
         self.informers.retain(|_| false);
         self.for_each_controller(fx, |controller, cx| controller.on_restart(cx));
         self.throttle = Throttle::new(&self.config);
-        self.busy.clear();
+        self.busy_until.clear();
         self.in_flight.clear();
         self.record_change();
         self.start_controllers(fx);
@@ -353,7 +353,7 @@ impl World {
 
     /// Records a state change, after which previously futile attempts may have an effect.
     pub(super) fn record_change(&mut self) {
-        self.changes += 1;
+        self.change_count += 1;
         self.futile_attempts.clear();
         self.futile_retries = 0;
     }
@@ -394,13 +394,13 @@ impl World {
         for event in log {
             self.informers.send(event, arrival);
             self.notify_controllers(event, false);
-            self.retry_released(event);
+            self.retry_after_hold_ends(event);
             self.unregister_api_service(event);
         }
     }
 
     /// Creates the effect collector for one step.
-    pub(super) fn effects(&self, collect: bool) -> Effects {
+    pub(super) fn new_effects(&self, collect: bool) -> Effects {
         if collect {
             Effects::default()
         } else {

@@ -131,11 +131,11 @@ impl<K, V> SortedMap<K, V> {
         }
         if self.chunks[chunk].len() == CHUNK_SIZE {
             // Appending starts a new chunk, so that sorted input fills chunks completely. Otherwise split in half.
-            let last = chunk + 1 == self.chunks.len() && offset == CHUNK_SIZE;
-            let split_at = if last { CHUNK_SIZE } else { CHUNK_SIZE / 2 };
+            let is_append = chunk + 1 == self.chunks.len() && offset == CHUNK_SIZE;
+            let split_at = if is_append { CHUNK_SIZE } else { CHUNK_SIZE / 2 };
             let rest = self.chunks[chunk].split_off(split_at);
             self.chunks.insert(chunk + 1, rest);
-            if offset > split_at || last {
+            if offset > split_at || is_append {
                 chunk += 1;
                 offset -= split_at;
             }
@@ -240,16 +240,16 @@ impl<K: Ord, V> SortedMap<K, V> {
 /// target's index or insertion point, and whether it was found.
 #[inline(never)]
 fn binary_search(len: usize, compare: &mut dyn FnMut(usize) -> Ordering) -> (usize, bool) {
-    let (mut from, mut to) = (0, len);
-    while from < to {
-        let middle = from.midpoint(to);
+    let (mut low, mut high) = (0, len);
+    while low < high {
+        let middle = low.midpoint(high);
         match compare(middle) {
-            Ordering::Less => from = middle + 1,
+            Ordering::Less => low = middle + 1,
             Ordering::Equal => return (middle, true),
-            Ordering::Greater => to = middle,
+            Ordering::Greater => high = middle,
         }
     }
-    (from, false)
+    (low, false)
 }
 
 impl<'m, K: Ord, V> Entry<'m, K, V> {
@@ -407,14 +407,14 @@ mod tests {
     #[test]
     fn random_operations_match_btree_map() {
         let mut state = 1_u32;
-        let mut next = |below: u32| {
+        let mut random = |bound: u32| {
             state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-            (state >> 8) % below
+            (state >> 8) % bound
         };
         let (mut map, mut expected) = (SortedMap::new(), BTreeMap::new());
         for round in 0..20_000 {
-            let (key, value) = (next(2000), next(100));
-            match next(if round < 8000 { 4 } else { 7 }) {
+            let (key, value) = (random(2000), random(100));
+            match random(if round < 8000 { 4 } else { 7 }) {
                 0..=2 => assert_eq!(map.insert(key, value), expected.insert(key, value)),
                 3 => {
                     *map.entry(key).or_default() += value;

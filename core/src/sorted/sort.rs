@@ -49,10 +49,10 @@ fn apply_permutation(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) 
     for start in 0..order.len() {
         let mut current = start;
         while order[current] != start {
-            let from = order[current];
-            swap(current, from);
+            let source = order[current];
+            swap(current, source);
             order[current] = current;
-            current = from;
+            current = source;
         }
         order[current] = current;
     }
@@ -64,7 +64,7 @@ mod tests {
     use alloc::vec::Vec;
 
     /// Pseudo-random keys with many duplicates, each paired with its index.
-    fn numbers(len: u32) -> Vec<(u32, u32)> {
+    fn keyed_items(len: u32) -> Vec<(u32, u32)> {
         (0..len)
             .map(|index| (index.wrapping_mul(2_654_435_761) >> 27, index))
             .collect()
@@ -73,9 +73,9 @@ mod tests {
     #[test]
     fn sort_is_stable() {
         for len in [0, 1, 2, 3, 20, 21, 1000] {
-            let mut expected = numbers(len);
+            let mut expected = keyed_items(len);
             expected.sort_by_key(|item| item.0);
-            let mut sorted = numbers(len);
+            let mut sorted = keyed_items(len);
             sort_by_key(&mut sorted, |item| item.0);
             assert_eq!(sorted, expected);
             sort_by(&mut sorted, |left, right| right.1.cmp(&left.1));

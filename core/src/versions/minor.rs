@@ -26,7 +26,7 @@ pub enum Evidence {
 
 impl Evidence {
     /// Returns `None` if 1.`minor` is not supported.
-    pub fn of(minor: u32) -> Option<Self> {
+    pub fn for_minor(minor: u32) -> Option<Self> {
         if COMPARED_MINORS.contains(&minor) {
             Some(Evidence::Compared)
         } else if SUPPORTED_MINORS.contains(&minor) {

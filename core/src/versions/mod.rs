@@ -15,6 +15,6 @@ pub use crate::compat::renamed::versions::*;
 pub use fixed_switch::{FIXED_SWITCHES, FixedSwitch, FixedSwitchRow};
 pub use gate::{Gate, GateState};
 pub use minor::{COMPARED_MINORS, DEFAULT_MINOR, Evidence, RELEASE_CANDIDATE, SUPPORTED_MINORS};
-pub use setting::{GateRefused, Overrides, SwitchSetting};
+pub use setting::{GateError, Overrides, SwitchSetting};
 pub use switch::{OnIn, Part, Priority, Switch};
 pub use switches::{SwitchChange, Switches, changes_between};

@@ -28,7 +28,7 @@ pub struct SwitchSetting {
 
 /// Why a feature gate cannot be set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum GateRefused {
+pub enum GateError {
     /// The version is outside [`COMPARED_MINORS`], so its gates are unknown.
     MinorNotCompared,
     /// The gate does not exist in this version.
@@ -80,17 +80,20 @@ impl Overrides {
     /// # Errors
     ///
     /// Returns the first gate that cannot be set to the given value, and the reason. Nothing is changed in that case.
-    pub fn set_gates(&mut self, gates: &[(Gate, bool)], minor: u32) -> Result<(), (Gate, GateRefused)> {
+    pub fn set_gates(&mut self, gates: &[(Gate, bool)], minor: u32) -> Result<(), (Gate, GateError)> {
         let is_on = |gate: Gate| {
-            let given = gates.iter().rev().find(|(given, _)| *given == gate);
-            given.map_or_else(|| gate.state(minor).is_some_and(GateState::is_on), |(_, on)| *on)
+            let setting = gates.iter().rev().find(|(other, _)| *other == gate);
+            setting.map_or_else(|| gate.state(minor).is_some_and(GateState::is_on), |(_, on)| *on)
         };
         for &(gate, on) in gates {
-            check_settable(gate, on, minor).map_err(|refused| (gate, refused))?;
+            check_settable(gate, on, minor).map_err(|error| (gate, error))?;
         }
         for &gate in Gate::ALL {
-            if let Some(needed) = gate.needs().filter(|&needed| is_on(gate) && !is_on(needed)) {
-                return Err((gate, GateRefused::Needs(needed)));
+            if let Some(dependency) = gate
+                .needs()
+                .filter(|&dependency| is_on(gate) && !is_on(dependency))
+            {
+                return Err((gate, GateError::Needs(dependency)));
             }
         }
         for &(gate, on) in gates {
@@ -103,12 +106,12 @@ impl Overrides {
     }
 }
 
-fn check_settable(gate: Gate, on: bool, minor: u32) -> Result<(), GateRefused> {
+fn check_settable(gate: Gate, on: bool, minor: u32) -> Result<(), GateError> {
     if !COMPARED_MINORS.contains(&minor) {
-        return Err(GateRefused::MinorNotCompared);
+        return Err(GateError::MinorNotCompared);
     }
     match gate.state(minor) {
-        None => Err(GateRefused::NotThere {
+        None => Err(GateError::NotThere {
             since: COMPARED_MINORS
                 .into_iter()
                 .find(|&other| gate.state(other).is_some()),
@@ -116,7 +119,7 @@ fn check_settable(gate: Gate, on: bool, minor: u32) -> Result<(), GateRefused> {
         Some(state) if state.is_settable() => Ok(()),
         // A locked gate accepts its default value. A removed gate accepts no value.
         Some(GateState::Locked) if on => Ok(()),
-        Some(state) => Err(GateRefused::Fixed(state)),
+        Some(state) => Err(GateError::Fixed(state)),
     }
 }
 
@@ -125,7 +128,7 @@ mod tests {
     use super::*;
     use alloc::vec::Vec;
 
-    fn gates(minor: u32, gates: &[(Gate, bool)]) -> Result<Vec<SwitchSetting>, (Gate, GateRefused)> {
+    fn apply_gates(minor: u32, gates: &[(Gate, bool)]) -> Result<Vec<SwitchSetting>, (Gate, GateError)> {
         let mut overrides = Overrides::default();
         overrides.set_gates(gates, minor)?;
         Ok(overrides.differences(minor).collect())
@@ -161,15 +164,15 @@ mod tests {
                 on,
             }]
         };
-        assert_eq!(gates(32, &[(ordered, true)]).unwrap(), pods_first(true));
-        assert_eq!(gates(33, &[(ordered, false)]).unwrap(), pods_first(false));
-        assert_eq!(gates(33, &[(ordered, true)]).unwrap(), []);
-        assert_eq!(gates(34, &[(ordered, true)]).unwrap(), []);
-        let refused = |minor, on| gates(minor, &[(ordered, on)]).unwrap_err().1;
-        assert_eq!(refused(34, false), GateRefused::Fixed(GateState::Locked));
-        assert_eq!(refused(37, true), GateRefused::Fixed(GateState::GoneOn));
-        assert_eq!(refused(29, true), GateRefused::NotThere { since: Some(30) });
-        assert_eq!(refused(28, true), GateRefused::MinorNotCompared);
+        assert_eq!(apply_gates(32, &[(ordered, true)]).unwrap(), pods_first(true));
+        assert_eq!(apply_gates(33, &[(ordered, false)]).unwrap(), pods_first(false));
+        assert_eq!(apply_gates(33, &[(ordered, true)]).unwrap(), []);
+        assert_eq!(apply_gates(34, &[(ordered, true)]).unwrap(), []);
+        let error = |minor, on| apply_gates(minor, &[(ordered, on)]).unwrap_err().1;
+        assert_eq!(error(34, false), GateError::Fixed(GateState::Locked));
+        assert_eq!(error(37, true), GateError::Fixed(GateState::GoneOn));
+        assert_eq!(error(29, true), GateError::NotThere { since: Some(30) });
+        assert_eq!(error(28, true), GateError::MinorNotCompared);
     }
 
     #[test]
@@ -183,10 +186,10 @@ mod tests {
         ];
         let mut settings = Vec::from([(Gate::AtomicFifo, false)]);
         assert_eq!(
-            gates(37, &settings).unwrap_err(),
-            (dependent_gates[0], GateRefused::Needs(Gate::AtomicFifo))
+            apply_gates(37, &settings).unwrap_err(),
+            (dependent_gates[0], GateError::Needs(Gate::AtomicFifo))
         );
         settings.extend(dependent_gates.map(|gate| (gate, false)));
-        assert_eq!(gates(37, &settings).unwrap().len(), 6);
+        assert_eq!(apply_gates(37, &settings).unwrap().len(), 6);
     }
 }

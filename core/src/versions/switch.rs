@@ -105,7 +105,7 @@ impl Row {
     }
 
     /// Marks a change that predates 1.29.
-    const fn older(self) -> Self {
+    const fn predates_1_29(self) -> Self {
         Row {
             evidence: Evidence::Older,
             ..self
@@ -189,20 +189,20 @@ switches! {
         .read_in("core/src/apiserver/create.rs");
     /// Identical owner references are deduplicated.
     ApiDuplicateOwnersDropped = Row::new("api_duplicate_owners_dropped", Since(20), Requests, ApiServer, &["API-2"])
-        .older()
+        .predates_1_29()
         .read_in("core/src/apiserver/references.rs");
     /// A negative grace period counts as one second.
     ApiNegativeGraceIsOne = Row::new("api_negative_grace_is_one", Since(22), Outcome, ApiServer, &["API-12"])
-        .older()
+        .predates_1_29()
         .read_in("core/src/apiserver/delete.rs");
     /// `deletecollection` uses a separate copy of its options for each object.
     ApiPrivateDeleteOptions = Row::new("api_private_delete_options", Since(22), Outcome, ApiServer, &["API-19"])
-        .older()
+        .predates_1_29()
         .read_in("core/src/apiserver/delete.rs");
     /// If a DELETE updates the object before removing it, that update does not make the DELETE's resourceVersion
     /// precondition fail.
     ApiPreconditionFollowsWrite = Row::new("api_precondition_follows_write", Since(18), Outcome, ApiServer, &["API-6"])
-        .older()
+        .predates_1_29()
         .read_in("core/src/apiserver/delete.rs");
 
     /// `--node-monitor-grace-period` defaults to 50 s. When off, it defaults to 40 s.
@@ -321,7 +321,7 @@ switches! {
     /// In pod templates with `hostNetwork`, `hostPort` defaults to `containerPort`.
     HostNetworkPortsInTemplates = Row::new("host_network_ports_in_templates", Until(27), Outcome, Workloads, &["DF-22"])
         .gate(Gate::DefaultHostNetworkHostPortsInPodTemplates)
-        .older();
+        .predates_1_29();
 }
 
 impl Switch {

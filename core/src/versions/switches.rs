@@ -80,9 +80,9 @@ mod tests {
         let new = Switches::of_minor(34);
         assert!(!old.has(Switch::GcDeleteUsesResourceVersion));
         assert!(new.has(Switch::GcDeleteUsesResourceVersion));
-        let back = new.with(Switch::GcDeleteUsesResourceVersion, false);
-        assert!(!back.has(Switch::GcDeleteUsesResourceVersion));
-        assert_eq!(back.iter().count() + 1, new.iter().count());
+        let reverted = new.with(Switch::GcDeleteUsesResourceVersion, false);
+        assert!(!reverted.has(Switch::GcDeleteUsesResourceVersion));
+        assert_eq!(reverted.iter().count() + 1, new.iter().count());
         for &switch in Switch::ALL {
             assert_eq!(
                 Switches::NONE.with(switch, true).iter().collect::<Vec<_>>(),

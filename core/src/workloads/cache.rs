@@ -23,11 +23,11 @@ pub struct Collection {
     /// Objects by key: namespace and name.
     objects: SortedMap<(Name, Name), Arc<Object>>,
     /// Object keys by the UID of their controller.
-    controlled: SortedMap<Name, SortedSet<(Name, Name)>>,
+    by_controller: SortedMap<Name, SortedSet<(Name, Name)>>,
     /// The keys of objects without a controller.
     orphans: SortedSet<(Name, Name)>,
     /// Object names by namespace, label key and label value.
-    labelled: SortedMap<(Name, Name, Name), SortedSet<Name>>,
+    by_label: SortedMap<(Name, Name, Name), SortedSet<Name>>,
     /// The resource version of the last event, bookmark or relist (RS-30).
     last_seen_version: u64,
 }
@@ -46,7 +46,7 @@ impl Collection {
                 .into_iter()
                 .for_each(|old| self.remove_from_label_index(key, old));
             for &(label, value) in &labels {
-                self.labelled
+                self.by_label
                     .entry((key.0, label, value))
                     .or_default()
                     .insert(key.1);
@@ -61,7 +61,7 @@ impl Collection {
             }
             match controller {
                 Some(uid) => {
-                    self.controlled.entry(uid).or_default().insert(key);
+                    self.by_controller.entry(uid).or_default().insert(key);
                 }
                 None => {
                     self.orphans.insert(key);
@@ -84,10 +84,10 @@ impl Collection {
     fn remove_from_label_index(&mut self, key: (Name, Name), labels: &List<(Name, Name)>) {
         for &(label, value) in labels {
             let index_key = (key.0, label, value);
-            if let Some(names) = self.labelled.get_mut(&index_key) {
+            if let Some(names) = self.by_label.get_mut(&index_key) {
                 names.remove(&key.1);
                 if names.is_empty() {
-                    self.labelled.remove(&index_key);
+                    self.by_label.remove(&index_key);
                 }
             }
         }
@@ -99,10 +99,10 @@ impl Collection {
                 self.orphans.remove(&key);
             }
             Some(uid) => {
-                if let Some(keys) = self.controlled.get_mut(&uid) {
+                if let Some(keys) = self.by_controller.get_mut(&uid) {
                     keys.remove(&key);
                     if keys.is_empty() {
-                        self.controlled.remove(&uid);
+                        self.by_controller.remove(&uid);
                     }
                 }
             }
@@ -118,21 +118,22 @@ impl Collection {
     }
 
     pub fn in_namespace(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let from = self.objects.range_from(&(namespace, Name::EMPTY));
-        from.take_while(move |((other, _), _)| *other == namespace)
+        let entries = self.objects.range_from(&(namespace, Name::EMPTY));
+        entries
+            .take_while(move |((other, _), _)| *other == namespace)
             .map(|(_, object)| object)
     }
 
     /// The objects whose controller has this UID, in all namespaces.
     pub fn controlled_by(&self, uid: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let keys = self.controlled.get(&uid).into_iter().flatten();
+        let keys = self.by_controller.get(&uid).into_iter().flatten();
         keys.filter_map(|key| self.objects.get(key))
     }
 
     /// The objects of a namespace that have no controller.
     pub fn orphans(&self, namespace: Name) -> impl Iterator<Item = &Arc<Object>> {
-        let from = self.orphans.range_from(&(namespace, Name::EMPTY));
-        from.take_while(move |(other, _)| *other == namespace)
+        let keys = self.orphans.range_from(&(namespace, Name::EMPTY));
+        keys.take_while(move |(other, _)| *other == namespace)
             .filter_map(|key| self.objects.get(key))
     }
 
@@ -144,7 +145,7 @@ impl Collection {
     ) -> impl Iterator<Item = &'c Arc<Object>> {
         let labels = selector.labels.iter();
         let rarest = labels
-            .map(|&(label, value)| self.labelled.get(&(namespace, label, value)))
+            .map(|&(label, value)| self.by_label.get(&(namespace, label, value)))
             .min_by_key(|names| names.map_or(0, SortedSet::len));
         let indexed = rarest.into_iter().flatten().flatten();
         let indexed = indexed.filter_map(move |&name| self.objects.get(&(namespace, name)));

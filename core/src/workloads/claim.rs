@@ -102,14 +102,14 @@ impl Claimer<'_> {
                     }
                 }
                 Claim::Adopt => {
-                    let allowed = match &may_adopt {
+                    let recheck_result = match &may_adopt {
                         Some(cached) => cached.clone(),
                         None => {
                             let result = self.recheck(cx)?;
                             may_adopt.insert(result).clone()
                         }
                     };
-                    if let Err(cause) = allowed {
+                    if let Err(cause) = recheck_result {
                         claimed.errors.push(SyncError::CannotAdopt {
                             kind: object.kind,
                             namespace: object.meta.namespace,

@@ -4,7 +4,7 @@ use crate::object::{KindId, Name, Names, Stale};
 use crate::sorted::SortedMap;
 
 /// Only resource versions that are positive 64-bit integers can be compared (RS-30).
-fn comparable(version: u64) -> bool {
+fn is_comparable(version: u64) -> bool {
     version != 0 && version < 1 << 63
 }
 
@@ -26,33 +26,39 @@ pub struct WriteRecord {
 
 impl ConsistencyStore {
     /// Records that an object of `kind` was written at `version` on behalf of the owner (RS-31).
-    pub fn wrote(&mut self, owner: Name, uid: Name, kind: KindId, version: u64) {
-        let written = self.owners.entry(owner).or_insert_with(|| WriteRecord {
+    pub fn record_write(&mut self, owner: Name, uid: Name, kind: KindId, version: u64) {
+        let record = self.owners.entry(owner).or_insert_with(|| WriteRecord {
             uid,
             versions: SortedMap::new(),
         });
-        if written.uid != uid {
-            written.uid = uid;
-            written.versions.clear();
+        if record.uid != uid {
+            record.uid = uid;
+            record.versions.clear();
         }
-        let existing = written.versions.entry(kind).or_insert(version);
-        if !comparable(*existing) || !comparable(version) || version > *existing {
+        let existing = record.versions.entry(kind).or_insert(version);
+        if !is_comparable(*existing) || !is_comparable(version) || version > *existing {
             *existing = version;
         }
     }
 
-    /// Checks that the caches have caught up with the owner's writes, and if so removes its record (RS-30). `seen`
-    /// returns the last resource version that the cache of a kind has seen.
-    pub fn ready(&mut self, owner: Name, seen: impl Fn(KindId) -> Option<u64>) -> Result<(), Stale> {
-        let Some(written) = self.owners.get(&owner) else {
+    /// Checks that the caches have caught up with the owner's writes, and if so removes its record (RS-30).
+    /// `last_seen_version` returns the last resource version that the cache of a kind has seen.
+    pub fn ensure_ready(
+        &mut self,
+        owner: Name,
+        last_seen_version: impl Fn(KindId) -> Option<u64>,
+    ) -> Result<(), Stale> {
+        let Some(record) = self.owners.get(&owner) else {
             return Ok(());
         };
-        for (&kind, &version) in &written.versions {
-            let Some(read) = seen(kind) else { continue };
-            if comparable(read) && comparable(version) && read < version {
+        for (&kind, &version) in &record.versions {
+            let Some(read_version) = last_seen_version(kind) else {
+                continue;
+            };
+            if is_comparable(read_version) && is_comparable(version) && read_version < version {
                 return Err(Stale {
                     kind,
-                    read,
+                    read: read_version,
                     written: version,
                 });
             }
@@ -64,7 +70,7 @@ impl ConsistencyStore {
     /// Removes the owner's record. If `uid` is given, removes it only if it has that UID (RS-2, RS-11).
     pub fn clear(&mut self, owner: Name, uid: Option<Name>) {
         let existing = self.owners.get(&owner);
-        if existing.is_some_and(|written| uid.is_none_or(|uid| uid == written.uid)) {
+        if existing.is_some_and(|record| uid.is_none_or(|uid| uid == record.uid)) {
             self.owners.remove(&owner);
         }
     }
@@ -75,11 +81,11 @@ impl ConsistencyStore {
 
     pub fn digest(&self, names: &Names, digester: &mut Digester) {
         let mut sum: u128 = 0;
-        for (&owner, written) in &self.owners {
+        for (&owner, record) in &self.owners {
             let mut entry_digest = Digester::default();
             entry_digest.name(names, owner);
-            entry_digest.name(names, written.uid);
-            for (&kind, &version) in &written.versions {
+            entry_digest.name(names, record.uid);
+            for (&kind, &version) in &record.versions {
                 entry_digest.number(u64::from(kind.0));
                 entry_digest.number(version);
             }

@@ -45,14 +45,14 @@ pub(super) struct DriverContext<'a> {
 }
 
 impl DriverContext<'_> {
-    pub(super) fn report(&mut self, key: Name, what: WorkloadEffectKind, rule: Rule) {
-        let (by, queue) = (actor_of(self.queue), self.queue);
+    pub(super) fn report(&mut self, key: Name, kind: WorkloadEffectKind, rule: Rule) {
+        let (actor, queue) = (actor_of(self.queue), self.queue);
         self.fx.push(|| {
             Effect::Workload(Box::new(WorkloadEffect {
-                by,
+                by: actor,
                 queue,
                 key,
-                what,
+                what: kind,
                 rule,
             }))
         });
@@ -71,7 +71,7 @@ impl DriverContext<'_> {
         key: Name,
         delay: Option<Duration>,
         failures: Option<u32>,
-        why: QueueReason,
+        reason: QueueReason,
         rule: Rule,
     ) {
         let queue = self.queue;
@@ -80,7 +80,7 @@ impl DriverContext<'_> {
             item: Item::Key { queue, key },
             due: delay.map(|delay| self.now + delay),
             failures,
-            why,
+            why: reason,
             rule,
         });
     }

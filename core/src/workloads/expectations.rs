@@ -1,11 +1,11 @@
-use crate::model::{Digester, Expected, PodKey, Verdict};
+use crate::model::{ControlleeExpectations, Digester, PodKey, Verdict};
 use crate::object::{Name, Names, Time};
 use crate::sorted::{SortedMap, SortedSet};
 
 /// `ControllerExpectations`: one record per controller key (`namespace/name`).
 #[derive(Clone, Debug, Default)]
 pub struct Expectations {
-    records: SortedMap<Name, Expected>,
+    records: SortedMap<Name, ControlleeExpectations>,
 }
 
 /// `UIDTrackingControllerExpectations`: tracks expected deletions by pod key, so that each counts once (EX-9).
@@ -19,7 +19,8 @@ impl Expectations {
     /// `SetExpectations`: replaces both counters and the timestamp (EX-2).
     pub fn set(&mut self, key: Name, add: i64, del: i64, now: Time) {
         let set_at = now;
-        self.records.insert(key, Expected { add, del, set_at });
+        self.records
+            .insert(key, ControlleeExpectations { add, del, set_at });
     }
 
     /// `ExpectCreations`. Resets the deletion counter (EX-2).
@@ -33,7 +34,7 @@ impl Expectations {
     }
 
     /// Adds to the counters and returns the updated record. Does nothing if there is no record (EX-3).
-    pub fn raise(&mut self, key: Name, add: i64, del: i64) -> Option<Expected> {
+    pub fn raise(&mut self, key: Name, add: i64, del: i64) -> Option<ControlleeExpectations> {
         let record = self.records.get_mut(&key)?;
         record.add = record.add.saturating_add(add);
         record.del = record.del.saturating_add(del);
@@ -41,26 +42,26 @@ impl Expectations {
     }
 
     /// Like [`Self::raise`], but subtracts. The counters can become negative (EX-3).
-    pub fn lower(&mut self, key: Name, add: i64, del: i64) -> Option<Expected> {
+    pub fn lower(&mut self, key: Name, add: i64, del: i64) -> Option<ControlleeExpectations> {
         self.raise(key, add.saturating_neg(), del.saturating_neg())
     }
 
     /// `CreationObserved` (EX-4, EX-12).
-    pub fn creation_observed(&mut self, key: Name) -> Option<Expected> {
+    pub fn creation_observed(&mut self, key: Name) -> Option<ControlleeExpectations> {
         self.lower(key, 1, 0)
     }
 
     /// `DeletionObserved` (EX-4).
-    pub fn deletion_observed(&mut self, key: Name) -> Option<Expected> {
+    pub fn deletion_observed(&mut self, key: Name) -> Option<ControlleeExpectations> {
         self.lower(key, 0, 1)
     }
 
     /// Removes the record, if there is one (EX-8).
-    pub fn delete(&mut self, key: Name) -> Option<Expected> {
+    pub fn delete(&mut self, key: Name) -> Option<ControlleeExpectations> {
         self.records.remove(&key)
     }
 
-    pub fn get(&self, key: Name) -> Option<&Expected> {
+    pub fn get(&self, key: Name) -> Option<&ControlleeExpectations> {
         self.records.get(&key)
     }
 
@@ -74,7 +75,7 @@ impl Expectations {
         }
     }
 
-    pub fn records(&self) -> impl ExactSizeIterator<Item = (Name, &Expected)> {
+    pub fn records(&self) -> impl ExactSizeIterator<Item = (Name, &ControlleeExpectations)> {
         self.records.iter().map(|(&key, record)| (key, record))
     }
 }

@@ -15,7 +15,7 @@ impl<'a> From<&'a mut Context<'_>> for WorkloadContext<'a> {
         WorkloadContext {
             cluster: cx.cluster,
             now: cx.now,
-            fx: cx.fx,
+            fx: cx.effects,
         }
     }
 }
@@ -42,11 +42,11 @@ impl Controller for Workloads {
         Some((self.next_due().filter(|due| *due > now)?, DueReason::Workloads))
     }
 
-    fn is_quiescent(&self, _: Time, futile: &dyn Fn(&Item) -> bool) -> bool {
+    fn is_quiescent(&self, _: Time, is_futile: &dyn Fn(&Item) -> bool) -> bool {
         // A delayed key without failures is waiting for a deadline, so its next sync can still change the cluster.
         self.delayed().all(|(queue, delayed)| {
             delayed.failures > 0
-                && futile(&Item::Key {
+                && is_futile(&Item::Key {
                     queue,
                     key: delayed.item,
                 })
@@ -81,7 +81,7 @@ impl Workers for Workloads {
         self.take(worker, &mut cx.into());
     }
 
-    fn pending(&self, worker: WorkerId) -> Option<&Request> {
+    fn pending_request(&self, worker: WorkerId) -> Option<&Request> {
         self.request(worker)
     }
 

@@ -24,7 +24,7 @@ pub struct Workloads {
     pub(super) replica_sets: Option<ReplicaSetController>,
     pub(super) deployments: Option<DeploymentController>,
     /// The StatefulSet controller, then the DaemonSet controller.
-    pub(super) histories: [Option<HistoryController>; 2],
+    pub(super) history_controllers: [Option<HistoryController>; 2],
 }
 
 /// The queues of the workload controllers.
@@ -89,8 +89,8 @@ impl Workloads {
         Some(match queue {
             QueueName::ReplicaSet => self.replica_sets.as_ref()?,
             QueueName::Deployment => self.deployments.as_ref()?,
-            QueueName::StatefulSet => self.histories[0].as_ref()?,
-            QueueName::DaemonSet => self.histories[1].as_ref()?,
+            QueueName::StatefulSet => self.history_controllers[0].as_ref()?,
+            QueueName::DaemonSet => self.history_controllers[1].as_ref()?,
             _ => return None,
         })
     }
@@ -104,8 +104,8 @@ impl Workloads {
         let driver: &mut dyn Driver = match queue {
             QueueName::ReplicaSet => self.replica_sets.as_mut()?,
             QueueName::Deployment => self.deployments.as_mut()?,
-            QueueName::StatefulSet => self.histories[0].as_mut()?,
-            QueueName::DaemonSet => self.histories[1].as_mut()?,
+            QueueName::StatefulSet => self.history_controllers[0].as_mut()?,
+            QueueName::DaemonSet => self.history_controllers[1].as_mut()?,
             _ => return None,
         };
         let cx = DriverContext {
@@ -158,8 +158,8 @@ impl Workloads {
 
     /// Copies the cache if it is large and shared with a clone, and returns whether it was copied.
     pub(crate) fn unshare(&mut self) -> bool {
-        let pods = self.cache.pods.iter().len();
-        crate::job::unshare(pods, &mut self.cache)
+        let pod_count = self.cache.pods.iter().len();
+        crate::job::unshare(pod_count, &mut self.cache)
     }
 
     /// Runs the event handlers for an event that [`Self::store`] has already applied. `relisted` means that a relist
@@ -271,19 +271,19 @@ impl Workloads {
         ] {
             collection.digest_in_slices(cluster, digester, pace).await;
         }
-        let key = |key: Name, digester: &mut Digester| digester.name(&cluster.names, key);
+        let digest_key = |key: Name, digester: &mut Digester| digester.name(&cluster.names, key);
         if let Some(controller) = &self.replica_sets {
-            controller.queue().digest(digester, key);
+            controller.queue().digest(digester, digest_key);
             controller.expectations().digest(&cluster.names, digester);
             controller.consistency().digest(&cluster.names, digester);
             digester.number(u64::from(controller.config.expectations));
             controller.digest_attempts(&cluster.names, digester);
         }
         if let Some(controller) = &self.deployments {
-            controller.queue().digest(digester, key);
+            controller.queue().digest(digester, digest_key);
             controller.digest_attempts(&cluster.names, digester);
         }
-        for controller in self.histories.iter().flatten() {
+        for controller in self.history_controllers.iter().flatten() {
             for collection in [
                 &self.cache.stateful_sets,
                 &self.cache.daemon_sets,
@@ -291,7 +291,7 @@ impl Workloads {
             ] {
                 collection.digest(cluster, digester);
             }
-            controller.queue().digest(digester, key);
+            controller.queue().digest(digester, digest_key);
             controller.digest_attempts(&cluster.names, digester);
         }
     }

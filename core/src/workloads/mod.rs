@@ -21,7 +21,8 @@ mod sync_queue;
 
 pub use crate::compat::renamed::workloads::root::*;
 pub use crate::model::{
-    EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind, WorkloadEvent,
+    ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind,
+    WorkloadEvent,
 };
 pub use crate::object::{ApiError, CannotAdopt, Stale, SyncError};
 pub use cache::{Collection, WorkloadCache};
@@ -31,6 +32,6 @@ pub use expectations::{Expectations, TrackingExpectations};
 pub use key::{key_of, split_key};
 pub use manager::{QUEUES, WorkloadContext, Workloads};
 pub use payload::Payload;
-pub use ranking::{RankedPod, Ranking, bucket, is_active, is_terminating, ranks, ready_since, sort};
+pub use ranking::{RankedPod, Ranking, age_bucket, is_active, is_terminating, ranks, ready_since, sort};
 pub use slow_start::{SLOW_START_INITIAL_BATCH, SlowStart};
 pub use sync_context::{Pending, ResponseBatch, Stop, SyncContext, SyncOutput};

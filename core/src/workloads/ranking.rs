@@ -19,7 +19,7 @@ pub struct RankedPod {
 #[derive(Clone, Copy, Debug)]
 pub struct Ranking<'a> {
     pub names: &'a Names,
-    /// The time from which ages are measured. If `None`, timestamps are compared exactly instead of by [`bucket`].
+    /// The time from which ages are measured. If `None`, timestamps are compared exactly instead of by [`age_bucket`].
     pub now: Option<Time>,
     /// The `PodDeletionCost` feature gate.
     pub deletion_cost: bool,
@@ -31,15 +31,15 @@ pub struct Ranking<'a> {
 
 /// Whether the pod is neither finished nor being deleted (RS-12).
 pub fn is_active(pod: &Object) -> bool {
-    !pod.meta.is_deleting() && !facts(pod).is_some_and(|facts| facts.phase.is_finished())
+    !pod.meta.is_deleting() && !pod_facts(pod).is_some_and(|facts| facts.phase.is_finished())
 }
 
 /// Whether the pod is being deleted and has not finished (RS-12).
 pub fn is_terminating(pod: &Object) -> bool {
-    pod.meta.is_deleting() && !facts(pod).is_some_and(|facts| facts.phase.is_finished())
+    pod.meta.is_deleting() && !pod_facts(pod).is_some_and(|facts| facts.phase.is_finished())
 }
 
-pub(super) fn facts(pod: &Object) -> Option<&PodFacts> {
+pub(super) fn pod_facts(pod: &Object) -> Option<&PodFacts> {
     match &pod.facts {
         Facts::Pod(facts) => Some(facts),
         _ => None,
@@ -49,20 +49,20 @@ pub(super) fn facts(pod: &Object) -> Option<&PodFacts> {
 /// Returns when the pod became ready: `None` if it is not ready, and `Some(None)` if the condition has no transition
 /// time. Only the first condition of type `ready` counts.
 pub fn ready_since(pod: &Object, ready: Name) -> Option<Option<Time>> {
-    let condition = facts(pod)?.detail.as_ref()?.condition(ready)?;
+    let condition = pod_facts(pod)?.detail.as_ref()?.condition(ready)?;
     (condition.status == crate::object::ConditionStatus::True).then_some(condition.last_transition)
 }
 
 /// For each of `pods`, counts the active pods in `related` that are on the same node (RS-22).
 pub fn ranks<'r>(pods: &[Arc<Object>], related: impl IntoIterator<Item = &'r Arc<Object>>) -> Vec<u32> {
-    let node = |pod: &Object| facts(pod).map_or(Name::EMPTY, |facts| facts.node);
-    let mut on_node: Map<Name, u32> = Map::default();
+    let node = |pod: &Object| pod_facts(pod).map_or(Name::EMPTY, |facts| facts.node);
+    let mut pods_per_node: Map<Name, u32> = Map::default();
     for pod in related {
         if is_active(pod) {
-            *on_node.entry(node(pod)).or_default() += 1;
+            *pods_per_node.entry(node(pod)).or_default() += 1;
         }
     }
-    let count = |pod: &Arc<Object>| on_node.get(&node(pod)).copied().unwrap_or(0);
+    let count = |pod: &Arc<Object>| pods_per_node.get(&node(pod)).copied().unwrap_or(0);
     pods.iter().map(count).collect()
 }
 
@@ -74,10 +74,10 @@ const INSERTION_LIMIT: usize = 12;
 pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
     if pods.len() <= INSERTION_LIMIT {
         for end in 1..pods.len() {
-            let mut at = end;
-            while at > 0 && ranking.compare(&pods[at], &pods[at - 1]) == Ordering::Less {
-                pods.swap(at, at - 1);
-                at -= 1;
+            let mut index = end;
+            while index > 0 && ranking.compare(&pods[index], &pods[index - 1]) == Ordering::Less {
+                pods.swap(index, index - 1);
+                index -= 1;
             }
         }
         return;
@@ -103,28 +103,28 @@ pub fn sort(ranking: &Ranking<'_>, pods: &mut Vec<RankedPod>) {
 impl Ranking<'_> {
     /// Returns `Less` if `left` is deleted before `right`.
     pub fn compare(&self, left: &RankedPod, right: &RankedPod) -> Ordering {
-        let (Some(a), Some(b)) = (facts(&left.pod), facts(&right.pod)) else {
+        let (Some(a), Some(b)) = (pod_facts(&left.pod), pod_facts(&right.pod)) else {
             return Ordering::Equal;
         };
-        let assigned = |facts: &PodFacts| facts.node != Name::EMPTY;
-        let since = |pod: &RankedPod| ready_since(&pod.pod, self.ready);
-        let (ready_left, ready_right) = (since(left), since(right));
-        assigned(a)
-            .cmp(&assigned(b))
+        let is_assigned = |facts: &PodFacts| facts.node != Name::EMPTY;
+        let ready_time = |pod: &RankedPod| ready_since(&pod.pod, self.ready);
+        let (ready_left, ready_right) = (ready_time(left), ready_time(right));
+        is_assigned(a)
+            .cmp(&is_assigned(b))
             .then_with(|| phase_ordinal(a.phase).cmp(&phase_ordinal(b.phase)))
             .then_with(|| ready_left.is_some().cmp(&ready_right.is_some()))
             .then_with(|| self.cost(a).cmp(&self.cost(b)))
             .then_with(|| right.rank.cmp(&left.rank))
             .then_with(|| match (ready_left, ready_right) {
                 (Some(left_since), Some(right_since)) => {
-                    self.by_age(left_since, right_since, &left.pod, &right.pod)
+                    self.compare_age(left_since, right_since, &left.pod, &right.pod)
                 }
                 _ => Ordering::Equal,
             })
             .then_with(|| self.restarts(right).cmp(&self.restarts(left)))
             .then_with(|| {
                 let created = |pod: &RankedPod| pod.pod.meta.creation_timestamp;
-                self.by_age(created(left), created(right), &left.pod, &right.pod)
+                self.compare_age(created(left), created(right), &left.pod, &right.pod)
             })
     }
 
@@ -135,7 +135,7 @@ impl Ranking<'_> {
 
     /// The restart counts of regular containers and of sidecars.
     fn restarts(&self, pod: &RankedPod) -> (i32, i32) {
-        let detail = facts(&pod.pod).and_then(|facts| facts.detail.as_ref());
+        let detail = pod_facts(&pod.pod).and_then(|facts| facts.detail.as_ref());
         detail.map_or((0, 0), |detail| {
             let sidecars = if self.sidecar_restarts {
                 detail.sidecar_restarts
@@ -146,8 +146,14 @@ impl Ranking<'_> {
         })
     }
 
-    /// Orders a missing time first, then the more recent one. Ages in the same [`bucket`] are ordered by UID.
-    fn by_age(&self, left: Option<Time>, right: Option<Time>, a: &Object, b: &Object) -> Ordering {
+    /// Orders a missing time first, then the more recent one. Ages in the same [`age_bucket`] are ordered by UID.
+    fn compare_age(
+        &self,
+        left: Option<Time>,
+        right: Option<Time>,
+        left_pod: &Object,
+        right_pod: &Object,
+    ) -> Ordering {
         if left == right {
             return Ordering::Equal;
         }
@@ -157,9 +163,9 @@ impl Ranking<'_> {
         let Some(now) = self.now else {
             return right.cmp(&left);
         };
-        bucket(now, left)
-            .cmp(&bucket(now, right))
-            .then_with(|| self.names.compare(a.meta.uid, b.meta.uid))
+        age_bucket(now, left)
+            .cmp(&age_bucket(now, right))
+            .then_with(|| self.names.compare(left_pod.meta.uid, right_pod.meta.uid))
     }
 }
 
@@ -174,8 +180,8 @@ fn phase_ordinal(phase: PodPhase) -> u8 {
 /// Returns `log2` of the age in nanoseconds, rounded down, or -1 if the age is not positive.
 ///
 /// Reproduces upstream's `float64` rounding, which gives 2^50 - 1 the same result as 2^50.
-pub fn bucket(now: Time, then: Time) -> i32 {
-    let age = (now - then).0;
+pub fn age_bucket(now: Time, timestamp: Time) -> i32 {
+    let age = (now - timestamp).0;
     if age <= 0 {
         return -1;
     }

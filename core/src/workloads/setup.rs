@@ -12,7 +12,7 @@ use crate::versions::Switch;
 use alloc::sync::Arc;
 
 /// The maximum number of pods that one sync creates or deletes (`BurstReplicas`, RS-14).
-const BURST: u32 = 500;
+const BURST_REPLICAS: u32 = 500;
 
 impl Workloads {
     /// Creates the controllers that `config` enables.
@@ -40,7 +40,7 @@ impl Workloads {
             pods,
             replica_sets,
             ready: Name::EMPTY,
-            burst: BURST,
+            burst: BURST_REPLICAS,
             expectations: config.expectations,
             consistency: has(Switch::RsConsistencyStore),
             terminating_replicas,
@@ -59,7 +59,7 @@ impl Workloads {
             pod_deletion_enqueues: has(Switch::DeploymentRecreateAlwaysEnqueues),
         };
         let semantic_comparison = has(Switch::StatefulsetSemanticRevisionComparison);
-        let history = |is_enabled: bool, sets: KindId, is_daemon: bool| {
+        let history_controller = |is_enabled: bool, sets: KindId, is_daemon: bool| {
             let config = HistoryConfig {
                 sets,
                 revisions,
@@ -69,9 +69,9 @@ impl Workloads {
             };
             is_enabled.then(|| HistoryController::new(config, queue))
         };
-        let histories = [
-            history(config.stateful_set_controller, stateful_sets, false),
-            history(config.daemon_set_controller, daemon_sets, true),
+        let history_controllers = [
+            history_controller(config.stateful_set_controller, stateful_sets, false),
+            history_controller(config.daemon_set_controller, daemon_sets, true),
         ];
         let replica_set_config = ReplicaSetConfig {
             ready: super::key::intern(cluster, "Ready"),
@@ -87,10 +87,10 @@ impl Workloads {
                 daemon_sets,
                 revisions,
             }),
-            histories,
+            history_controllers,
             replica_sets: config.replica_set_controller.then(|| {
                 let mut controller = ReplicaSetController::new(replica_set_config, queue);
-                controller.counts_while_terminating = !config.is_snapshot();
+                controller.lists_pods_while_terminating = !config.is_snapshot();
                 controller
             }),
             deployments: config
@@ -102,15 +102,15 @@ impl Workloads {
     /// The kinds that the enabled controllers watch.
     pub fn watched(&self) -> impl Iterator<Item = KindId> + use<> {
         let manages_pods = self.replica_sets.is_some() || self.deployments.is_some();
-        let histories = [0, 1].map(|history: usize| self.histories[history].is_some());
+        let history_enabled = [0, 1].map(|index: usize| self.history_controllers[index].is_some());
         let kinds = self.kinds.map(|kinds| {
             [
                 (true, kinds.pods),
                 (manages_pods, kinds.replica_sets),
                 (manages_pods, kinds.deployments),
-                (histories[0], kinds.stateful_sets),
-                (histories[1], kinds.daemon_sets),
-                (histories[0] || histories[1], kinds.revisions),
+                (history_enabled[0], kinds.stateful_sets),
+                (history_enabled[1], kinds.daemon_sets),
+                (history_enabled[0] || history_enabled[1], kinds.revisions),
             ]
         });
         let watched = kinds.into_iter().flatten();

@@ -6,7 +6,7 @@ pub const SLOW_START_INITIAL_BATCH: u32 = 1;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SlowStart {
     remaining: u32,
-    batch: u32,
+    batch_size: u32,
     successes: u32,
 }
 
@@ -15,24 +15,24 @@ impl SlowStart {
     pub fn new(count: u32, initial: u32) -> Self {
         SlowStart {
             remaining: count,
-            batch: count.min(initial),
+            batch_size: count.min(initial),
             successes: 0,
         }
     }
 
     /// The size of the current batch, or 0 when finished.
     pub fn batch(&self) -> u32 {
-        self.batch
+        self.batch_size
     }
 
     /// Completes the current batch. Any failure cancels the remaining batches.
     pub fn batch_done(&mut self, failures: u32) {
-        self.successes += self.batch.saturating_sub(failures);
-        self.remaining -= self.batch;
-        self.batch = if failures > 0 {
+        self.successes += self.batch_size.saturating_sub(failures);
+        self.remaining -= self.batch_size;
+        self.batch_size = if failures > 0 {
             0
         } else {
-            self.remaining.min(self.batch.saturating_mul(2))
+            self.remaining.min(self.batch_size.saturating_mul(2))
         };
     }
 

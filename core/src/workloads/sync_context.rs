@@ -67,13 +67,13 @@ pub struct SyncOutput<A> {
 }
 
 impl<'a, A> SyncContext<'a, A> {
-    /// Starts a run of a sync that began at `started` and has received `batches` so far.
-    pub fn new(cluster: &'a mut Cluster, started: Time, batches: &'a [ResponseBatch]) -> Self {
+    /// Starts a run of a sync that began at `start_time` and has received `batches` so far.
+    pub fn new(cluster: &'a mut Cluster, start_time: Time, batches: &'a [ResponseBatch]) -> Self {
         SyncContext {
             cluster,
             batches,
             next: 0,
-            now: started,
+            now: start_time,
             actions: Vec::new(),
             pending: Vec::new(),
         }
@@ -145,7 +145,7 @@ impl<'a, A> SyncContext<'a, A> {
             [Request { target, verb }].into()
         })?;
         let response = responses.first().ok_or(Pending)?;
-        Ok(match ApiError::of(response, kind, namespace, name) {
+        Ok(match ApiError::from_response(response, kind, namespace, name) {
             Some(error) => Err(error),
             None => Ok(response),
         })

@@ -56,9 +56,9 @@ impl<S> SyncQueue<S> {
     /// Ends the worker's sync and requeues its key with rate limiting.
     pub(super) fn retry(&mut self, worker: u32, key: Name, now: Time) -> RateLimited {
         self.in_flight.remove(&worker);
-        let limited = self.queue.add_rate_limited(key, now);
+        let retry = self.queue.add_rate_limited(key, now);
         self.queue.done(key);
-        limited
+        retry
     }
 
     /// Ends the worker's sync and resets the failure count of its key.
@@ -87,24 +87,24 @@ impl<S> SyncQueue<S> {
 #[derive(Clone, Debug)]
 pub(super) struct Replay<I> {
     input: I,
-    started: Time,
+    start_time: Time,
     batches: Vec<ResponseBatch>,
     /// The number of actions that earlier runs emitted.
-    emitted: usize,
+    emitted_count: usize,
 }
 
 impl<I> Replay<I> {
-    pub(super) fn new(input: I, started: Time) -> Self {
+    pub(super) fn new(input: I, start_time: Time) -> Self {
         Replay {
             input,
-            started,
+            start_time,
             batches: Vec::new(),
-            emitted: 0,
+            emitted_count: 0,
         }
     }
 
     pub(super) fn digest(&self, digester: &mut Digester) {
-        digester.signed(self.started.0);
+        digester.signed(self.start_time.0);
         digester.number(self.batches.len() as u64);
     }
 }
@@ -134,13 +134,13 @@ impl<I> SyncQueue<Replay<I>> {
     ) -> Option<(Name, Time, Vec<A>)> {
         let sync = self.in_flight.get_mut(&worker)?;
         let replay = &mut sync.state;
-        let mut cx = SyncContext::new(cluster, replay.started, &replay.batches);
+        let mut cx = SyncContext::new(cluster, replay.start_time, &replay.batches);
         sync_fn(&mut cx, &replay.input);
         let now = cx.now();
         let output = cx.finish();
         sync.requests = output.wanted;
-        let actions: Vec<A> = output.deeds.into_iter().skip(replay.emitted).collect();
-        replay.emitted += actions.len();
+        let actions: Vec<A> = output.deeds.into_iter().skip(replay.emitted_count).collect();
+        replay.emitted_count += actions.len();
         Some((sync.key, now, actions))
     }
 }

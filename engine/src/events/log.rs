@@ -36,8 +36,8 @@ impl EventLog {
     }
 
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
-    pub fn closing(&self, world: &World, position: usize) -> KeyEvent {
-        self.steps.closing(world, position)
+    pub fn end_event(&self, world: &World, position: usize) -> KeyEvent {
+        self.steps.end_event(world, position)
     }
 }
 

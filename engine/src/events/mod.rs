@@ -8,7 +8,7 @@ mod view_names;
 
 pub use deletion::KeySteps;
 pub(crate) use deletion::{
-    Check, ObjectRecord, finalizers, is_visible_write, switched_off_controller, verb_name,
+    Check, ObjectRecord, awaited_disabled_controller, finalizers, is_visible_write, verb_name,
 };
 pub use edges::{EdgeState, EdgeStates};
 pub use log::EventLog;

@@ -64,7 +64,7 @@ impl Timeline {
         subject: &str,
         importance: Importance,
     ) -> EventBuilder<'_> {
-        debug_assert!(super::names().any(|known| known == name), "{name}");
+        debug_assert!(super::names().any(|known_name| known_name == name), "{name}");
         let entry = Entry {
             position: step.position,
             time: step.world.now(),
@@ -110,7 +110,10 @@ impl Timeline {
         let (mut events, mut seen) = (Vec::<KeyEvent>::new(), Vec::new());
         let entries: Vec<_> = self.with_importance().collect();
         for (entry, (count, important)) in entries.into_iter().rev() {
-            if events.last().is_some_and(|later| later.time != entry.time) {
+            if events
+                .last()
+                .is_some_and(|next_event| next_event.time != entry.time)
+            {
                 seen.clear();
             }
             if important || !seen.contains(&(entry.name, &entry.detail)) {
@@ -130,10 +133,12 @@ impl Timeline {
 
     /// The caption of the last important event at a position.
     pub fn caption(&self, position: usize, lang: Lang) -> Option<String> {
-        let found = self
+        let important_entries = self
             .with_importance()
             .filter(|(entry, (_, important))| *important && entry.position == position);
-        found.last().map(|(entry, (count, _))| entry.caption(lang, count))
+        important_entries
+            .last()
+            .map(|(entry, (count, _))| entry.caption(lang, count))
     }
 
     /// The caption of the last event at a position, important or not.

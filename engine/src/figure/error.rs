@@ -39,8 +39,8 @@ impl FigureError {
             Self::TooManyFrames(limit) => tr!(lang, figure_too_many_frames, limit = *limit),
             Self::SharedUid(first, second) => tr!(lang, figure_shared_uid, first = first, second = second),
             Self::Run(error) => tr!(lang, figure_rejected, cause = format!("{error:?}")),
-            Self::Expectations(failed) => {
-                let lines = failed.iter().map(|(index, result)| {
+            Self::Expectations(failures) => {
+                let lines = failures.iter().map(|(index, result)| {
                     tr!(
                         lang,
                         figure_expectation_failed,

@@ -2,7 +2,7 @@
 //! frame for each important event.
 
 use super::{FigureError, Story, Width};
-use crate::picture::{Beat, Clip, Drawing, Group};
+use crate::picture::{Clip, Drawing, Group, Keyframe};
 use crate::scenario_file::ScenarioFile;
 use kubeloupe_formats::text::Lang;
 use serde::Serialize;
@@ -68,7 +68,7 @@ pub struct Sheet {
 impl Sheet {
     /// Draws the key frames, and, if `animated` is set, returns the animation that leads to each. The animations
     /// refer to the sheet's `groups`.
-    fn new(story: &Story, width: Width, lang: Lang, animated: bool) -> (Self, Vec<Vec<Beat>>) {
+    fn new(story: &Story, width: Width, lang: Lang, animated: bool) -> (Self, Vec<Vec<Keyframe>>) {
         let (indexes, mut clip) = (story.key_frames(), Clip::default());
         let mut sheet = Sheet::default();
         for &index in &indexes {
@@ -78,7 +78,7 @@ impl Sheet {
         }
         let steps = indexes.windows(2).filter(|_| animated).map(|step| {
             story.animate(&mut clip, step[0], step[1], width.into(), lang);
-            clip.take_beats()
+            clip.take_keyframes()
         });
         let motion = steps.collect();
         sheet.groups = clip.into_groups();
@@ -97,8 +97,8 @@ struct AnimatedFile {
 /// For each width, the intermediate drawings that lead to each frame after the first.
 #[derive(Serialize)]
 struct Motion {
-    narrow: Vec<Vec<Beat>>,
-    wide: Vec<Vec<Beat>>,
+    narrow: Vec<Vec<Keyframe>>,
+    wide: Vec<Vec<Keyframe>>,
 }
 
 /// Serializes `file` with `<` escaped, so that the text can be pasted into a `script` element.
@@ -111,9 +111,9 @@ pub(crate) fn to_json(file: &impl Serialize) -> String {
 impl FrameFile {
     /// Draws the key frames. Fails if there are too many, or if the scenario's `expect` does not hold.
     pub fn new(story: &Story, lang: Lang) -> Result<Self, FigureError> {
-        let failed = story.failed_expectations();
-        if !failed.is_empty() {
-            return Err(FigureError::Expectations(failed));
+        let failures = story.failed_expectations();
+        if !failures.is_empty() {
+            return Err(FigureError::Expectations(failures));
         }
         let indexes = story.key_frames();
         if indexes.len() > MAX_FRAMES {

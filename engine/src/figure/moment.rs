@@ -17,7 +17,7 @@ pub(crate) struct Moment {
 }
 
 impl Moment {
-    pub(crate) fn of_event(event: usize) -> Self {
+    pub(crate) fn at_event(event: usize) -> Self {
         Moment { event, time: None }
     }
 }
@@ -34,7 +34,7 @@ impl Story {
     }
 
     pub(crate) fn last_moment(&self) -> Moment {
-        Moment::of_event(self.events().len() - 1)
+        Moment::at_event(self.events().len() - 1)
     }
 
     /// The event at a moment. For a time between events, it returns an `end` event without a caption, which is drawn
@@ -43,7 +43,10 @@ impl Story {
         let Some(time) = moment.time else {
             return self.events()[moment.event].clone();
         };
-        let position = self.times.partition_point(|&at| at <= time).saturating_sub(1);
+        let position = self
+            .times
+            .partition_point(|&step_time| step_time <= time)
+            .saturating_sub(1);
         KeyEvent::new(position, time, "end", String::new(), String::new(), |_| {
             String::new()
         })
@@ -77,7 +80,7 @@ impl Story {
         } else if from.event < to.event && is_indexed {
             self.animate(clip, from.event, to.event, viewport, lang);
         }
-        if !clip.has_beats() || !is_forward || is_indexed && to.time.is_some() {
+        if !clip.has_keyframes() || !is_forward || is_indexed && to.time.is_some() {
             self.show_moment(clip, to, viewport, lang);
         }
     }

@@ -25,10 +25,10 @@ impl FrameFile {
         let mut drawing = self.drawing(frame, width)?;
         let caption = &self.frames.get(frame)?.caption;
         let mut bounds = Rect::new(0.0, 0.0, drawing.width, drawing.height + 6.0);
-        let pen = drawing.group("caption", 4.0, 0.0);
+        let group = drawing.group("caption", 4.0, 0.0);
         for line in wrap(caption, CAPTION_SIZE, bounds.width - 8.0) {
             bounds.height += LINE_HEIGHT;
-            pen.text(Line::new(&line, 0.0, bounds.height - 4.0, Ink::Text).size(CAPTION_SIZE));
+            group.text(Line::new(&line, 0.0, bounds.height - 4.0, Ink::Text).size(CAPTION_SIZE));
         }
         let bounds = bounds.expanded(MARGIN);
         let mut background = Group::default();
@@ -40,7 +40,7 @@ impl FrameFile {
         let mut dark_rules = String::new();
         for ink in Ink::ALL {
             let (light, dark) = ink.colours();
-            // Spell this colour differently from that of `Panel`, which is also white, because the dark theme's rules
+            // Write this colour differently from that of `Panel`, which is also white, because the dark theme's rules
             // select by attribute value.
             let light = if *ink == Ink::OnAccent { "white" } else { light };
             colours.push(if theme == Theme::Dark { dark } else { light });

@@ -26,7 +26,7 @@ pub struct Story {
     file: Rc<ScenarioFile>,
     scenario: Arc<Scenario>,
     options: StoryOptions,
-    end: World,
+    final_world: World,
     events: Vec<KeyEvent>,
     pub(super) painter: Rc<dyn Painter>,
     /// The virtual time after each number of steps.
@@ -67,8 +67,8 @@ impl Story {
             }
         }
         let mut events = run.recorder.events().to_vec();
-        events.push(run.recorder.closing(run.world(), run.length()));
-        let finished = FinishedRun {
+        events.push(run.recorder.end_event(run.world(), run.length()));
+        let finished_run = FinishedRun {
             file: &file,
             scenario: &scenario,
             options,
@@ -77,24 +77,24 @@ impl Story {
             events: &mut events,
         };
         let painter: Rc<dyn Painter> = match options.lens {
-            Lens::Deletion => Rc::new(deletion::painter(finished, &appearance.show)?),
-            Lens::Nodes => Rc::new(nodes::painter(finished)?),
-            Lens::Expectations => Rc::new(workloads::painter(finished)?),
-            Lens::Hash => Rc::new(hash::painter(finished)?),
+            Lens::Deletion => Rc::new(deletion::painter(finished_run, &appearance.show)?),
+            Lens::Nodes => Rc::new(nodes::painter(finished_run)?),
+            Lens::Expectations => Rc::new(workloads::painter(finished_run)?),
+            Lens::Hash => Rc::new(hash::painter(finished_run)?),
         };
         run.seek(run.length())?;
         Ok(Story {
             file: file.into(),
             scenario,
             options,
-            end: run.world().clone(),
+            final_world: run.world().clone(),
             times: run.times().into(),
             events,
             painter,
         })
     }
 
-    /// All key events, from `start` to `end`.
+    /// The key events of the whole run.
     pub fn events(&self) -> &[KeyEvent] {
         &self.events
     }
@@ -125,7 +125,7 @@ impl Story {
 
     /// The world at the end.
     pub fn world(&self) -> &World {
-        &self.end
+        &self.final_world
     }
 
     pub fn scenario(&self) -> &Arc<Scenario> {
@@ -155,12 +155,12 @@ impl Story {
     }
 }
 
-fn check_size(objects: usize, lens: Lens) -> Result<(), FigureError> {
+fn check_size(object_count: usize, lens: Lens) -> Result<(), FigureError> {
     match lens {
-        Lens::Deletion if objects > MAX_DELETION_OBJECTS => {
+        Lens::Deletion if object_count > MAX_DELETION_OBJECTS => {
             Err(FigureError::TooManyObjects(deletion::MAX_BOXES))
         }
-        _ if objects > MAX_OBJECTS => Err(FigureError::TooManyObjects(MAX_OBJECTS)),
+        _ if object_count > MAX_OBJECTS => Err(FigureError::TooManyObjects(MAX_OBJECTS)),
         _ => Ok(()),
     }
 }

@@ -1,10 +1,10 @@
 //! The supported commands and flags, and their parser.
 
-use super::{Error, Result, invalid};
+use super::{Error, Result, usage_error};
 use kubeloupe_formats::text::Lang;
 use lexopt::{Arg, Parser};
 
-pub(super) const MAX_LINE: usize = 10_000;
+pub(super) const MAX_LINE_BYTES: usize = 10_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verb {
@@ -53,15 +53,15 @@ pub(super) enum FlagType {
 pub(super) struct Flag {
     pub(super) long: &'static str,
     pub(super) short: Option<char>,
-    pub(super) value: FlagType,
+    pub(super) value_type: FlagType,
     verbs: &'static [Verb],
 }
 
-const fn flag(long: &'static str, short: Option<char>, value: FlagType, verbs: &'static [Verb]) -> Flag {
+const fn flag(long: &'static str, short: Option<char>, value_type: FlagType, verbs: &'static [Verb]) -> Flag {
     Flag {
         long,
         short,
-        value,
+        value_type,
         verbs,
     }
 }
@@ -94,16 +94,16 @@ const FLAGS: &[Flag] = &[
 pub(super) struct Args {
     pub(super) verb: Verb,
     /// The positional arguments after the verb.
-    pub(super) words: Vec<String>,
+    pub(super) positionals: Vec<String>,
     flags: Vec<(&'static Flag, String)>,
 }
 
 impl Args {
     pub(super) fn parse(line: &str, lang: Lang) -> Result<Args> {
-        let mut parser = Parser::from_args(split(line, lang)?);
-        let (mut verb, mut words, mut flags) = (None, Vec::new(), Vec::new());
-        while let Some(arg) = parser.next().or_else(|error| invalid(&error.to_string()))? {
-            let (flag, spelling) = match arg {
+        let mut parser = Parser::from_args(split_words(line, lang)?);
+        let (mut verb, mut positionals, mut flags) = (None, Vec::new(), Vec::new());
+        while let Some(arg) = parser.next().or_else(|error| usage_error(&error.to_string()))? {
+            let (flag, flag_text) = match arg {
                 Arg::Short(short) => (
                     FLAGS.iter().find(|flag| flag.short == Some(short)),
                     format!("-{short}"),
@@ -112,25 +112,29 @@ impl Args {
                 Arg::Value(word) => {
                     let word = word.to_string_lossy().into_owned();
                     if verb.is_some() {
-                        words.push(word);
+                        positionals.push(word);
                     } else if word != "kubectl" && word != "k" {
-                        let named = Verb::ALL.into_iter().find(|verb| verb.name() == word);
-                        verb = Some(named.ok_or_else(|| unsupported(&word, lang))?);
+                        let matching_verb = Verb::ALL.into_iter().find(|verb| verb.name() == word);
+                        verb = Some(matching_verb.ok_or_else(|| unsupported(&word, lang))?);
                     }
                     continue;
                 }
             };
-            let flag = flag.ok_or_else(|| unsupported(&spelling, lang))?;
-            let value = flag.read(&mut parser, &spelling).or_else(|message| {
+            let flag = flag.ok_or_else(|| unsupported(&flag_text, lang))?;
+            let value = flag.read_value(&mut parser, &flag_text).or_else(|message| {
                 let verb = verb.map(|verb| format!(" {}", verb.name())).unwrap_or_default();
-                invalid(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
+                usage_error(&format!("{message}\nSee 'kubectl{verb} --help' for usage."))
             })?;
             flags.push((flag, value));
         }
         let verb = verb.ok_or_else(|| unsupported("help", lang))?;
         match flags.iter().find(|(flag, _)| !flag.verbs.contains(&verb)) {
             Some((flag, _)) => Err(unsupported(&format!("{} --{}", verb.name(), flag.long), lang)),
-            None => Ok(Args { verb, words, flags }),
+            None => Ok(Args {
+                verb,
+                positionals,
+                flags,
+            }),
         }
     }
 
@@ -143,39 +147,43 @@ impl Args {
         self.text(long)?.parse().ok()
     }
 
-    pub(super) fn is_on(&self, long: &str) -> bool {
+    pub(super) fn is_enabled(&self, long: &str) -> bool {
         self.text(long).and_then(parse_bool) == Some(true)
     }
 }
 
 impl Flag {
-    fn read(&self, parser: &mut Parser, spelling: &str) -> std::result::Result<String, String> {
-        let value = match self.value {
-            FlagType::Bool if !spelling.starts_with("--") => "true".into(),
+    fn read_value(&self, parser: &mut Parser, flag_text: &str) -> std::result::Result<String, String> {
+        let value = match self.value_type {
+            FlagType::Bool if !flag_text.starts_with("--") => "true".into(),
             FlagType::Bool => parser.optional_value().unwrap_or("true".into()),
             FlagType::Optional(default) => parser.optional_value().unwrap_or(default.into()),
             FlagType::Integer | FlagType::Text => parser.value().map_err(|_| match self.short {
-                Some(short) if !spelling.starts_with("--") => {
-                    format!("flag needs an argument: '{short}' in {spelling}")
+                Some(short) if !flag_text.starts_with("--") => {
+                    format!("flag needs an argument: '{short}' in {flag_text}")
                 }
-                _ => format!("flag needs an argument: {spelling}"),
+                _ => format!("flag needs an argument: {flag_text}"),
             })?,
         };
         let value = value.to_string_lossy().into_owned();
-        let function = match self.value {
+        let go_function = match self.value_type {
             FlagType::Bool if parse_bool(&value).is_none() => "ParseBool",
             FlagType::Integer if value.parse::<i64>().is_err() => "ParseInt",
             _ => return Ok(value),
         };
         Err(format!(
-            "invalid argument {value:?} for {spelling:?} flag: strconv.{function}: parsing {value:?}: invalid syntax"
+            "invalid argument {value:?} for {flag_text:?} flag: strconv.{go_function}: parsing {value:?}: invalid syntax"
         ))
     }
 }
 
-fn split(line: &str, lang: Lang) -> Result<Vec<String>> {
-    if line.len() > MAX_LINE {
-        return Err(Error::Simulator(tr!(lang, kubectl_too_long, count = MAX_LINE)));
+fn split_words(line: &str, lang: Lang) -> Result<Vec<String>> {
+    if line.len() > MAX_LINE_BYTES {
+        return Err(Error::Simulator(tr!(
+            lang,
+            kubectl_too_long,
+            count = MAX_LINE_BYTES
+        )));
     }
     // Phone keyboards insert typographic quotes and dashes.
     let line = line
@@ -202,9 +210,9 @@ pub(super) fn parse_bool(text: &str) -> Option<bool> {
 }
 
 /// Builds the error for an unsupported command or flag, which lists the supported commands.
-pub(super) fn unsupported(what: &str, lang: Lang) -> Error {
-    let is_help = matches!(what, "help" | "--help" | "-h");
-    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, what = what)));
+pub(super) fn unsupported(feature: &str, lang: Lang) -> Error {
+    let is_help = matches!(feature, "help" | "--help" | "-h");
+    let mut lines = Vec::from_iter((!is_help).then(|| tr!(lang, kubectl_unsupported, what = feature)));
     lines.push(tr!(lang, kubectl_supported).into());
     lines.extend(Verb::ALL.map(|verb| format!("kubectl {}", verb.synopsis())));
     Error::Simulator(lines.join("\n"))

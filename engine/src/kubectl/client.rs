@@ -16,7 +16,7 @@ use std::borrow::Cow;
 pub(super) struct Client<'a> {
     pub(super) context: Context<'a>,
     /// The world after the requests so far.
-    pub(super) after: Cow<'a, World>,
+    pub(super) updated_world: Cow<'a, World>,
     outcome: Outcome,
     output: Vec<String>,
     /// Error messages, which kubectl prints after all other output.
@@ -27,7 +27,7 @@ impl<'a> Client<'a> {
     pub(super) fn new(context: Context<'a>) -> Self {
         Client {
             context,
-            after: Cow::Borrowed(context.world),
+            updated_world: Cow::Borrowed(context.world),
             outcome: Outcome::default(),
             output: Vec::new(),
             errors: Vec::new(),
@@ -43,7 +43,7 @@ impl<'a> Client<'a> {
     }
 
     /// For example, `deployment.apps/web`.
-    pub(super) fn name(&self, object: &Object) -> String {
+    pub(super) fn qualified_name(&self, object: &Object) -> String {
         format!(
             "{}/{}",
             type_name(self.cluster(), object.kind),
@@ -55,8 +55,8 @@ impl<'a> Client<'a> {
         self.output.push(text.into());
     }
 
-    pub(super) fn note(&mut self, note: &str) {
-        let note = printable(note);
+    pub(super) fn add_note(&mut self, note: &str) {
+        let note = sanitize_lines(note);
         if !self.outcome.notes.contains(&note) {
             self.outcome.notes.push(note);
         }
@@ -68,7 +68,7 @@ impl<'a> Client<'a> {
         match result {
             Ok(()) => {}
             Err(Error::Kubectl(message)) => self.errors.push(message),
-            Err(Error::Simulator(note)) => self.note(&note),
+            Err(Error::Simulator(note)) => self.add_note(&note),
         }
     }
 
@@ -95,7 +95,7 @@ impl<'a> Client<'a> {
             name: "kubectl",
             bytes: text.as_bytes(),
         };
-        let world = self.after.to_mut();
+        let world = self.updated_world.to_mut();
         let action = read_action(source, world, epoch, Limits::default())
             .map_err(|error| Error::Simulator(describe_error(&error, lang)))?;
         let step = world
@@ -120,7 +120,7 @@ impl<'a> Client<'a> {
     pub(super) fn finish(mut self, result: Result) -> Outcome {
         self.report(result);
         Outcome {
-            output: printable(&[self.output, self.errors].concat().join("\n")),
+            output: sanitize_lines(&[self.output, self.errors].concat().join("\n")),
             ..self.outcome
         }
     }
@@ -132,7 +132,7 @@ pub(super) fn type_name(cluster: &Cluster, kind: KindId) -> String {
     qualified(cluster, kind.kind, kind.group).to_lowercase()
 }
 
-fn printable(text: &str) -> String {
+fn sanitize_lines(text: &str) -> String {
     text.lines().map(sanitize).collect::<Vec<_>>().join("\n")
 }
 
@@ -140,10 +140,12 @@ fn printable(text: &str) -> String {
 fn format_api_error(cluster: &Cluster, object: &Object, request: &Request, status: &Status) -> String {
     let mut message = status_message(cluster, request, status);
     if let Verb::Patch(patch) = &request.verb
-        && let Some(sent) = &patch.finalizers
+        && let Some(finalizers) = &patch.finalizers
         && message.ends_with("if the object is being deleted")
     {
-        let new = sent.iter().filter(|name| !object.meta.has_finalizer(**name));
+        let new = finalizers
+            .iter()
+            .filter(|name| !object.meta.has_finalizer(**name));
         let new = Vec::from_iter(new.map(|name| format!("{:?}", cluster.names.text(*name))));
         message += &format!(", found new finalizers []string{{{}}}", new.join(", "));
     }

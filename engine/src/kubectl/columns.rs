@@ -25,59 +25,72 @@ pub(super) fn cells(context: Context<'_>, object: &Object, wide: bool) -> Vec<Ce
         phase => phase,
     };
     let phase = ("STATUS", phase.map(str::to_owned));
-    let pair = |left, right| Some(format!("{}/{}", text(left)?, text(right)?));
+    let join_with_slash = |left, right| Some(format!("{}/{}", scalar_text(left)?, scalar_text(right)?));
     let cluster = context.world.cluster();
     let kind = cluster.kinds.get(object.kind);
     match (cluster.names.text(kind.group), cluster.names.text(kind.kind)) {
-        POD if wide => vec![phase, age, ("NODE", Some(list(text(&spec["nodeName"]))))],
+        POD if wide => vec![
+            phase,
+            age,
+            ("NODE", Some(comma_list(scalar_text(&spec["nodeName"])))),
+        ],
         POD | NAMESPACE => vec![phase, age],
         DEPLOYMENT => vec![
-            ("READY", pair(&status["readyReplicas"], &spec["replicas"])),
-            ("UP-TO-DATE", text(&status["updatedReplicas"])),
-            ("AVAILABLE", text(&status["availableReplicas"])),
+            (
+                "READY",
+                join_with_slash(&status["readyReplicas"], &spec["replicas"]),
+            ),
+            ("UP-TO-DATE", scalar_text(&status["updatedReplicas"])),
+            ("AVAILABLE", scalar_text(&status["availableReplicas"])),
             age,
         ],
         REPLICA_SET => vec![
-            ("DESIRED", text(&spec["replicas"])),
-            ("CURRENT", text(&status["replicas"])),
-            ("READY", text(&status["readyReplicas"])),
+            ("DESIRED", scalar_text(&spec["replicas"])),
+            ("CURRENT", scalar_text(&status["replicas"])),
+            ("READY", scalar_text(&status["readyReplicas"])),
             age,
         ],
         NODE => vec![
             ("STATUS", node_status(&manifest)),
             ("ROLES", Some(roles(&manifest["metadata"]["labels"]))),
             age,
-            ("VERSION", text(&status["nodeInfo"]["kubeletVersion"])),
+            ("VERSION", scalar_text(&status["nodeInfo"]["kubeletVersion"])),
         ],
         CLAIM => vec![
             phase,
-            ("VOLUME", text(&spec["volumeName"])),
-            ("STORAGECLASS", text(&spec["storageClassName"])),
+            ("VOLUME", scalar_text(&spec["volumeName"])),
+            ("STORAGECLASS", scalar_text(&spec["storageClassName"])),
             age,
         ],
         VOLUME => vec![
-            ("CAPACITY", text(&spec["capacity"]["storage"])),
-            ("RECLAIM POLICY", text(&spec["persistentVolumeReclaimPolicy"])),
+            ("CAPACITY", scalar_text(&spec["capacity"]["storage"])),
+            (
+                "RECLAIM POLICY",
+                scalar_text(&spec["persistentVolumeReclaimPolicy"]),
+            ),
             phase,
             (
                 "CLAIM",
-                pair(&spec["claimRef"]["namespace"], &spec["claimRef"]["name"]),
+                join_with_slash(&spec["claimRef"]["namespace"], &spec["claimRef"]["name"]),
             ),
             age,
         ],
-        CRD => vec![("CREATED AT", text(&manifest["metadata"]["creationTimestamp"]))],
+        CRD => vec![(
+            "CREATED AT",
+            scalar_text(&manifest["metadata"]["creationTimestamp"]),
+        )],
         _ => vec![age],
     }
 }
 
-fn text(value: &Value) -> Option<String> {
+fn scalar_text(value: &Value) -> Option<String> {
     value
         .as_str()
         .map(str::to_owned)
         .or_else(|| Some(value.as_i64()?.to_string()))
 }
 
-pub(super) fn list(items: impl IntoIterator<Item = String>) -> String {
+pub(super) fn comma_list(items: impl IntoIterator<Item = String>) -> String {
     items
         .into_iter()
         .reduce(|list, item| list + "," + &item)
@@ -101,13 +114,13 @@ fn node_status(node: &Value) -> Option<String> {
 }
 
 fn roles(labels: &Value) -> String {
-    list(
+    comma_list(
         labels
             .as_object()
             .into_iter()
             .flatten()
             .filter_map(|(key, value)| match key.as_str() {
-                "kubernetes.io/role" => text(value),
+                "kubernetes.io/role" => scalar_text(value),
                 _ => key.strip_prefix("node-role.kubernetes.io/").map(str::to_owned),
             }),
     )
@@ -117,7 +130,7 @@ fn roles(labels: &Value) -> String {
 fn human_duration(age: Duration) -> String {
     let seconds = age.0.max(0) / Duration::from_secs(1).0;
     let (minutes, hours, days) = (seconds / 60, seconds / 3_600, seconds / 86_400);
-    let rest = |count: i64, unit: char| {
+    let remainder = |count: i64, unit: char| {
         if count == 0 {
             String::new()
         } else {
@@ -126,13 +139,13 @@ fn human_duration(age: Duration) -> String {
     };
     match (minutes, hours, days / 365) {
         (..2, ..) => format!("{seconds}s"),
-        (..10, ..) => format!("{minutes}m{}", rest(seconds % 60, 's')),
+        (..10, ..) => format!("{minutes}m{}", remainder(seconds % 60, 's')),
         (_, ..3, _) => format!("{minutes}m"),
-        (_, ..8, _) => format!("{hours}h{}", rest(minutes % 60, 'm')),
+        (_, ..8, _) => format!("{hours}h{}", remainder(minutes % 60, 'm')),
         (_, ..48, _) => format!("{hours}h"),
-        (_, ..192, _) => format!("{days}d{}", rest(hours % 24, 'h')),
+        (_, ..192, _) => format!("{days}d{}", remainder(hours % 24, 'h')),
         (.., ..2) => format!("{days}d"),
-        (.., years @ ..8) => format!("{years}y{}", rest(days % 365, 'd')),
+        (.., years @ ..8) => format!("{years}y{}", remainder(days % 365, 'd')),
         (.., years) => format!("{years}y"),
     }
 }

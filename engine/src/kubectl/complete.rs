@@ -1,6 +1,6 @@
 //! Completion of commands, types, names, flags and their values.
 
-use super::args::{Args, Flag, FlagType, MAX_LINE, Verb};
+use super::args::{Args, Flag, FlagType, MAX_LINE_BYTES, Verb};
 use super::{Context, get, patch, select};
 use kubeloupe_core::Set;
 use kubeloupe_core::object::{Name, Object};
@@ -21,7 +21,7 @@ pub struct Completion {
 
 /// The completions of the last word, which is empty if the line ends with a space.
 pub fn complete(context: Context<'_>, line: &str) -> Vec<Completion> {
-    if line.len() > MAX_LINE {
+    if line.len() > MAX_LINE_BYTES {
         return Vec::new();
     }
     let (head, partial) = line.split_at(line.rfind(' ').map_or(0, |space| space + 1));
@@ -45,8 +45,8 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
     let Some(args) = parse("") else {
         // Either the last flag lacks its value, or the line lacks a verb.
         if let Some(args) = parse("0").or_else(|| parse("0 get")) {
-            let spelling = head.split_whitespace().next_back()?;
-            return Some(values(context, &args, find_flag(&args, spelling)?));
+            let flag_text = head.split_whitespace().next_back()?;
+            return Some(flag_values(context, &args, find_flag(&args, flag_text)?));
         }
         parse("get")?;
         let program = (head.is_empty() && !partial.is_empty()).then_some("kubectl");
@@ -61,89 +61,95 @@ fn candidates(context: Context<'_>, head: &str, partial: &str) -> Option<Vec<Str
     };
     let prefixed =
         |prefix: String, words: Vec<String>| words.iter().map(|word| format!("{prefix}{word}")).collect();
-    let is_named = args.words.len() > 1 || args.words.iter().any(|word| word.contains('/'));
-    Some(if let Some((spelling, _)) = partial.split_once('=') {
+    let has_object_name =
+        args.positionals.len() > 1 || args.positionals.iter().any(|word| word.contains('/'));
+    Some(if let Some((flag_text, _)) = partial.split_once('=') {
         prefixed(
-            format!("{spelling}="),
-            values(context, &args, find_flag(&args, spelling)?),
+            format!("{flag_text}="),
+            flag_values(context, &args, find_flag(&args, flag_text)?),
         )
-    } else if partial.starts_with('-') || is_named && partial.is_empty() {
+    } else if partial.starts_with('-') || has_object_name && partial.is_empty() {
         let unused = args.verb.flags().filter(|flag| args.text(flag.long).is_none());
         unused
             .map(|flag| {
                 format!(
                     "--{}{}",
                     flag.long,
-                    if flag.value == FlagType::Bool { "" } else { "=" }
+                    if flag.value_type == FlagType::Bool {
+                        ""
+                    } else {
+                        "="
+                    }
                 )
             })
             .collect()
     } else if let Some((kind, _)) = partial.split_once('/') {
-        prefixed(format!("{kind}/"), names(context, &args, kind))
-    } else if let Some(kind) = args.words.first() {
-        names(context, &args, kind)
+        prefixed(format!("{kind}/"), object_names(context, &args, kind))
+    } else if let Some(kind) = args.positionals.first() {
+        object_names(context, &args, kind)
     } else {
         let (cluster, api) = (context.world.cluster(), context.world.api());
         let kinds = cluster
             .kinds
             .ids()
             .filter(|kind| api.of_kind(*kind).next().is_some());
-        let types = sorted(kinds.map(|kind| select::type_word(cluster, kind))).into_iter();
+        let types = sorted_shell_words(kinds.map(|kind| select::short_type_name(cluster, kind))).into_iter();
         let (common, other): (Vec<_>, _) = types.partition(|word| COMMON_TYPES.contains(&word.as_str()));
         [common, other].concat()
     })
 }
 
-fn find_flag(args: &Args, spelling: &str) -> Option<&'static Flag> {
+fn find_flag(args: &Args, flag_text: &str) -> Option<&'static Flag> {
     args.verb.flags().find(|flag| {
-        spelling.strip_prefix("--") == Some(flag.long)
-            || flag.short.is_some_and(|short| spelling == format!("-{short}"))
+        flag_text.strip_prefix("--") == Some(flag.long)
+            || flag.short.is_some_and(|short| flag_text == format!("-{short}"))
     })
 }
 
 fn objects<'a>(context: Context<'a>, args: &Args, kind: &str) -> Vec<&'a Object> {
-    let kind = select::kind(context.world.cluster(), kind);
+    let kind = select::resolve_kind(context.world.cluster(), kind);
     kind.map(|kind| select::list(context.world, kind, select::namespace(context, args)))
         .unwrap_or_default()
 }
 
-fn names(context: Context<'_>, args: &Args, kind: &str) -> Vec<String> {
+fn object_names(context: Context<'_>, args: &Args, kind: &str) -> Vec<String> {
     let names = &context.world.cluster().names;
-    sorted(
+    sorted_shell_words(
         objects(context, args, kind)
             .iter()
             .map(|object| names.text(object.meta.name)),
     )
 }
 
-fn values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
+fn flag_values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
     let names = &context.world.cluster().names;
     let kind = args
-        .words
+        .positionals
         .first()
         .and_then(|word| word.split('/').next())
         .unwrap_or_default();
     match flag.long {
-        "cascade" => sorted(["background", "foreground", "orphan"]),
-        "output" => sorted(get::FORMATS),
-        "type" => sorted(patch::TYPES),
+        "cascade" => sorted_shell_words(["background", "foreground", "orphan"]),
+        "output" => sorted_shell_words(get::FORMATS),
+        "type" => sorted_shell_words(patch::TYPES),
         "patch" => {
             let object = objects(context, args, kind).pop();
-            sorted(
+            sorted_shell_words(
                 object
                     .into_iter()
                     .flat_map(|object| patch::examples(context.world, object)),
             )
         }
         "namespace" => {
-            let used: Set<Name> = context
+            let namespaces: Set<Name> = context
                 .world
                 .api()
                 .objects()
                 .map(|object| object.meta.namespace)
                 .collect();
-            sorted(
-                used.iter()
+            sorted_shell_words(
+                namespaces
+                    .iter()
                     .filter(|name| **name != Name::EMPTY)
                     .map(|name| names.text(*name)),
             )
@@ -153,7 +159,7 @@ fn values(context: Context<'_>, args: &Args, flag: &Flag) -> Vec<String> {
 }
 
 /// Sorts, deduplicates and quotes words.
-fn sorted(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+fn sorted_shell_words(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
     let words: SortedSet<String> = words.into_iter().map(|word| shell_word(word.as_ref())).collect();
     words.iter().cloned().collect()
 }

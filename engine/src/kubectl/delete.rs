@@ -3,7 +3,7 @@
 use super::args::{Args, parse_bool};
 use super::client::{Client, type_name};
 use super::select::select;
-use super::{Result, invalid};
+use super::{Result, usage_error};
 use kubeloupe_core::object::Name;
 use serde_json::json;
 
@@ -12,18 +12,18 @@ const FORCE_WARNING: &str = "Warning: Immediate deletion does not wait for confi
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let mut options = json!({ "propagationPolicy": policy(client, args)? });
-    let grace = grace_period(args)?;
-    if let Some(seconds) = grace {
+    let grace_seconds = grace_period(args)?;
+    if let Some(seconds) = grace_seconds {
         options["gracePeriodSeconds"] = seconds.into();
     }
-    let selection = select(client, args, &args.words)?;
-    let operation = if grace == Some(0) {
+    let selection = select(client, args, &args.positionals)?;
+    let operation = if grace_seconds == Some(0) {
         client.print(FORCE_WARNING);
         "force deleted"
     } else {
         "deleted"
     };
-    if selection.objects.is_empty() && selection.named == 0 {
+    if selection.objects.is_empty() && selection.named_count == 0 {
         client.print("No resources found");
     }
     if args.text("namespace").is_some()
@@ -34,7 +34,7 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     {
         client.print("Warning: deleting cluster-scoped resources, not scoped to the provided namespace");
     }
-    let waits = args.text("wait").is_none() || args.is_on("wait");
+    let should_wait = args.text("wait").is_none() || args.is_enabled("wait");
     for object in selection.objects {
         if let Err(error) = client.send("delete", object, options.clone()) {
             client.report(Err(error));
@@ -48,8 +48,8 @@ pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
             "" => format!("{kind} {name:?} {operation}"),
             namespace => format!("{kind} {name:?} {operation} from {namespace} namespace"),
         });
-        if waits && client.after.api().get(&object.key()).is_some() {
-            client.note(tr!(client.context.lang, kubectl_would_wait));
+        if should_wait && client.updated_world.api().get(&object.key()).is_some() {
+            client.add_note(tr!(client.context.lang, kubectl_would_wait));
         }
     }
     Ok(())
@@ -62,14 +62,14 @@ fn policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
         ("orphan", _) | (_, Some(false)) => "Orphan",
         ("foreground", _) => "Foreground",
         _ => {
-            return invalid(&format!(
+            return usage_error(&format!(
                 r#"invalid cascade value ({cascade}). Must be "background", "foreground", or "orphan""#
             ));
         }
     };
     if parse_bool(cascade).is_some() {
-        let word = policy.to_lowercase();
-        client.print(format!("warning: --cascade={cascade} is deprecated (boolean value) and can be replaced with --cascade={word}."));
+        let cascade_value = policy.to_lowercase();
+        client.print(format!("warning: --cascade={cascade} is deprecated (boolean value) and can be replaced with --cascade={cascade_value}."));
     }
     Ok(policy)
 }
@@ -77,12 +77,12 @@ fn policy(client: &mut Client<'_>, args: &Args) -> Result<&'static str> {
 /// kubectl sends a grace period of 0 only with `--force`.
 fn grace_period(args: &Args) -> Result<Option<i64>> {
     let mut seconds = args.integer("grace-period").filter(|seconds| *seconds >= 0);
-    if args.is_on("now") && seconds.replace(1).is_some() {
-        return invalid("--now and --grace-period cannot be specified together");
+    if args.is_enabled("now") && seconds.replace(1).is_some() {
+        return usage_error("--now and --grace-period cannot be specified together");
     }
-    match (args.is_on("force"), seconds) {
+    match (args.is_enabled("force"), seconds) {
         (true, Some(1..)) => {
-            invalid("--force and --grace-period greater than 0 cannot be specified together")
+            usage_error("--force and --grace-period greater than 0 cannot be specified together")
         }
         (true, _) => Ok(Some(0)),
         (false, _) => Ok(seconds.map(|seconds| seconds.max(1))),

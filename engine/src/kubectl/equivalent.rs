@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 /// The command that deletes an object. kubectl always sends a policy, so a `policy` of `None` becomes the kind's
 /// default propagation policy.
 pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>) -> String {
-    let orphans = cluster.kinds.get(key.kind).default_policy == DefaultPolicy::OrphanDependents;
-    let mut command = format!("kubectl delete {}", target(cluster, key));
-    if let Some(policy) = policy.or(orphans.then_some(Policy::Orphan)) {
+    let orphans_by_default = cluster.kinds.get(key.kind).default_policy == DefaultPolicy::OrphanDependents;
+    let mut command = format!("kubectl delete {}", target_args(cluster, key));
+    if let Some(policy) = policy.or(orphans_by_default.then_some(Policy::Orphan)) {
         command += &format!(
             " --cascade={}",
             shell_word(&wire::policy(&cluster.names, policy).to_lowercase())
@@ -26,13 +26,13 @@ pub fn delete_command(cluster: &Cluster, key: ObjectKey, policy: Option<Policy>)
 
 /// The command that removes one finalizer and keeps the others.
 pub fn remove_finalizer_command(cluster: &Cluster, object: &Object, finalizer: Name) -> String {
-    let kept = object.meta.finalizers.iter().filter(|name| **name != finalizer);
-    let kept: Value = kept.map(|name| cluster.names.text(*name)).collect();
+    let remaining = object.meta.finalizers.iter().filter(|name| **name != finalizer);
+    let remaining: Value = remaining.map(|name| cluster.names.text(*name)).collect();
     patch_command(
         cluster,
         object.key(),
         "merge",
-        &json!({ "metadata": { "finalizers": kept } }),
+        &json!({ "metadata": { "finalizers": remaining } }),
     )
 }
 
@@ -44,14 +44,14 @@ pub fn equivalent(world: &World, action: &Action) -> Option<String> {
     let (cluster, key) = (world.cluster(), request.target.key());
     match &request.verb {
         Verb::Delete(options) if options.dry_run.is_empty() && !options.malformed => {
-            let legacy = options.orphan_dependents.map(|orphans| {
-                if orphans {
+            let legacy_policy = options.orphan_dependents.map(|orphan_dependents| {
+                if orphan_dependents {
                     Policy::Orphan
                 } else {
                     Policy::Background
                 }
             });
-            let command = delete_command(cluster, key, options.policy.or(legacy));
+            let command = delete_command(cluster, key, options.policy.or(legacy_policy));
             Some(match options.grace_period_s {
                 None => command,
                 Some(0) => format!("{command} --force --grace-period=0"),
@@ -59,14 +59,14 @@ pub fn equivalent(world: &World, action: &Action) -> Option<String> {
             })
         }
         Verb::Patch(patch) if !patch.status && !patch.dry_run => {
-            let form = if patch.form == PatchForm::Merge {
+            let patch_type = if patch.form == PatchForm::Merge {
                 "merge"
             } else {
                 "strategic"
             };
             let body = patch_body(&cluster.names, request)
                 .filter(|body| !patch.touches || body["spec"].is_object())?;
-            Some(patch_command(cluster, key, form, &body))
+            Some(patch_command(cluster, key, patch_type, &body))
         }
         _ => None,
     }
@@ -92,23 +92,23 @@ pub fn patch_body(names: &Names, request: &Request) -> Option<Value> {
     Some(body)
 }
 
-pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, form: &str, body: &Value) -> String {
+pub(crate) fn patch_command(cluster: &Cluster, key: ObjectKey, patch_type: &str, body: &Value) -> String {
     format!(
-        "kubectl patch {} --type={form} -p {}",
-        target(cluster, key),
+        "kubectl patch {} --type={patch_type} -p {}",
+        target_args(cluster, key),
         shell_word(&body.to_string())
     )
 }
 
-fn target(cluster: &Cluster, key: ObjectKey) -> String {
-    let word = |name| shell_word(cluster.names.text(name));
+fn target_args(cluster: &Cluster, key: ObjectKey) -> String {
+    let quote = |name| shell_word(cluster.names.text(name));
     let target = format!(
         "{} {}",
-        shell_word(&select::type_word(cluster, key.kind)),
-        word(key.name)
+        shell_word(&select::short_type_name(cluster, key.kind)),
+        quote(key.name)
     );
     match key.namespace {
         Name::EMPTY => target,
-        namespace => format!("{target} -n {}", word(namespace)),
+        namespace => format!("{target} -n {}", quote(namespace)),
     }
 }

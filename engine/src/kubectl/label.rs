@@ -2,8 +2,8 @@
 
 use super::args::Args;
 use super::client::Client;
-use super::select::{label, select};
-use super::{Error, Result, invalid};
+use super::select::{label_value, select};
+use super::{Error, Result, usage_error};
 use kubeloupe_core::object::Object;
 use serde_json::{Map, json};
 
@@ -11,35 +11,40 @@ use serde_json::{Map, json};
 type Change<'a> = (&'a str, Option<&'a str>);
 
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
-    let (resources, rest) = args
-        .words
-        .split_at(args.words.iter().take_while(|word| parse(word).is_none()).count());
-    if let Some(word) = rest.iter().find(|word| parse(word).is_none()) {
-        return invalid(&format!(
+    let (resources, rest) = args.positionals.split_at(
+        args.positionals
+            .iter()
+            .take_while(|word| parse_change(word).is_none())
+            .count(),
+    );
+    if let Some(word) = rest.iter().find(|word| parse_change(word).is_none()) {
+        return usage_error(&format!(
             "all resources must be specified before label changes: {word}"
         ));
     }
-    let changes: Vec<Change<'_>> = rest.iter().filter_map(|word| parse(word)).collect();
+    let changes: Vec<Change<'_>> = rest.iter().filter_map(|word| parse_change(word)).collect();
     if changes
         .iter()
         .any(|(key, value)| value.is_some() && changes.contains(&(key, None)))
     {
-        return invalid("can not both modify and remove a label in the same command");
+        return usage_error("can not both modify and remove a label in the same command");
     }
     if resources.is_empty() {
-        return invalid("one or more resources must be specified as <resource> <name> or <resource>/<name>");
+        return usage_error(
+            "one or more resources must be specified as <resource> <name> or <resource>/<name>",
+        );
     }
     if changes.is_empty() {
-        return invalid("at least one label update is required");
+        return usage_error("at least one label update is required");
     }
     for object in select(client, args, resources)?.objects {
-        let result = apply(client, object, &changes, args.is_on("overwrite"));
+        let result = apply(client, object, &changes, args.is_enabled("overwrite"));
         client.report(result);
     }
     Ok(())
 }
 
-fn parse(word: &str) -> Option<Change<'_>> {
+fn parse_change(word: &str) -> Option<Change<'_>> {
     let change = match word.split_once('=') {
         Some((key, value)) => (key, Some(value)),
         None => (word.strip_suffix('-')?, None),
@@ -48,20 +53,20 @@ fn parse(word: &str) -> Option<Change<'_>> {
 }
 
 fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overwrite: bool) -> Result {
-    let (mut labels, mut growth) = (Map::new(), 0);
+    let (mut labels, mut size_delta) = (Map::new(), 0);
     for &(key, new) in changes {
-        match (label(client.cluster(), object, key), new) {
+        match (label_value(client.cluster(), object, key), new) {
             (None, None) => client.print(format!("label {key:?} not found.")),
             (old, _) if old == new => {}
             (Some(old), Some(_)) if !overwrite => {
-                return invalid(&format!(
+                return usage_error(&format!(
                     "'{key}' already has a value ({old}), and --overwrite is false"
                 ));
             }
             (old, _) => {
                 let size =
                     |value: Option<&str>| value.map_or(0, |value| format!("{key:?}:{value:?},").len() as i64);
-                growth += size(new) - size(old);
+                size_delta += size(new) - size(old);
                 labels.insert(key.to_owned(), new.into());
             }
         }
@@ -73,13 +78,13 @@ fn apply(client: &mut Client<'_>, object: &Object, changes: &[Change<'_>], overw
             .send("patch", object, json!({ "metadata": { "labels": labels } }))
             .map_err(|error| as_client_error(error, changes))?;
         // Without `--overwrite`, kubectl prints "unlabeled" if the patch makes the object's JSON shorter.
-        if growth < 0 && !overwrite {
+        if size_delta < 0 && !overwrite {
             "unlabeled"
         } else {
             "labeled"
         }
     };
-    client.print(format!("{} {operation}", client.name(object)));
+    client.print(format!("{} {operation}", client.qualified_name(object)));
     Ok(())
 }
 

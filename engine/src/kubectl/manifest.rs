@@ -19,11 +19,11 @@ pub(super) fn manifest(Context { world, epoch, .. }: Context<'_>, object: &Objec
     let fields = world.fields(object);
     // Skip the stored fields of a ReplicaSet: if a Deployment created it, they are the Deployment's.
     if !matches!(object.facts, Facts::ReplicaSet(_)) {
-        for part in ["spec", "status"]
+        for section in ["spec", "status"]
             .into_iter()
-            .filter(|part| fields[part].is_object())
+            .filter(|section| fields[section].is_object())
         {
-            merge_fields(&mut manifest[part], &fields[part]);
+            merge_fields(&mut manifest[section], &fields[section]);
         }
     }
     let current = match &object.facts {
@@ -82,15 +82,15 @@ fn deployment_status(
         status.available_replicas,
         status.updated_replicas,
     ];
-    let is_summed = world.config().is_snapshot() && counts == [0; 3];
-    let kind = world.cluster().kind_named(REPLICA_SET).filter(|_| is_summed);
+    let needs_summing = world.config().is_snapshot() && counts == [0; 3];
+    let kind = world.cluster().kind_named(REPLICA_SET).filter(|_| needs_summing);
     for set in kind.into_iter().flat_map(|kind| world.api().of_kind(kind)) {
         if controller_of(set).is_some_and(|owner| owner.uid == object.meta.uid)
             && let Facts::ReplicaSet(set) = &set.facts
         {
             let updated = set.status.replicas * i32::from(set.spec.template.content == spec.template.content);
-            let own = [set.status.ready_replicas, set.status.available_replicas, updated];
-            counts = std::array::from_fn(|index| counts[index].saturating_add(own[index]));
+            let set_counts = [set.status.ready_replicas, set.status.available_replicas, updated];
+            counts = std::array::from_fn(|index| counts[index].saturating_add(set_counts[index]));
         }
     }
     json!({

@@ -3,7 +3,7 @@
 //! [`run`] never changes the world that it is given. It sends the command's requests to a copy, and returns the
 //! accepted ones as scenario actions, which the caller can play, share and export.
 //!
-//! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own remarks are kept separate.
+//! The output is that of kubectl 1.34, as recorded in `tests/kubectl`. The simulator's own notes are kept separate.
 
 mod args;
 mod client;
@@ -49,7 +49,7 @@ pub struct Context<'a> {
 pub struct Outcome {
     /// What kubectl prints to stdout and stderr, without the final newline.
     pub output: String,
-    /// Remarks of the simulator, such as what it does not support.
+    /// Notes from the simulator, such as what it does not support.
     pub notes: Vec<String>,
     /// Whether the exit code is 1. A command that fails for one object can still change others.
     pub failed: bool,
@@ -60,14 +60,14 @@ pub struct Outcome {
 enum Error {
     /// Real kubectl fails with this output.
     Kubectl(String),
-    /// The simulator refuses the command with this note.
+    /// The simulator rejects the command with this note.
     Simulator(String),
 }
 
 type Result<T = ()> = std::result::Result<T, Error>;
 
 /// An error that kubectl detects without the API server.
-fn invalid<T>(message: &str) -> Result<T> {
+fn usage_error<T>(message: &str) -> Result<T> {
     Err(Error::Kubectl(format!("error: {message}")))
 }
 

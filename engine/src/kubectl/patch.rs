@@ -7,20 +7,20 @@ use super::args::Args;
 use super::client::Client;
 use super::manifest::{items, manifest, omit_empty};
 use super::select::select;
-use super::{Error, Result, invalid, scale, strategic};
+use super::{Error, Result, scale, strategic, usage_error};
 use kubeloupe_core::controllers::kinds::VOLUME;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
 use serde_json::{Map, Value, json};
 
 pub(super) const TYPES: [&str; 3] = ["strategic", "merge", "json"];
-const METADATA: [&str; 3] = [
+const METADATA_FIELDS: [&str; 3] = [
     "metadata.finalizers",
     "metadata.ownerReferences",
     "metadata.labels",
 ];
 /// The fields that a patch may contain, but that the API server refuses to change.
-const PRECONDITIONS: [&str; 4] = [
+const PRECONDITION_FIELDS: [&str; 4] = [
     "metadata.name",
     "metadata.namespace",
     "metadata.uid",
@@ -32,45 +32,45 @@ const MAX_COPIES: usize = 8;
 pub(super) fn run(client: &mut Client<'_>, args: &Args) -> Result {
     let lang = client.context.lang;
     let Some(patch) = args.text("patch") else {
-        return invalid("must specify --patch or --patch-file containing the contents of the patch");
+        return usage_error("must specify --patch or --patch-file containing the contents of the patch");
     };
-    let form = args.text("type").unwrap_or("strategic").to_lowercase();
-    if !TYPES.contains(&form.as_str()) {
-        return invalid(&format!(
-            "--type must be one of [json merge strategic], not {form:?}"
+    let patch_type = args.text("type").unwrap_or("strategic").to_lowercase();
+    if !TYPES.contains(&patch_type.as_str()) {
+        return usage_error(&format!(
+            "--type must be one of [json merge strategic], not {patch_type:?}"
         ));
     }
     let patch: Value = serde_json::from_str(patch)
         .map_err(|error| Error::Simulator(tr!(lang, kubectl_patch_json, detail = error.to_string())))?;
-    for object in select(client, args, &args.words)?.objects {
-        let result = apply(client, object, &form, patch.clone());
+    for object in select(client, args, &args.positionals)?.objects {
+        let result = apply(client, object, &patch_type, patch.clone());
         client.report(result);
     }
     Ok(())
 }
 
-fn apply(client: &mut Client<'_>, object: &Object, form: &str, mut patch: Value) -> Result {
-    if form == "strategic" && client.cluster().kinds.get(object.kind).custom {
+fn apply(client: &mut Client<'_>, object: &Object, patch_type: &str, mut patch: Value) -> Result {
+    if patch_type == "strategic" && client.cluster().kinds.get(object.kind).custom {
         // The API server rejects a strategic merge patch of a custom resource, whatever the body is.
-        return client.send("patch", object, json!({ "type": form }));
+        return client.send("patch", object, json!({ "type": patch_type }));
     }
-    check_body_type(client, form, &patch)?;
+    check_body_type(client, patch_type, &patch)?;
     let before = manifest(client.context, object);
-    if form == "strategic"
+    if patch_type == "strategic"
         && let Some(metadata) = patch.get_mut("metadata")
     {
         strategic::resolve_lists(metadata, &before["metadata"]);
     }
     check_fields(client, object, touched_fields(&patch, &before))?;
     let mut after = before.clone();
-    if form == "json" {
+    if patch_type == "json" {
         let operations =
             serde_json::from_value::<json_patch::Patch>(patch).map_err(|error| error.to_string());
-        let applied = operations.and_then(|operations| {
+        let result = operations.and_then(|operations| {
             json_patch::patch(&mut after, &operations).map_err(|error| error.to_string())
         });
-        if let Err(reason) = applied {
-            client.note(&reason);
+        if let Err(reason) = result {
+            client.add_note(&reason);
             return Err(Error::Kubectl(
                 "The request is invalid: the server rejected our request due to an error in our request"
                     .into(),
@@ -80,16 +80,16 @@ fn apply(client: &mut Client<'_>, object: &Object, form: &str, mut patch: Value)
         json_patch::merge(&mut after, &patch);
     }
     omit_empty(&mut after);
-    let suffix = if send(client, object, &before, &after)? {
+    let suffix = if send_diff(client, object, &before, &after)? {
         ""
     } else {
         " (no change)"
     };
-    client.print(format!("{} patched{suffix}", client.name(object)));
+    client.print(format!("{} patched{suffix}", client.qualified_name(object)));
     Ok(())
 }
 
-fn check_body_type(client: &Client<'_>, form: &str, patch: &Value) -> Result {
+fn check_body_type(client: &Client<'_>, patch_type: &str, patch: &Value) -> Result {
     if items(patch)
         .iter()
         .filter(|operation| operation["op"] == "copy")
@@ -103,13 +103,13 @@ fn check_body_type(client: &Client<'_>, form: &str, patch: &Value) -> Result {
         )));
     }
     let message = match patch {
-        Value::Array(_) if form == "json" => return Ok(()),
-        Value::Object(_) if form != "json" => return Ok(()),
+        Value::Array(_) if patch_type == "json" => return Ok(()),
+        Value::Object(_) if patch_type != "json" => return Ok(()),
         Value::Array(_) => "json: cannot unmarshal array into Go value of type map[string]interface {}",
         Value::Object(_) => {
             "error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp"
         }
-        _ => return Err(wrong_type(client, "--patch")),
+        _ => return Err(wrong_type_error(client, "--patch")),
     };
     Err(Error::Kubectl(format!(
         "Error from server (BadRequest): {message}"
@@ -128,10 +128,10 @@ fn touched_fields(patch: &Value, stored: &Value) -> Vec<String> {
         }
     }
     for operation in items(patch) {
-        for (key, reader) in [("path", "test"), ("from", "copy")] {
+        for (key, read_op) in [("path", "test"), ("from", "copy")] {
             let path = operation[key]
                 .as_str()
-                .filter(|path| operation["op"] != reader || stored.pointer(path).is_none());
+                .filter(|path| operation["op"] != read_op || stored.pointer(path).is_none());
             fields.extend(
                 path.map(|path| Vec::from_iter(path.trim_start_matches('/').split('/').take(2)).join(".")),
             );
@@ -154,7 +154,7 @@ fn spec_fields(world: &World, object: &Object) -> &'static [&'static str] {
 
 /// Common patches for this object, for completion.
 pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &'static str> {
-    METADATA
+    METADATA_FIELDS
         .iter()
         .chain(spec_fields(world, object))
         .filter_map(|field| match *field {
@@ -169,13 +169,13 @@ pub(super) fn examples(world: &World, object: &Object) -> impl Iterator<Item = &
 
 fn check_fields(client: &mut Client<'_>, object: &Object, touched: Vec<String>) -> Result {
     let lang = client.context.lang;
-    let supported = [&METADATA, spec_fields(client.context.world, object)].concat();
+    let supported = [&METADATA_FIELDS, spec_fields(client.context.world, object)].concat();
     for field in touched {
         if field == "spec.finalizers" && matches!(object.facts, Facts::Namespace(_)) {
-            client.note(tr!(lang, kubectl_namespace_finalizers));
+            client.add_note(tr!(lang, kubectl_namespace_finalizers));
         } else if !supported
             .iter()
-            .chain(&PRECONDITIONS)
+            .chain(&PRECONDITION_FIELDS)
             .any(|known| *known == field)
         {
             let fields = supported.join(lang.comma());
@@ -191,16 +191,16 @@ fn check_fields(client: &mut Client<'_>, object: &Object, touched: Vec<String>) 
 }
 
 /// Sends the difference between two states of an object. Returns whether the states differ.
-fn send(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value) -> Result<bool> {
+fn send_diff(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value) -> Result<bool> {
     let (mut body, mut replicas) = (Value::Null, None);
-    for field in METADATA
+    for field in METADATA_FIELDS
         .iter()
-        .chain(&PRECONDITIONS)
+        .chain(&PRECONDITION_FIELDS)
         .chain(spec_fields(client.context.world, object))
     {
-        let (part, key) = field.split_once('.').unwrap_or_default();
-        let (old, new) = (&before[part][key], &after[part][key]);
-        let refuse = |reason: String| {
+        let (section, key) = field.split_once('.').unwrap_or_default();
+        let (old, new) = (&before[section][key], &after[section][key]);
+        let reject = |reason: String| {
             let (kind, name) = (
                 before["kind"].as_str().unwrap_or_default(),
                 &before["metadata"]["name"],
@@ -209,19 +209,19 @@ fn send(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value)
                 "The {kind} {name} is invalid: {field}: {reason}"
             )))
         };
-        body[part][key] = match (key, new) {
+        body[section][key] = match (key, new) {
             _ if old == new => continue,
             ("replicas", _) => {
                 let count = new
                     .as_i64()
                     .or(new.is_null().then_some(1))
-                    .ok_or_else(|| wrong_type(client, field))?;
+                    .ok_or_else(|| wrong_type_error(client, field))?;
                 if count < 0 {
-                    return refuse(format!(
+                    return reject(format!(
                         "Invalid value: {count}: must be greater than or equal to 0"
                     ));
                 }
-                scale::check(client, object, count)?;
+                scale::check_replicas(client, object, count)?;
                 replicas = Some(count);
                 continue;
             }
@@ -233,7 +233,7 @@ fn send(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value)
             ("persistentVolumeReclaimPolicy", _)
                 if !matches!(new.as_str(), Some("Delete" | "Recycle" | "Retain")) =>
             {
-                return refuse(format!(
+                return reject(format!(
                     r#"Unsupported value: {new}: supported values: "Delete", "Recycle", "Retain""#
                 ));
             }
@@ -241,7 +241,7 @@ fn send(client: &mut Client<'_>, object: &Object, before: &Value, after: &Value)
             ("unschedulable", Value::Null | Value::Bool(_)) => (*new == true).into(),
             ("taints" | "finalizers" | "ownerReferences", Value::Null | Value::Array(_)) => new.clone(),
             ("taints" | "finalizers" | "ownerReferences" | "labels" | "unschedulable", _) => {
-                return Err(wrong_type(client, field));
+                return Err(wrong_type_error(client, field));
             }
             _ => new.clone(),
         };
@@ -266,6 +266,6 @@ fn changed_labels(old: &Value, new: &Value) -> Map<String, Value> {
         .collect()
 }
 
-fn wrong_type(client: &Client<'_>, field: &str) -> Error {
+fn wrong_type_error(client: &Client<'_>, field: &str) -> Error {
     Error::Simulator(tr!(client.context.lang, kubectl_patch_type, field = field))
 }

@@ -2,7 +2,7 @@
 
 use super::args::{Args, Verb};
 use super::client::{Client, type_name};
-use super::{Context, Error, Result, invalid};
+use super::{Context, Error, Result, usage_error};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::kinds::NAMESPACE;
 use kubeloupe_core::object::{KindId, Name, Object, ObjectKey};
@@ -12,9 +12,9 @@ use kubeloupe_formats::forecast::{Selector, kinds_named};
 use kubeloupe_formats::reference::qualified;
 
 /// The most objects that one command changes. Each change becomes a scenario action, which a shared link must include.
-const MAX_CHANGED: usize = 200;
+const MAX_CHANGED_OBJECTS: usize = 200;
 /// The resources of `kubectl get all`, in the order in which API discovery lists them.
-const ALL: [&str; 10] = [
+const ALL_CATEGORY: [&str; 10] = [
     "po", "rc", "svc", "ds", "deploy", "rs", "sts", "hpa", "cj", "jobs",
 ];
 
@@ -22,12 +22,12 @@ pub(super) struct Selection<'a> {
     pub(super) objects: Vec<&'a Object>,
     pub(super) kinds: Vec<KindId>,
     /// The number of objects that were requested by name.
-    pub(super) named: usize,
+    pub(super) named_count: usize,
 }
 
 /// The namespace of a command; `None` for all namespaces.
 pub(super) fn namespace<'a>(context: Context<'a>, args: &'a Args) -> Option<&'a str> {
-    (!args.is_on("all-namespaces")).then(|| args.text("namespace").unwrap_or(context.namespace))
+    (!args.is_enabled("all-namespaces")).then(|| args.text("namespace").unwrap_or(context.namespace))
 }
 
 /// Finds the objects that `words` and the flags select. Names that are not found are reported to `client`.
@@ -37,27 +37,27 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
     let selector = args.text("selector").map(Selector::parse).transpose();
     let selector =
         selector.map_err(|column| Error::Simulator(tr!(lang, kubectl_selector, column = column)))?;
-    let is_list = selector.is_some() || args.is_on("all");
-    if selector.is_some() && args.is_on("all") {
-        return invalid("setting 'all' parameter but found a non empty selector. ");
+    let is_list = selector.is_some() || args.is_enabled("all");
+    if selector.is_some() && args.is_enabled("all") {
+        return usage_error("setting 'all' parameter but found a non empty selector. ");
     }
     let mut selection = Selection {
         objects: Vec::new(),
         kinds: Vec::new(),
-        named: 0,
+        named_count: 0,
     };
-    for (kind, name) in targets(world.cluster(), words)? {
+    for (kind, name) in parse_targets(world.cluster(), words)? {
         if !selection.kinds.contains(&kind) {
             selection.kinds.push(kind);
         }
         let Some(name) = name else {
             if !is_list && args.verb != Verb::Get {
-                return invalid("resource(s) were provided, but no name was specified");
+                return usage_error("resource(s) were provided, but no name was specified");
             }
             let matches = |object: &&Object| {
                 selector
                     .as_ref()
-                    .is_none_or(|selector| selector.matches(|key| label(world.cluster(), object, key)))
+                    .is_none_or(|selector| selector.matches(|key| label_value(world.cluster(), object, key)))
             };
             selection
                 .objects
@@ -65,41 +65,41 @@ pub(super) fn select<'a>(client: &mut Client<'a>, args: &Args, words: &[String])
             continue;
         };
         if is_list {
-            return invalid("name cannot be provided when a selector is specified");
+            return usage_error("name cannot be provided when a selector is specified");
         }
         let namespace = match namespace {
             _ if !world.cluster().kinds.get(kind).is_namespaced() => "",
             Some(namespace) => namespace,
-            None => return invalid("a resource cannot be retrieved by name across all namespaces"),
+            None => return usage_error("a resource cannot be retrieved by name across all namespaces"),
         };
-        selection.named += 1;
+        selection.named_count += 1;
         match find(world, kind, namespace, name) {
             Some(object) => selection.objects.push(object),
-            None if args.is_on("ignore-not-found") => {}
+            None if args.is_enabled("ignore-not-found") => {}
             None => client.report(Err(not_found(world, args.verb, kind, namespace, name))),
         }
     }
     let count = selection.objects.len();
-    if args.verb != Verb::Get && count > MAX_CHANGED {
+    if args.verb != Verb::Get && count > MAX_CHANGED_OBJECTS {
         return Err(Error::Simulator(tr!(
             lang,
             kubectl_too_many,
-            limit = MAX_CHANGED,
+            limit = MAX_CHANGED_OBJECTS,
             count = count
         )));
     }
     Ok(selection)
 }
 
-fn targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(KindId, Option<&'w str>)>> {
+fn parse_targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(KindId, Option<&'w str>)>> {
     let Some((types, names)) = words.split_first() else {
-        return invalid(
+        return usage_error(
             "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
         );
     };
     let mut targets = Vec::new();
     if !words.iter().any(|word| word.contains('/')) {
-        for kind in kinds(cluster, types)? {
+        for kind in resolve_kinds(cluster, types)? {
             targets.extend(names.is_empty().then_some((kind, None)));
             targets.extend(names.iter().map(|name| (kind, Some(name.as_str()))));
         }
@@ -108,51 +108,54 @@ fn targets<'w>(cluster: &Cluster, words: &'w [String]) -> Result<Vec<(KindId, Op
     for word in words {
         match word.split_once('/') {
             None => {
-                return invalid(
+                return usage_error(
                     "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
                 );
             }
             Some((_, name)) if name.contains('/') => {
-                return invalid("arguments in resource/name form may not have more than one slash");
+                return usage_error("arguments in resource/name form may not have more than one slash");
             }
             Some(("", _) | (_, "")) => {
-                return invalid("arguments in resource/name form must have a single resource and name");
+                return usage_error("arguments in resource/name form must have a single resource and name");
             }
-            Some((word, name)) => targets.push((kind(cluster, word)?, Some(name))),
+            Some((word, name)) => targets.push((resolve_kind(cluster, word)?, Some(name))),
         }
     }
     Ok(targets)
 }
 
-fn kinds(cluster: &Cluster, list: &str) -> Result<Vec<KindId>> {
+fn resolve_kinds(cluster: &Cluster, list: &str) -> Result<Vec<KindId>> {
     let mut kinds = Vec::new();
     for word in list.split(',') {
-        let mut named = match word {
-            "all" => ALL.iter().filter_map(|word| kind(cluster, word).ok()).collect(),
-            _ => vec![kind(cluster, word)?],
+        let mut matching_kinds = match word {
+            "all" => ALL_CATEGORY
+                .iter()
+                .filter_map(|word| resolve_kind(cluster, word).ok())
+                .collect(),
+            _ => vec![resolve_kind(cluster, word)?],
         };
-        named.retain(|kind| !kinds.contains(kind));
-        kinds.extend(named);
+        matching_kinds.retain(|kind| !kinds.contains(kind));
+        kinds.extend(matching_kinds);
     }
     Ok(kinds)
 }
 
-pub(super) fn kind(cluster: &Cluster, word: &str) -> Result<KindId> {
+pub(super) fn resolve_kind(cluster: &Cluster, word: &str) -> Result<KindId> {
     let served = kinds_named(cluster, &[], word)
         .into_iter()
         .find(|kind| cluster.kinds.get(*kind).is_served());
     let resource = word.split('.').next().unwrap_or(word);
     served.map_or_else(
-        || invalid(&format!("the server doesn't have a resource type {resource:?}")),
+        || usage_error(&format!("the server doesn't have a resource type {resource:?}")),
         Ok,
     )
 }
 
 /// The singular name of a kind, with its API group only if the name alone would not select this kind.
-pub(super) fn type_word(cluster: &Cluster, id: KindId) -> String {
-    let word = cluster.names.text(cluster.kinds.get(id).kind).to_lowercase();
-    if kind(cluster, &word).ok() == Some(id) {
-        word
+pub(super) fn short_type_name(cluster: &Cluster, id: KindId) -> String {
+    let singular = cluster.names.text(cluster.kinds.get(id).kind).to_lowercase();
+    if resolve_kind(cluster, &singular).ok() == Some(id) {
+        singular
     } else {
         type_name(cluster, id)
     }
@@ -162,7 +165,10 @@ pub(super) fn type_word(cluster: &Cluster, id: KindId) -> String {
 pub(super) fn list<'a>(world: &'a World, kind: KindId, namespace: Option<&str>) -> Vec<&'a Object> {
     let names = &world.cluster().names;
     let namespace = namespace.map(|namespace| names.find(namespace));
-    let is_listed = |own| own == Name::EMPTY || namespace.is_none_or(|namespace| namespace == Some(own));
+    let is_listed = |object_namespace| {
+        object_namespace == Name::EMPTY
+            || namespace.is_none_or(|namespace| namespace == Some(object_namespace))
+    };
     let objects = world
         .api()
         .of_kind(kind)
@@ -174,12 +180,12 @@ pub(super) fn list<'a>(world: &'a World, kind: KindId, namespace: Option<&str>) 
     objects
 }
 
-pub(super) fn label<'a>(cluster: &'a Cluster, object: &Object, key: &str) -> Option<&'a str> {
+pub(super) fn label_value<'a>(cluster: &'a Cluster, object: &Object, key: &str) -> Option<&'a str> {
     let (_, value) = object
         .meta
         .labels
         .iter()
-        .find(|(own, _)| cluster.names.text(*own) == key)?;
+        .find(|(label_key, _)| cluster.names.text(*label_key) == key)?;
     Some(cluster.names.text(*value))
 }
 
@@ -197,13 +203,13 @@ fn find<'a>(world: &'a World, kind: KindId, namespace: &str, name: &str) -> Opti
 /// as not found instead. In a world without Namespace objects, all namespaces count as existing.
 fn not_found(world: &World, verb: Verb, kind: KindId, namespace: &str, name: &str) -> Error {
     let cluster = world.cluster();
-    let missing = cluster.kind_named(NAMESPACE).filter(|&kind| {
+    let missing_namespace_kind = cluster.kind_named(NAMESPACE).filter(|&kind| {
         verb != Verb::Delete
             && !namespace.is_empty()
             && world.api().of_kind(kind).next().is_some()
             && find(world, kind, "", namespace).is_none()
     });
-    let (kind, name) = missing.map_or((kind, name), |kind| (kind, namespace));
+    let (kind, name) = missing_namespace_kind.map_or((kind, name), |kind| (kind, namespace));
     let kind = cluster.kinds.get(kind);
     let resource = qualified(cluster, kind.resource, kind.group);
     Error::Kubectl(format!(

@@ -31,8 +31,10 @@ pub(super) fn resolve_lists(patch: &mut Value, stored: &Value) {
 fn merge(list: &mut Vec<Value>, stored: &[Value], key: fn(&Value) -> &Value) {
     let mut stored = stored.to_vec();
     list.retain(|entry| {
-        let known = stored.iter_mut().find(|known| key(known) == key(entry));
-        known.map(|known| json_patch::merge(known, entry)).is_none()
+        let existing = stored.iter_mut().find(|existing| key(existing) == key(entry));
+        existing
+            .map(|existing| json_patch::merge(existing, entry))
+            .is_none()
     });
     list.extend(stored);
 }

@@ -21,35 +21,35 @@ const MAX_ENTRIES: usize = 12;
 pub(super) struct UserAction {
     /// The path of the option or move in the file.
     pub field: String,
-    pub set: Overrides,
+    pub overrides: Overrides,
     kubectl: Vec<String>,
     actions: Vec<Value>,
     command: Option<String>,
     /// How long after the reader's choice the commands and actions run.
-    after: Duration,
+    delay: Duration,
 }
 
 impl UserAction {
     pub(super) fn new(field: String, spec: &OptionSpec) -> Result<Self, LessonError> {
         check_length(&format!("{field}.kubectl"), spec.kubectl.len(), 0..=MAX_ENTRIES)?;
         check_length(&format!("{field}.actions"), spec.actions.len(), 0..=MAX_ENTRIES)?;
-        let after = spec
+        let delay = spec
             .after
             .as_ref()
-            .map(|text| duration(format!("{field}.after"), text));
+            .map(|text| parse_duration_field(format!("{field}.after"), text));
         Ok(UserAction {
             field,
-            set: spec.set.clone(),
+            overrides: spec.set.clone(),
             kubectl: spec.kubectl.clone(),
             actions: spec.actions.iter().cloned().map(Value::Object).collect(),
             command: spec.command.clone(),
-            after: after.transpose()?.unwrap_or(Duration(0)),
+            delay: delay.transpose()?.unwrap_or(Duration(0)),
         })
     }
 
     /// Whether the action leaves the scenario unchanged.
     pub(super) fn is_empty(&self) -> bool {
-        self.kubectl.is_empty() && self.actions.is_empty() && self.set.is_empty()
+        self.kubectl.is_empty() && self.actions.is_empty() && self.overrides.is_empty()
     }
 
     /// The text to display: `command`, or else the kubectl commands, one per line.
@@ -78,16 +78,16 @@ impl UserAction {
         at: Time,
         lang: Lang,
     ) -> Result<Outcome, LessonError> {
-        let (field, at, mut total) = (&self.field, at + self.after, Outcome::default());
-        if !self.set.is_empty() {
-            draft.apply(format!("{field}.set"), &self.set)?;
+        let (field, at, mut combined) = (&self.field, at + self.delay, Outcome::default());
+        if !self.overrides.is_empty() {
+            draft.apply(format!("{field}.set"), &self.overrides)?;
         }
         for (index, action) in self.actions.iter().enumerate() {
             let field = format!("{field}.actions[{index}]");
             let delay = match &action["at"] {
                 Value::Null => Duration(0),
-                Value::String(text) => duration(format!("{field}.at"), text)?,
-                seconds => duration(format!("{field}.at"), &format!("{seconds}s"))?,
+                Value::String(text) => parse_duration_field(format!("{field}.at"), text)?,
+                seconds => parse_duration_field(format!("{field}.at"), &format!("{seconds}s"))?,
             };
             draft.add_user_action(field, action.clone(), at + delay);
         }
@@ -103,14 +103,16 @@ impl UserAction {
             for action in outcome.actions {
                 draft.add_user_action(format!("{field}.kubectl"), action, at);
             }
-            total.output = format!("{}\n{}", total.output, outcome.output).trim().to_owned();
-            total.notes.extend(outcome.notes);
+            combined.output = format!("{}\n{}", combined.output, outcome.output)
+                .trim()
+                .to_owned();
+            combined.notes.extend(outcome.notes);
             if outcome.failed {
-                total.failed = true;
+                combined.failed = true;
                 break;
             }
         }
-        Ok(total)
+        Ok(combined)
     }
 }
 
@@ -119,7 +121,7 @@ pub(super) fn short_name(subject: &str) -> &str {
     subject.rsplit([' ', '/']).next().unwrap_or(subject)
 }
 
-pub(super) fn duration(field: String, text: &str) -> Result<Duration, LessonError> {
+pub(super) fn parse_duration_field(field: String, text: &str) -> Result<Duration, LessonError> {
     let is_valid = |duration: &Duration| (0..=Duration::from_secs(365 * 86_400).0).contains(&duration.0);
     (parse_duration(text).filter(is_valid)).ok_or_else(|| invalid_value(field, text, "1s, 2m"))
 }

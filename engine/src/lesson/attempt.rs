@@ -1,6 +1,6 @@
 //! The state of a lesson's challenge after the reader's commands, moves and waits.
 
-use super::action::{ACTION_DELAY, duration, world_at};
+use super::action::{ACTION_DELAY, parse_duration_field, world_at};
 use super::compiled::GoalState;
 use super::cursor::Cursor;
 use super::scenario_draft::ScenarioDraft;
@@ -28,9 +28,9 @@ pub struct Attempt {
     /// Holds two moments: the one that is displayed, and the one at which the animation of the latest change starts.
     pub(super) cursor: Cursor,
     /// The virtual time since the reader last changed something.
-    pub(super) waited: Duration,
+    pub(super) time_waited: Duration,
     /// The index of the chosen option of each setting.
-    chosen: Vec<usize>,
+    chosen_options: Vec<usize>,
     /// The cluster state that kubectl commands read.
     world: Rc<World>,
     namespace: String,
@@ -40,8 +40,8 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    pub(super) fn new(challenge: Rc<Challenge>, chosen: Vec<usize>) -> Result<Self, LessonError> {
-        let cursor = Cursor::start(challenge.draft(&chosen)?)?;
+    pub(super) fn new(challenge: Rc<Challenge>, chosen_options: Vec<usize>) -> Result<Self, LessonError> {
+        let cursor = Cursor::start(challenge.draft(&chosen_options)?)?;
         let scenario = cursor.story.scenario();
         let after_actions = scenario
             .actions
@@ -50,13 +50,13 @@ impl Attempt {
         let clock = challenge
             .wait
             .map(|_| challenge.start_at.unwrap_or(after_actions));
-        Self::evaluate(challenge, chosen, cursor, clock)
+        Self::evaluate(challenge, chosen_options, cursor, clock)
     }
 
     /// Moves the picture to `clock`, or to the end of the run, and evaluates the goals there.
     fn evaluate(
         challenge: Rc<Challenge>,
-        chosen: Vec<usize>,
+        chosen_options: Vec<usize>,
         mut cursor: Cursor,
         clock: Option<Time>,
     ) -> Result<Self, LessonError> {
@@ -84,10 +84,10 @@ impl Attempt {
             meets_goals_at_end: goals.iter().all(|goal| goal.met) && (clock.is_none() || all_met_at_end()),
             namespace: kubectl::default_namespace(&scenario.world(scenario.seed)),
             world: world.into(),
-            waited: Duration(0),
+            time_waited: Duration(0),
             goals,
             challenge,
-            chosen,
+            chosen_options,
             cursor,
         })
     }
@@ -125,21 +125,26 @@ impl Attempt {
             });
         let result = if let Some((setting, option)) = option {
             self.choose(setting, option).map(|()| None)
-        } else if let Some(authored) = challenge.find_move(input) {
+        } else if let Some(authored_move) = challenge.find_move(input) {
             let (mut draft, at) = self.next_change();
-            authored.action.apply(&mut draft, at, lang).and_then(|outcome| {
-                if !outcome.failed {
-                    self.continue_with(draft, !authored.action.set.is_empty())?;
-                }
-                Ok(authored.action.command().map(|command| (command, outcome)))
-            })
-        } else if let Some((rest, default)) = wait_argument(input).zip(challenge.wait) {
-            let time = if rest.is_empty() {
-                Ok(default)
+            authored_move
+                .action
+                .apply(&mut draft, at, lang)
+                .and_then(|outcome| {
+                    if !outcome.failed {
+                        self.continue_with(draft, !authored_move.action.overrides.is_empty())?;
+                    }
+                    Ok(authored_move.action.command().map(|command| (command, outcome)))
+                })
+        } else if let Some((argument, default_wait)) = wait_argument(input).zip(challenge.wait) {
+            let wait_time = if argument.is_empty() {
+                Ok(default_wait)
             } else {
-                duration(String::new(), rest)
+                parse_duration_field(String::new(), argument)
             };
-            time.and_then(|time| self.wait(time)).map(|()| None)
+            wait_time
+                .and_then(|wait_time| self.wait(wait_time))
+                .map(|()| None)
         } else if challenge.has_kubectl {
             Ok(Some((input.to_owned(), self.run(input, lang))))
         } else {
@@ -151,11 +156,16 @@ impl Attempt {
     }
 
     fn wait(&mut self, duration: Duration) -> Result<(), LessonError> {
-        let (mut cursor, waited) = (self.cursor.clone(), Duration(self.waited.0 + duration.0));
+        let (mut cursor, time_waited) = (self.cursor.clone(), Duration(self.time_waited.0 + duration.0));
         cursor.reset_animation();
         let clock = self.now() + duration;
-        *self = Self::evaluate(self.challenge.clone(), self.chosen.clone(), cursor, Some(clock))?;
-        self.waited = waited;
+        *self = Self::evaluate(
+            self.challenge.clone(),
+            self.chosen_options.clone(),
+            cursor,
+            Some(clock),
+        )?;
+        self.time_waited = time_waited;
         Ok(())
     }
 
@@ -183,7 +193,7 @@ impl Attempt {
             cursor.from = cursor.story.moment_at(now);
         }
         let clock = self.challenge.wait.map(|_| now + MOVE_TIME);
-        *self = Self::evaluate(self.challenge.clone(), self.chosen.clone(), cursor, clock)?;
+        *self = Self::evaluate(self.challenge.clone(), self.chosen_options.clone(), cursor, clock)?;
         Ok(())
     }
 
@@ -220,9 +230,9 @@ impl Attempt {
             .get(setting)
             .is_some_and(|setting| option < setting.options.len())
         {
-            let mut chosen = self.chosen.clone();
-            chosen[setting] = option;
-            *self = Self::new(self.challenge.clone(), chosen)?;
+            let mut chosen_options = self.chosen_options.clone();
+            chosen_options[setting] = option;
+            *self = Self::new(self.challenge.clone(), chosen_options)?;
             self.cursor.starts_with_jump = true;
         }
         Ok(())
@@ -230,7 +240,7 @@ impl Attempt {
 
     /// The chosen option of each setting.
     pub fn chosen(&self) -> &[usize] {
-        &self.chosen
+        &self.chosen_options
     }
 
     /// The run with the reader's changes so far. If the challenge has `wait`, the run can extend past the displayed

@@ -1,8 +1,8 @@
 //! The exercise at the end of a lesson.
 
-use super::action::{describe_failure, duration};
+use super::action::{describe_failure, parse_duration_field};
 use super::attempt::wait_argument;
-use super::error::{check_length, check_unique, one_of, requires, unknown_name};
+use super::error::{check_length, check_unique, one_of_error, requires_error, unknown_name};
 use super::format::{ChallengeSpec, MistakeSpec, Overrides, SettingSpec, parse_at};
 use super::goal::Goal;
 use super::moves::AuthoredMove;
@@ -28,7 +28,7 @@ pub struct Challenge {
     pub why: Option<Text>,
     /// The settings to choose from. Empty if the reader uses kubectl.
     pub settings: Vec<Setting>,
-    /// At least one solution, as commands or option names.
+    /// The correct solutions, as commands or option names. There is at least one.
     pub right: Vec<Vec<String>>,
     /// Wrong solutions. Each must leave at least one goal unmet.
     pub wrong: Vec<Vec<String>>,
@@ -42,7 +42,7 @@ pub struct Challenge {
     pub(super) has_kubectl: bool,
     pub(super) moves: Vec<AuthoredMove>,
     /// For each entry of `wrong`, the author's explanation of why it fails.
-    pub(super) reasons: Vec<Option<Text>>,
+    pub(super) failure_reasons: Vec<Option<Text>>,
     /// The scenario before any setting or move is applied.
     base: ScenarioDraft,
 }
@@ -61,7 +61,7 @@ pub struct SettingOption {
     /// The name by which solutions refer to this option.
     pub name: String,
     pub label: Text,
-    set: Overrides,
+    overrides: Overrides,
 }
 
 impl From<SettingSpec> for Setting {
@@ -71,7 +71,7 @@ impl From<SettingSpec> for Setting {
                 .label
                 .unwrap_or_else(|| Text::literal(|_| option.name.clone())),
             name: option.name,
-            set: option.set,
+            overrides: option.set,
         });
         Setting {
             label: spec.label,
@@ -87,7 +87,7 @@ impl Challenge {
         base.apply(format!("{FIELD}.set"), &spec.set)?;
         let read_time = |key, text: &Option<String>| {
             text.as_ref()
-                .map(|text| duration(format!("{FIELD}.{key}"), text))
+                .map(|text| parse_duration_field(format!("{FIELD}.{key}"), text))
                 .transpose()
         };
         let (wait, start_at) = (
@@ -97,11 +97,11 @@ impl Challenge {
         let commands_at = read_time("commandsAt", &spec.commands_at)?;
         let has_settings = !spec.settings.is_empty();
         if u8::from(has_settings) + u8::from(wait.is_some()) + u8::from(commands_at.is_some()) > 1 {
-            return Err(one_of(FIELD, "commandsAt, settings, wait"));
+            return Err(one_of_error(FIELD, "commandsAt, settings, wait"));
         } else if has_settings && !spec.moves.is_empty() {
-            return Err(one_of(FIELD, "moves, settings"));
+            return Err(one_of_error(FIELD, "moves, settings"));
         } else if start_at.is_some() && wait.is_none() {
-            return Err(requires(format!("{FIELD}.startAt"), "wait"));
+            return Err(requires_error(format!("{FIELD}.startAt"), "wait"));
         }
         check_length(&format!("{FIELD}.moves"), spec.moves.len(), 0..=MAX_ENTRIES)?;
         let moves = spec.moves.iter().enumerate();
@@ -119,36 +119,38 @@ impl Challenge {
             start_at: start_at.map(|time| Time::START + time),
             has_kubectl: !has_settings && spec.kubectl != Some(false),
             moves: moves.collect::<Result<_, _>>()?,
-            reasons: Vec::new(),
+            failure_reasons: Vec::new(),
             base,
         };
         for (index, value) in spec.wrong.iter().enumerate() {
             let field = format!("{FIELD}.wrong[{index}]");
-            let (inputs, why) = match value.is_object() {
-                true => parse_at(&field, value).map(|MistakeSpec { inputs, why }| (inputs, why))?,
+            let (inputs, reason) = match value.is_object() {
+                true => {
+                    parse_at(&field, value).map(|MistakeSpec { inputs, why: reason }| (inputs, reason))?
+                }
                 false => (parse_at(&field, value)?, None),
             };
             challenge.wrong.push(inputs);
-            challenge.reasons.push(why);
+            challenge.failure_reasons.push(reason);
         }
         check_unique(
             &format!("{FIELD}.moves"),
-            challenge.moves.iter().map(|one| &one.name),
+            challenge.moves.iter().map(|authored_move| &authored_move.name),
         )?;
         challenge.validate_settings()?;
         challenge.validate_solutions()?;
-        challenge.goals = Goal::list(
+        challenge.goals = Goal::read_list(
             FIELD,
             &spec.goals,
             1,
-            &challenge.draft(&challenge.defaults())?.read()?,
+            &challenge.draft(&challenge.default_options())?.read()?,
         )?;
         Ok(challenge)
     }
 
     /// Simulates the challenge's initial state.
     pub fn start(&self) -> Result<Attempt, LessonError> {
-        Attempt::new(self.clone().into(), self.defaults())
+        Attempt::new(self.clone().into(), self.default_options())
     }
 
     /// The first entry of `right`: commands, or lines of the form `setting: option`.
@@ -159,7 +161,7 @@ impl Challenge {
         let lines = self
             .settings
             .iter()
-            .zip(self.chosen_by(&self.right[0]))
+            .zip(self.options_for_solution(&self.right[0]))
             .map(|(setting, option)| {
                 let option = setting.options[option].label.plain(lang);
                 tr!(
@@ -175,7 +177,7 @@ impl Challenge {
     /// Plays a solution. A failed command is an error even in a wrong solution. Otherwise, a wrong solution could leave
     /// a goal unmet only because of a typo, and so pass its check.
     pub(super) fn try_solution(&self, solution: &[String], lang: Lang) -> Result<Attempt, String> {
-        let attempt = Attempt::new(self.clone().into(), self.chosen_by(solution));
+        let attempt = Attempt::new(self.clone().into(), self.options_for_solution(solution));
         let mut attempt = attempt.map_err(|error| error.describe(lang))?;
         for input in solution.iter().filter(|_| self.settings.is_empty()) {
             if let Some((command, outcome)) = attempt
@@ -189,18 +191,23 @@ impl Challenge {
     }
 
     pub(super) fn find_move(&self, input: &str) -> Option<AuthoredMove> {
-        self.moves.iter().find_map(|authored| authored.resolve(input))
+        self.moves
+            .iter()
+            .find_map(|authored_move| authored_move.resolve(input))
     }
 
     /// Whether a later move can change what has already happened.
     pub(super) fn can_change_past(&self) -> bool {
-        let has_overrides = self.moves.iter().any(|authored| !authored.action.set.is_empty());
+        let has_overrides = self
+            .moves
+            .iter()
+            .any(|authored_move| !authored_move.action.overrides.is_empty());
         has_overrides || self.commands_at.is_some() || !self.settings.is_empty()
     }
 
     /// For each setting, the option that `solution` names, or the default.
-    fn chosen_by(&self, solution: &[String]) -> Vec<usize> {
-        let named = |setting: &Setting| {
+    fn options_for_solution(&self, solution: &[String]) -> Vec<usize> {
+        let named_option = |setting: &Setting| {
             setting
                 .options
                 .iter()
@@ -208,21 +215,21 @@ impl Challenge {
         };
         self.settings
             .iter()
-            .map(|setting| named(setting).unwrap_or(0))
+            .map(|setting| named_option(setting).unwrap_or(0))
             .collect()
     }
 
-    fn defaults(&self) -> Vec<usize> {
+    fn default_options(&self) -> Vec<usize> {
         vec![0; self.settings.len()]
     }
 
     /// The scenario with the chosen option of each setting.
-    pub(super) fn draft(&self, chosen: &[usize]) -> Result<ScenarioDraft, LessonError> {
+    pub(super) fn draft(&self, chosen_options: &[usize]) -> Result<ScenarioDraft, LessonError> {
         let mut draft = self.base.clone();
-        for (index, (setting, &option)) in self.settings.iter().zip(chosen).enumerate() {
+        for (index, (setting, &option)) in self.settings.iter().zip(chosen_options).enumerate() {
             draft.apply(
                 format!("{FIELD}.settings[{index}].options[{option}].set"),
-                &setting.options[option].set,
+                &setting.options[option].overrides,
             )?;
         }
         Ok(draft)
@@ -247,7 +254,8 @@ impl Challenge {
         }
         check_unique(&field, self.option_names())?;
         for name in self.option_names() {
-            self.draft(&self.chosen_by(std::slice::from_ref(name)))?.read()?;
+            self.draft(&self.options_for_solution(std::slice::from_ref(name)))?
+                .read()?;
         }
         Ok(())
     }
@@ -262,7 +270,7 @@ impl Challenge {
                     && self.settings.is_empty()
                     && solution.iter().any(|input| wait_argument(input).is_some())
                 {
-                    return Err(requires(field, "wait"));
+                    return Err(requires_error(field, "wait"));
                 }
                 let unknown = solution
                     .iter()

@@ -6,7 +6,7 @@ use super::format::{Outline, Overrides, parse};
 use super::goal::check_expectations;
 use super::pattern::Pattern;
 use super::run_warnings::run_warnings;
-use super::script::{play_variants, split};
+use super::script::{simulate_variants, split_lesson_section};
 use super::text::Language;
 use super::warnings::KnownNames;
 use super::{Attempt, LessonError, Script, Warning};
@@ -80,7 +80,7 @@ impl Script {
                 message,
             });
         };
-        let captions = self
+        let caption_count = self
             .scenes
             .iter()
             .filter(|scene| scene.prediction.is_none())
@@ -88,7 +88,7 @@ impl Script {
         add(
             "lesson.steps",
             true,
-            tr!(lang, lesson_check_captions, count = captions),
+            tr!(lang, lesson_check_captions, count = caption_count),
         );
         for (scene, prediction) in self
             .scenes
@@ -124,7 +124,7 @@ impl Script {
             runs.push((field.clone(), branch.run.clone()));
         }
         for failure in self.failed_options() {
-            add(&failure.field, false, failure.cause(lang).to_owned());
+            add(&failure.field, false, failure.message(lang).to_owned());
         }
         if let Some(challenge) = &self.challenge {
             if challenge
@@ -138,7 +138,7 @@ impl Script {
                     tr!(lang, lesson_check_already_solved).to_owned(),
                 );
             }
-            for (key, solutions, solves) in [
+            for (key, solutions, should_solve) in [
                 ("right", &challenge.right, true),
                 ("wrong", &challenge.wrong, false),
             ] {
@@ -148,7 +148,7 @@ impl Script {
                         Ok(attempt) => {
                             add(
                                 &field,
-                                attempt.is_solved() == solves,
+                                attempt.is_solved() == should_solve,
                                 describe_goals(&attempt, &language),
                             );
                             runs.push((field, attempt.cursor));
@@ -176,7 +176,7 @@ impl Script {
         Ok(Review {
             title: self.plain_title(&language),
             checks,
-            warnings: Warning::list(warnings, source, lang),
+            warnings: Warning::from_errors(warnings, source, lang),
             runs: runs.collect(),
         })
     }
@@ -184,22 +184,22 @@ impl Script {
     /// The entries of `expect` that do not hold, in the scenario and in its options.
     pub fn failed_expectations(&self, lang: Lang) -> Result<Vec<Warning>, LessonError> {
         let scenario = self.base.read().map_err(|error| error.locate(self.source()))?;
-        let mut failures = failures("expect.objects", &scenario, &scenario.expectations);
+        let mut failures = expectation_failures("expect.objects", &scenario, &scenario.expectations);
         failures.extend(self.failed_options());
-        Ok(Warning::list(failures, self.source(), lang))
+        Ok(Warning::from_errors(failures, self.source(), lang))
     }
 
     fn failed_options(&self) -> Vec<LessonError> {
         let lists = self.branches.iter().flat_map(|branch| {
             let field = format!("{}.expect", branch.action.field);
-            failures(&field, branch.run.story.scenario(), &branch.expectations)
+            expectation_failures(&field, branch.run.story.scenario(), &branch.expectations)
         });
         lists.collect()
     }
 }
 
 /// An error for each of `expectations` that does not hold at the end of the run.
-fn failures(field: &str, scenario: &Scenario, expectations: &[Expectation]) -> Vec<LessonError> {
+fn expectation_failures(field: &str, scenario: &Scenario, expectations: &[Expectation]) -> Vec<LessonError> {
     let results = check_expectations(scenario, expectations, u64::MAX)
         .into_iter()
         .enumerate();
@@ -219,16 +219,19 @@ fn failures(field: &str, scenario: &Scenario, expectations: &[Expectation]) -> V
 }
 
 fn describe_goals(attempt: &Attempt, language: &Language) -> String {
-    let (lang, missed) = (language.labels, attempt.goals().iter().filter(|goal| !goal.met));
-    let missed: Vec<_> = missed.map(|goal| language.plain(&goal.text)).collect();
-    if missed.is_empty() && !attempt.is_solved() {
+    let (lang, unmet_goals) = (
+        language.label_lang,
+        attempt.goals().iter().filter(|goal| !goal.met),
+    );
+    let unmet_goals: Vec<_> = unmet_goals.map(|goal| language.plain(&goal.text)).collect();
+    if unmet_goals.is_empty() && !attempt.is_solved() {
         return tr!(lang, lesson_turn_unsettled).to_owned();
     }
     tr!(
         lang,
         lesson_check_goals,
-        count = missed.len(),
-        goals = missed.join(lang.semicolon())
+        count = unmet_goals.len(),
+        goals = unmet_goals.join(lang.semicolon())
     )
 }
 
@@ -238,10 +241,10 @@ fn describe_goals(attempt: &Attempt, language: &Language) -> String {
 /// challenge's first right solution follow.
 pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError> {
     let mut lines = Vec::new();
-    let variants = split(source).and_then(|(mut draft, section)| {
+    let variants = split_lesson_section(source).and_then(|(mut draft, section)| {
         let outline: Outline = parse(&section)?;
         draft.options = outline.view.into();
-        Ok((play_variants(&draft, &outline.variants)?, outline.variants))
+        Ok((simulate_variants(&draft, &outline.variants)?, outline.variants))
     });
     let (cursors, variants) = variants.map_err(|error| error.locate(source))?;
     for (index, cursor) in cursors.iter().enumerate() {
@@ -264,11 +267,11 @@ pub fn list_events(source: Source<'_>, lang: Lang) -> Result<String, LessonError
     Ok(lines.join("\n"))
 }
 
-fn event_table(story: &Story, first: usize, lang: Lang) -> impl Iterator<Item = String> {
-    let events = &story.events()[first..];
+fn event_table(story: &Story, first_index: usize, lang: Lang) -> impl Iterator<Item = String> {
+    let events = &story.events()[first_index..];
     let patterns: Vec<_> = events
         .iter()
-        .map(|event| Pattern::of(event).to_string())
+        .map(|event| Pattern::from_event(event).to_string())
         .collect();
     let width = patterns.iter().map(String::len).max().unwrap_or(0).min(60);
     events.iter().zip(patterns).map(move |(event, pattern)| {

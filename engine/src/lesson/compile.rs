@@ -12,7 +12,7 @@ use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
 
 /// The gap in pixels between variants, the runs that a lesson shows side by side.
-const GAP: f64 = 16.0;
+const VARIANT_GAP: f64 = 16.0;
 const MAX_PIXELS: f64 = 4_000.0;
 /// If the compiled JSON exceeds this size, the lesson is compiled again without animations.
 const MAX_ANIMATED_BYTES: usize = 4_000_000;
@@ -20,7 +20,7 @@ const MAX_ANIMATED_BYTES: usize = 4_000_000;
 impl Layout {
     /// The viewport of each of `count` variants, and how many fit side by side.
     pub(super) fn variant_viewport(self, count: usize) -> (Viewport, usize) {
-        let (min_width, gaps) = (Width::Narrow.pixels(), GAP * (count - 1) as f64);
+        let (min_width, gaps) = (Width::Narrow.pixels(), VARIANT_GAP * (count - 1) as f64);
         let width = self.width.clamp(min_width, MAX_PIXELS);
         let column_width = ((width - gaps) / count as f64).floor();
         let (width, columns) = if column_width >= min_width {
@@ -69,18 +69,19 @@ impl Script {
         let task = attempt.as_ref().map(|attempt| self.task_scene(attempt));
         let scenes: Vec<&Scene> = self.scenes.iter().chain(&task).collect();
         let json = |animated| {
-            let sheet =
-                |layout: Option<Layout>| Some(self.sheet(&scenes, layout?, language.labels, animated));
+            let sheet = |layout: Option<Layout>| {
+                Some(self.draw_sheet(&scenes, layout?, language.label_lang, animated))
+            };
             to_json(&LessonFile {
                 kubeloupe_figure: 1,
                 title: self.plain_title(&language),
-                lang: language.labels.tag(),
+                lang: language.label_lang.tag(),
                 lens: self.view.slug(),
                 source: self.source.clone(),
                 frames: self.frames(&language),
                 narrow: sheet(layouts.narrow),
                 wide: sheet(layouts.wide),
-                lesson: self.text(&scenes, attempt.as_ref(), &language),
+                lesson: self.compile_script(&scenes, attempt.as_ref(), &language),
             })
         };
         Ok(Some(json(true))
@@ -95,7 +96,7 @@ impl Script {
             let (mut sheet, mut clip) = (Sheet::default(), Clip::default());
             for picture in self.main_line().map(Scene::picture) {
                 let (story, [_, to]) = picture.story_and_moments();
-                let drawing = story.draw_moment(to, width.into(), language.labels);
+                let drawing = story.draw_moment(to, width.into(), language.label_lang);
                 (sheet.width, sheet.height) = (drawing.width, drawing.height.max(sheet.height));
                 sheet.frames.push(clip.intern(drawing.groups));
             }
@@ -105,7 +106,7 @@ impl Script {
         FrameFile {
             kubeloupe_figure: 1,
             title: self.plain_title(&language),
-            lang: language.labels.tag(),
+            lang: language.label_lang.tag(),
             lens: self.view.slug(),
             source: self.source.clone(),
             frames: self.frames(&language),
@@ -157,7 +158,7 @@ impl Script {
     }
 
     /// Draws all scenes at one size.
-    fn sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, animated: bool) -> SceneSheet {
+    fn draw_sheet(&self, scenes: &[&Scene], layout: Layout, lang: Lang, animated: bool) -> SceneSheet {
         let mut clip = Clip::default();
         let mut sheet = SceneSheet {
             width: layout.variant_viewport(1).0.width,
@@ -172,12 +173,12 @@ impl Script {
             let clips = scene.pictures.iter().map(|picture| {
                 match animated && index > 0 {
                     true => picture.animate(&mut clip, viewport, lang),
-                    false => picture.show(&mut clip, viewport, lang),
+                    false => picture.append_still(&mut clip, viewport, lang),
                 }
-                clip.take_beats()
+                clip.take_keyframes()
             });
             let clips: Vec<_> = clips.collect();
-            for (variant, last) in clips.iter().filter_map(|beats| beats.last()).enumerate() {
+            for (variant, last) in clips.iter().filter_map(|keyframes| keyframes.last()).enumerate() {
                 sheet.height = sheet.height.max(last.height);
                 if scene.step.is_some() && index < self.scenes.len() && variant == scene.variant.unwrap_or(0)
                 {
@@ -190,8 +191,16 @@ impl Script {
         sheet
     }
 
-    fn text(&self, scenes: &[&Scene], attempt: Option<&Attempt>, language: &Language) -> compiled::Script {
-        let mut compiled: Vec<_> = scenes.iter().map(|scene| self.scene(scene, language)).collect();
+    fn compile_script(
+        &self,
+        scenes: &[&Scene],
+        attempt: Option<&Attempt>,
+        language: &Language,
+    ) -> compiled::Script {
+        let mut compiled: Vec<_> = scenes
+            .iter()
+            .map(|scene| self.compile_scene(scene, language))
+            .collect();
         let challenge = attempt.map(|attempt| {
             let (challenge, scene) = (&attempt.challenge, self.scenes.len());
             compiled[scene].goals = attempt.goal_states(None, language);
@@ -208,7 +217,7 @@ impl Script {
         for (key, text) in self
             .strings
             .iter()
-            .filter(|(_, text)| language.agrees(text, &self.scenes[0].text))
+            .filter(|(_, text)| language.is_same_language(text, &self.scenes[0].text))
         {
             strings.insert(key.clone(), language.plain(text));
         }
@@ -226,7 +235,7 @@ impl Script {
         script
     }
 
-    fn scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {
+    fn compile_scene(&self, scene: &Scene, language: &Language) -> compiled::Scene {
         let (picture, event) = (scene.picture(), scene.picture().event());
         let options = scene
             .options
@@ -234,7 +243,7 @@ impl Script {
             .map(|&index| &self.branches[index])
             .map(|branch| SceneOption {
                 label: language.rich(&branch.label),
-                on: branch.on.clone(),
+                on: branch.subject.clone(),
                 command: branch.action.command(),
                 scene: branch.scene,
                 main: branch.is_main,
@@ -253,7 +262,7 @@ impl Script {
             question: scene
                 .prediction
                 .as_ref()
-                .map(|prediction| question(prediction, language)),
+                .map(|prediction| compile_question(prediction, language)),
             options: options.collect(),
             next: scene.next,
             back: scene.back,
@@ -261,18 +270,18 @@ impl Script {
     }
 }
 
-fn question(prediction: &Prediction, language: &Language) -> Question {
+fn compile_question(prediction: &Prediction, language: &Language) -> Question {
     let answers = prediction.choices.iter().map(|choice| {
         // Omit a reason that is not in the language of the explanation. Generated reasons exist only in English and
         // Chinese.
-        let why = choice
+        let explanation = choice
             .reason
             .as_ref()
-            .filter(|reason| language.agrees(reason, &prediction.why));
+            .filter(|reason| language.is_same_language(reason, &prediction.why));
         let label = match choice.time {
             Some(time) => {
                 let key = time.is_none().then_some("never");
-                language.replaceable(&choice.label.plain(language.labels), key, time)
+                language.replaceable(&choice.label.plain(language.label_lang), key, time)
             }
             None => language.rich(&choice.label),
         };
@@ -280,7 +289,7 @@ fn question(prediction: &Prediction, language: &Language) -> Question {
             label,
             correct: choice.correct,
             on: choice.subject.clone(),
-            why: why.map(|why| language.rich(why)),
+            why: explanation.map(|explanation| language.rich(explanation)),
         }
     });
     Question {

@@ -3,7 +3,7 @@
 
 use crate::ScenarioFile;
 use crate::figure::Frame;
-use crate::picture::{Beat, Clip, Group, is_default};
+use crate::picture::{Clip, Group, Keyframe, is_default};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -67,8 +67,8 @@ pub(super) struct SceneSheet {
     pub frames: Vec<Vec<usize>>,
     /// The number of variants that fit side by side, 16 px apart: all of them, or 1.
     pub columns: usize,
-    /// For each scene and variant, the animation from the previous scene. Its last beat is the scene's picture.
-    pub scenes: Vec<Vec<Vec<Beat>>>,
+    /// For each scene and variant, the animation from the previous scene. Its last keyframe is the scene's picture.
+    pub scenes: Vec<Vec<Vec<Keyframe>>>,
 }
 
 /// The text and structure of a lesson.
@@ -185,6 +185,7 @@ pub(super) struct Question {
     /// Whether the reader selects any number of answers instead of one.
     pub multiple: bool,
     pub answers: Vec<Answer>,
+    /// The explanation of the correct answer.
     pub why: RichText,
 }
 
@@ -196,7 +197,7 @@ pub(super) struct Answer {
     /// The object in the picture, such as `Pod shop/web-1`, that the reader can click to select this answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on: Option<String>,
-    /// Shown if the answer is selected but wrong, or correct but not selected.
+    /// The explanation that is shown if the answer is selected but wrong, or correct but not selected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub why: Option<RichText>,
 }
@@ -211,6 +212,7 @@ pub(super) struct SceneOption {
     /// The commands that the option stands for, one on each line.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<String>,
+    /// The index of the scene that the option leads to.
     pub scene: usize,
     /// Whether the option continues with the next step, instead of starting a side branch.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -239,7 +241,7 @@ pub(super) struct ChallengeIntro {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Turn {
-    /// The motion from the previous picture. It has no beats if nothing has changed.
+    /// The animation from the previous picture. It has no keyframes if nothing has changed.
     pub clip: Clip,
     pub seconds: f64,
     pub(super) goals: Vec<GoalState>,
@@ -286,7 +288,7 @@ pub(super) struct Message {
 pub(super) struct Output {
     pub command: String,
     pub text: String,
-    /// Remarks of the simulator.
+    /// Notes from the simulator.
     pub notes: Vec<String>,
     pub failed: bool,
 }

@@ -34,7 +34,7 @@ pub(super) struct Cursor {
 impl Cursor {
     pub(super) fn start(draft: ScenarioDraft) -> Result<Self, LessonError> {
         Ok(Cursor {
-            story: draft.play()?.into(),
+            story: draft.simulate()?.into(),
             draft: draft.into(),
             from: Moment::default(),
             to: Moment::default(),
@@ -52,25 +52,25 @@ impl Cursor {
     /// The events that the reader has seen, and the rest. The deletion view shows all events of a simulation step at
     /// once.
     pub(super) fn split_events(&self) -> (&[KeyEvent], &[KeyEvent]) {
-        let (events, shown) = (self.story.events(), self.to.event);
-        let simultaneous = events[shown + 1..].iter().take_while(|event| {
+        let (events, displayed_index) = (self.story.events(), self.to.event);
+        let simultaneous = events[displayed_index + 1..].iter().take_while(|event| {
             self.story.lens() == Lens::Deletion
-                && event.position == events[shown].position
+                && event.position == events[displayed_index].position
                 && event.name != "end"
         });
-        events.split_at(shown + 1 + simultaneous.count())
+        events.split_at(displayed_index + 1 + simultaneous.count())
     }
 
     /// The error for a pattern that has too few matches among the `later` events, with any warnings that may explain
     /// the error.
-    pub(super) fn not_found(
+    pub(super) fn not_found_error(
         &self,
         pattern: &Pattern,
         field: String,
         earlier: &[KeyEvent],
         later: &[KeyEvent],
     ) -> LessonError {
-        let error = pattern.not_found(field, earlier, later);
+        let error = pattern.not_found_error(field, earlier, later);
         match self.story.events().iter().any(|event| pattern.matches(event)) {
             true => error,
             false => error.with_causes(possible_causes(&self.draft, self.story.scenario())),
@@ -100,7 +100,7 @@ impl Cursor {
             let mut draft = ScenarioDraft::clone(&self.draft);
             draft.run_until(time);
             self.from = self.stable_moment(self.from);
-            self.story = draft.play()?.into();
+            self.story = draft.simulate()?.into();
         }
         self.to = self.story.moment_at(time);
         Ok(())
@@ -126,14 +126,14 @@ impl Cursor {
                 describe_failure(&command, &outcome, lang)
             }));
         }
-        let mut cursor = Cursor::start(draft).map_err(|error| error.within(&action.field))?;
-        cursor.restarts = self.restarts + usize::from(!action.set.is_empty());
-        if action.set.is_empty() {
+        let mut cursor = Cursor::start(draft).map_err(|error| error.with_default_field(&action.field))?;
+        cursor.restarts = self.restarts + usize::from(!action.overrides.is_empty());
+        if action.overrides.is_empty() {
             let moment = self.stable_moment(self.to);
             cursor.to = match moment.time {
                 Some(time) => cursor.story.moment_at(time),
                 // With a random schedule, the earlier events of the two runs can differ.
-                None => Moment::of_event(moment.event.min(cursor.story.last_moment().event)),
+                None => Moment::at_event(moment.event.min(cursor.story.last_moment().event)),
             };
             cursor.reset_animation();
         } else {
@@ -171,7 +171,7 @@ impl Cursor {
     }
 
     /// Appends the drawing of the displayed moment to `clip`, without an animation.
-    pub(super) fn show(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
+    pub(super) fn append_still(&self, clip: &mut Clip, viewport: Viewport, lang: Lang) {
         let (story, [_, to]) = self.story_and_moments();
         story.show_moment(clip, to, viewport, lang);
     }

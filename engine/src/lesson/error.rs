@@ -1,6 +1,6 @@
 //! Errors in lesson files.
 
-use kubeloupe_formats::error::nearest;
+use kubeloupe_formats::error::closest_match;
 use kubeloupe_formats::scenario::locate;
 use kubeloupe_formats::text::{Lang, describe_error};
 use kubeloupe_formats::{LoadError, Source};
@@ -61,24 +61,24 @@ impl LessonError {
     }
 
     /// Sets the error's field, unless it already has one.
-    pub(super) fn within(mut self, field: &str) -> Self {
+    pub(super) fn with_default_field(mut self, field: &str) -> Self {
         if self.field.is_empty() {
             field.clone_into(&mut self.field);
         }
         self
     }
 
-    pub(super) fn cause(&self, lang: Lang) -> &str {
+    pub(super) fn message(&self, lang: Lang) -> &str {
         &self.messages[lang as usize]
     }
 
-    /// Formats the error as `file:line: field: cause`. The cause can have several lines.
+    /// Formats the error as `file:line: field: message`. The message can have several lines.
     pub fn describe(&self, lang: Lang) -> String {
-        let place = match self.line {
+        let location = match self.line {
             0 => self.file.clone(),
             line => format!("{}:{line}", self.file),
         };
-        let mut parts = vec![place.as_str(), &self.field, &self.messages[lang as usize]];
+        let mut parts = vec![location.as_str(), &self.field, &self.messages[lang as usize]];
         parts.retain(|part| !part.is_empty());
         parts.join(": ")
     }
@@ -86,12 +86,12 @@ impl LessonError {
 
 impl From<LoadError> for LessonError {
     fn from(mut error: LoadError) -> Self {
-        let (place, field) = (
+        let (location, field) = (
             std::mem::take(&mut *error.place),
             std::mem::take(&mut error.field),
         );
         LessonError {
-            line: place.line,
+            line: location.line,
             ..Self::new(field, |lang| describe_error(&error, lang))
         }
     }
@@ -132,12 +132,12 @@ pub(super) fn check_unique<'n>(
     }
 }
 
-pub(super) fn one_of(field: &str, fields: &str) -> LessonError {
+pub(super) fn one_of_error(field: &str, fields: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_one_of, fields = fields))
 }
 
 /// The error for a `field` that is set but has no meaning without `other`.
-pub(super) fn requires(field: String, other: &str) -> LessonError {
+pub(super) fn requires_error(field: String, other: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_requires, other = other))
 }
 
@@ -161,32 +161,37 @@ pub(super) fn not_allowed(field: String) -> LessonError {
 /// The known name that `name` could be a misspelling of. For `Kind namespace/name`, a name with the same kind is
 /// preferred.
 pub(super) fn nearest_name<'k>(name: &str, known: &'k [String]) -> Option<&'k str> {
-    let among = |prefix: &str| {
+    let nearest_with_prefix = |prefix: &str| {
         let names = known
             .iter()
             .map(String::as_str)
             .filter(|known| known.starts_with(prefix));
-        nearest(name, &Vec::from_iter(names))
+        closest_match(name, &Vec::from_iter(names))
     };
-    (name.find(' ').and_then(|space| among(&name[..=space])))
-        .or_else(|| among(""))
-        .or_else(|| {
-            known
-                .iter()
-                .map(String::as_str)
-                .find(|known| is_transposed(name, known))
-        })
+    (name
+        .find(' ')
+        .and_then(|space| nearest_with_prefix(&name[..=space])))
+    .or_else(|| nearest_with_prefix(""))
+    .or_else(|| {
+        known
+            .iter()
+            .map(String::as_str)
+            .find(|known| is_transposed(name, known))
+    })
 }
 
 /// Whether two names differ only in the order of two adjacent characters. [`nearest`] misses such a swap in a short
 /// name.
 fn is_transposed(first: &str, second: &str) -> bool {
-    let common = first
+    let prefix_length = first
         .bytes()
         .zip(second.bytes())
         .take_while(|(a, b)| a == b)
         .count();
-    match (&first.as_bytes()[common..], &second.as_bytes()[common..]) {
+    match (
+        &first.as_bytes()[prefix_length..],
+        &second.as_bytes()[prefix_length..],
+    ) {
         ([a, b, rest @ ..], [c, d, other @ ..]) => a == d && b == c && rest == other,
         _ => false,
     }
@@ -195,11 +200,11 @@ fn is_transposed(first: &str, second: &str) -> bool {
 /// A "did you mean" sentence to append to a message, or an empty string if no known name is similar.
 pub(super) fn suggestion(name: &str, known: &[String], lang: Lang) -> String {
     nearest_name(name, known).map_or_else(String::new, |name| {
-        space(lang).to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
+        sentence_separator(lang).to_owned() + &tr!(lang, lesson_did_you_mean, name = name)
     })
 }
 
 /// The separator between two sentences: a space in English, and nothing in Chinese.
-pub(super) fn space(lang: Lang) -> &'static str {
+pub(super) fn sentence_separator(lang: Lang) -> &'static str {
     if lang == Lang::En { " " } else { "" }
 }

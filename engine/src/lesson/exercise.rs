@@ -28,14 +28,18 @@ impl Script {
             return Ok(None);
         };
         let language = self.language(tag);
-        let wrong_solutions = challenge
-            .wrong
-            .iter()
-            .zip(&challenge.reasons)
-            .filter_map(|(solution, why)| {
-                let why = why.clone()?;
-                Some((challenge.try_solution(solution, language.labels).ok()?, why))
-            });
+        let wrong_solutions =
+            challenge
+                .wrong
+                .iter()
+                .zip(&challenge.failure_reasons)
+                .filter_map(|(solution, explanation)| {
+                    let explanation = explanation.clone()?;
+                    Some((
+                        challenge.try_solution(solution, language.label_lang).ok()?,
+                        explanation,
+                    ))
+                });
         Ok(Some(Exercise {
             attempt: challenge.start().map_err(|error| error.locate(self.source()))?,
             history: Vec::new(),
@@ -52,13 +56,13 @@ impl Exercise {
         self.layout = layout.unwrap_or(self.layout);
         let (cursor, mut clip) = (&self.attempt.cursor, Clip::default());
         let viewport = self.layout.variant_viewport(1).0;
-        cursor.show(&mut clip, viewport, self.language.labels);
-        self.turn(clip, false, None)
+        cursor.append_still(&mut clip, viewport, self.language.label_lang);
+        self.turn_json(clip, false, None)
     }
 
     /// Applies the id of a move, `wait`, or a kubectl command.
     pub fn play(&mut self, input: &str) -> String {
-        let (before, lang, mut clip) = (self.attempt.clone(), self.language.labels, Clip::default());
+        let (before, lang, mut clip) = (self.attempt.clone(), self.language.label_lang, Clip::default());
         let output = self
             .attempt
             .apply_input(input, lang)
@@ -77,7 +81,7 @@ impl Exercise {
             }
             self.history.push(before);
         }
-        self.turn(clip, has_changed, output)
+        self.turn_json(clip, has_changed, output)
     }
 
     /// Undoes the latest move or wait.
@@ -96,9 +100,9 @@ impl Exercise {
 
     /// The completions of a command's last word, as a JSON list of `{ word, line }`.
     pub fn complete(&self, line: &str) -> String {
-        let completions = self.attempt.complete(line, self.language.labels).into_iter();
+        let completions = self.attempt.complete(line, self.language.label_lang).into_iter();
         let list: Value = completions
-            .map(|found| json!({ "word": found.word, "line": found.line }))
+            .map(|completion| json!({ "word": completion.word, "line": completion.line }))
             .collect();
         list.to_string()
     }
@@ -108,11 +112,11 @@ impl Exercise {
         self.attempt.scenario()
     }
 
-    fn turn(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
+    fn turn_json(&self, clip: Clip, has_changed: bool, output: Option<Output>) -> String {
         let (attempt, language) = (&self.attempt, &self.language);
         let goals = attempt.goal_states(has_changed.then_some(attempt.cursor.from), language);
-        let failed = goals.iter().position(|goal| goal.failed);
-        let message = self.message(failed).filter(|_| !self.history.is_empty());
+        let failed_goal = goals.iter().position(|goal| goal.failed);
+        let message = self.feedback(failed_goal).filter(|_| !self.history.is_empty());
         let turn = Turn {
             clip,
             seconds: attempt.now().0 as f64 / 1e9,
@@ -126,41 +130,45 @@ impl Exercise {
         serde_json::to_string(&turn).unwrap_or_default()
     }
 
-    /// The feedback on the current state, with its tone: `right`, `wrong` or `neutral`. `failed` is the index of the
+    /// The feedback on the current state, with its tone: `right`, `wrong` or `neutral`. `failed_goal` is the index of the
     /// first goal that can no longer be met.
-    fn message(&self, failed: Option<usize>) -> Option<(&'static str, RichText)> {
-        let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.labels);
-        let authored_or = |why: Option<&Text>, key, text: &str| match why {
-            Some(why) => self.language.rich(why),
+    fn feedback(&self, failed_goal: Option<usize>) -> Option<(&'static str, RichText)> {
+        let (attempt, challenge, lang) = (&self.attempt, &self.attempt.challenge, self.language.label_lang);
+        let authored_or_default = |explanation: Option<&Text>, key, text: &str| match explanation {
+            Some(explanation) => self.language.rich(explanation),
             None => self.language.replaceable(text, Some(key), None),
         };
         if attempt.is_solved() {
             return Some((
                 "right",
-                authored_or(
+                authored_or_default(
                     challenge.why.as_ref(),
                     "allGoalsMet",
                     tr!(lang, lesson_turn_solved),
                 ),
             ));
         }
-        if let Some((_, why)) = self
+        if let Some((_, explanation)) = self
             .wrong_solutions
             .iter()
-            .find(|(wrong, _)| self.matches_wrong_solution(wrong))
+            .find(|(wrong_attempt, _)| self.matches_wrong_solution(wrong_attempt))
         {
-            return Some(("wrong", self.language.rich(why)));
+            return Some(("wrong", self.language.rich(explanation)));
         }
-        if let Some(goal) = failed.map(|index| &challenge.goals[index]) {
+        if let Some(goal) = failed_goal.map(|index| &challenge.goals[index]) {
             return Some((
                 "wrong",
-                authored_or(goal.why.as_ref(), "goalLost", tr!(lang, lesson_turn_failed)),
+                authored_or_default(
+                    goal.explanation.as_ref(),
+                    "goalLost",
+                    tr!(lang, lesson_turn_failed),
+                ),
             ));
         }
         if attempt.goals().iter().all(|goal| goal.met) {
             return Some((
                 "neutral",
-                authored_or(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
+                authored_or_default(None, "goalsMetForNow", tr!(lang, lesson_turn_unsettled)),
             ));
         }
         let (cursor, story) = (&attempt.cursor, attempt.story());
@@ -172,16 +180,16 @@ impl Exercise {
         let caption = latest.map(|index| Text::generated(lang, story.events()[index].caption(lang)));
         Some((
             "neutral",
-            authored_or(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
+            authored_or_default(caption.as_ref(), "unchanged", tr!(lang, lesson_turn_unchanged)),
         ))
     }
 
     /// Whether the attempt matches a wrong solution: the same changes, the same unmet goals, and a wait that
     /// is at least as long.
-    fn matches_wrong_solution(&self, wrong: &Attempt) -> bool {
+    fn matches_wrong_solution(&self, wrong_attempt: &Attempt) -> bool {
         let attempt = &self.attempt;
-        attempt.waited >= wrong.waited
-            && attempt.goals() == wrong.goals()
-            && attempt.cursor.draft.without_times() == wrong.cursor.draft.without_times()
+        attempt.time_waited >= wrong_attempt.time_waited
+            && attempt.goals() == wrong_attempt.goals()
+            && attempt.cursor.draft.without_times() == wrong_attempt.cursor.draft.without_times()
     }
 }

@@ -123,7 +123,7 @@ pub(super) struct StepSpec {
     /// Limits the prediction to the events before the next match of this pattern.
     pub(super) before: Option<Pattern>,
     /// The possible answers. For `all` and `next`, the default is the subjects in the picture.
-    #[serde(default, deserialize_with = "answers")]
+    #[serde(default, deserialize_with = "deserialize_answers")]
     #[cfg_attr(test, schemars(with = "Option<Vec<Either<Scalar, AnswerSpec>>>"))]
     pub(super) choices: Option<Vec<AnswerSpec>>,
     /// The explanation that follows the answer.
@@ -159,7 +159,7 @@ pub(super) struct OptionSpec {
     #[serde(alias = "true")]
     pub(super) on: Option<String>,
     /// The kubectl commands that the option or move runs.
-    #[serde(default, deserialize_with = "lines")]
+    #[serde(default, deserialize_with = "deserialize_lines")]
     #[cfg_attr(test, schemars(with = "Either<String, Vec<String>>"))]
     pub(super) kubectl: Vec<String>,
     /// Scenario actions. Their `at` is measured from the time of the reader's choice.
@@ -288,7 +288,7 @@ impl fmt::Display for Scalar {
 }
 
 /// Reads a list of answers, and accepts a bare value as short for `{ value: … }`.
-fn answers<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Vec<AnswerSpec>>, D::Error> {
+fn deserialize_answers<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Vec<AnswerSpec>>, D::Error> {
     let read = |value: &Value| match value.is_object() {
         true => AnswerSpec::deserialize(value),
         false => AnswerSpec::deserialize(&json!({ "value": value })),
@@ -301,7 +301,7 @@ fn answers<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Vec<AnswerSpec>
 }
 
 /// Accepts a string in place of a list.
-fn lines<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<String>, D::Error> {
+fn deserialize_lines<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<String>, D::Error> {
     match Value::deserialize(input)? {
         Value::String(line) => Ok(vec![line]),
         list => Vec::deserialize(&list).map_err(D::Error::custom),

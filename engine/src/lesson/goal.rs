@@ -2,7 +2,7 @@
 
 use super::compiled::GoalState;
 use super::cursor::Cursor;
-use super::error::{check_length, invalid_value, one_of, requires, suggestion};
+use super::error::{check_length, invalid_value, one_of_error, requires_error, suggestion};
 use super::format::GoalSpec;
 use super::pattern::Pattern;
 use super::scenario_draft::ScenarioDraft;
@@ -31,8 +31,8 @@ pub struct GoalStatus {
 #[derive(Clone)]
 pub(super) struct Goal {
     pub text: Text,
-    /// Shown once the goal can no longer be met.
-    pub why: Option<Text>,
+    /// The explanation that is shown once the goal can no longer be met.
+    pub explanation: Option<Text>,
     /// The goal's path in the file.
     pub field: String,
     condition: Condition,
@@ -63,7 +63,7 @@ enum Verdict {
 
 impl Goal {
     /// Reads the `goals` of the step or challenge at `field`, which must have at least `min` of them.
-    pub(super) fn list(
+    pub(super) fn read_list(
         field: &str,
         specs: &[GoalSpec],
         min: usize,
@@ -80,13 +80,13 @@ impl Goal {
         let path = |key: &str| format!("{field}.{key}");
         let times = match spec.times.as_ref().map(ToString::to_string) {
             None => 1..=usize::MAX,
-            Some(_) if spec.happens.is_none() => return Err(requires(path("times"), "happens")),
+            Some(_) if spec.happens.is_none() => return Err(requires_error(path("times"), "happens")),
             Some(text) => parse_times(&text)
                 .ok_or_else(|| invalid_value(path("times"), &text, r#"3, "<= 3", ">= 3""#))?,
         };
         for (key, is_set) in [("at", spec.at.is_some()), ("before", spec.before.is_some())] {
             if is_set && spec.happens.is_none() && spec.never.is_none() {
-                return Err(requires(path(key), "happens"));
+                return Err(requires_error(path(key), "happens"));
             }
         }
         let at = spec.at.as_ref().map(|text| {
@@ -105,18 +105,18 @@ impl Goal {
             }
             (None, Some(objects), None, None) => {
                 check_length(&path("keeps"), objects.len(), 1..=MAX_OBJECTS)?;
-                let found = objects
+                let references = objects
                     .iter()
                     .map(|name| find_object(path("keeps"), name, scenario));
-                Condition::Keeps(found.collect::<Result<_, _>>()?)
+                Condition::Keeps(references.collect::<Result<_, _>>()?)
             }
             (None, None, Some(pattern), None) => events(pattern, times),
             (None, None, None, Some(pattern)) => events(pattern, 0..=0),
-            _ => return Err(one_of(&field, "expect, keeps, happens, never")),
+            _ => return Err(one_of_error(&field, "expect, keeps, happens, never")),
         };
         Ok(Goal {
             text: spec.say.clone(),
-            why: spec.why.clone(),
+            explanation: spec.why.clone(),
             field,
             condition,
         })
@@ -151,9 +151,11 @@ impl Goal {
         let (story, from, to) = (&*cursor.story, cursor.from, cursor.to);
         let verdict = self.verdict(story, to);
         let position = (from != to && self.verdict(story, from) != verdict).then(|| {
-            let between = Vec::from_iter((from.event + 1..=to.event).map(Moment::of_event));
-            let first = between.partition_point(|&moment| self.verdict(story, moment) != verdict);
-            story.event_at(between.get(first).copied().unwrap_or(to)).position
+            let moments = Vec::from_iter((from.event + 1..=to.event).map(Moment::at_event));
+            let first_changed = moments.partition_point(|&moment| self.verdict(story, moment) != verdict);
+            story
+                .event_at(moments.get(first_changed).copied().unwrap_or(to))
+                .position
         });
         GoalState {
             text: language.rich(&self.text),
@@ -165,8 +167,8 @@ impl Goal {
 
     fn verdict(&self, story: &Story, moment: Moment) -> Verdict {
         let (scenario, now): (&Scenario, _) = (story.scenario(), story.event_at(moment));
-        let is_over = story.event_at(story.last_moment()).position == now.position;
-        let steps = if is_over { u64::MAX } else { now.position as u64 };
+        let is_at_end = story.event_at(story.last_moment()).position == now.position;
+        let steps = if is_at_end { u64::MAX } else { now.position as u64 };
         let (is_met, is_final) = match &self.condition {
             Condition::Expect(expectations) => (
                 check_expectations(scenario, expectations, steps)
@@ -192,23 +194,23 @@ impl Goal {
                 at,
                 before,
             } => {
-                let past = story
+                let past_events = story
                     .events()
                     .iter()
                     .take_while(|event| event.position <= now.position);
-                let end = past
+                let cutoff = past_events
                     .clone()
                     .position(|event| before.as_ref().is_some_and(|before| before.matches(event)));
-                let counted = past
-                    .take(end.unwrap_or(usize::MAX))
+                let matching_events = past_events
+                    .take(cutoff.unwrap_or(usize::MAX))
                     .filter(|event| pattern.matches(event));
-                let count = counted
+                let count = matching_events
                     .filter(|event| at.is_none_or(|at| at.holds(event.time)))
                     .count();
-                let is_late = at.is_some_and(|at| at.holds(Time::START) && !at.holds(now.time));
+                let is_past_deadline = at.is_some_and(|at| at.holds(Time::START) && !at.holds(now.time));
                 (
                     times.contains(&count),
-                    count > *times.end() || is_late || end.is_some(),
+                    count > *times.end() || is_past_deadline || cutoff.is_some(),
                 )
             }
         };
@@ -226,7 +228,7 @@ pub(super) fn read_expectations(
     objects: &[Map<String, Value>],
 ) -> Result<Vec<Expectation>, LessonError> {
     check_length(&field, objects.len(), 1..=MAX_OBJECTS)?;
-    Ok(ScenarioDraft::of_expectations(field, objects.to_vec().into())
+    Ok(ScenarioDraft::from_expectations(field, objects.to_vec().into())
         .read()?
         .expectations)
 }

@@ -47,8 +47,8 @@ impl Lesson {
     /// Reads and simulates a lesson. Only [`check()`](super::check()) runs the challenge's solutions.
     pub fn read(source: Source<'_>) -> Result<Self, LessonError> {
         let script = Script::read(source, None)?;
-        let last = script.main_line().last().map_or(&[][..], |scene| &scene.pictures);
-        let variants = last.iter().enumerate().map(|(index, picture)| Variant {
+        let last_pictures = script.main_line().last().map_or(&[][..], |scene| &scene.pictures);
+        let variants = last_pictures.iter().enumerate().map(|(index, picture)| Variant {
             label: script.variants.get(index).cloned(),
             story: Story::clone(&picture.story),
             scenario: picture.story.file().text.clone(),

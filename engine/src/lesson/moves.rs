@@ -3,7 +3,7 @@
 use super::action::{UserAction, short_name};
 use super::attempt::wait_argument;
 use super::compiled::{Move, RichText};
-use super::error::{not_allowed, requires};
+use super::error::{not_allowed, requires_error};
 use super::format::OptionSpec;
 use super::text::Language;
 use super::{Attempt, LessonError, Text};
@@ -23,7 +23,7 @@ pub(super) struct AuthoredMove {
     pub name: String,
     pub label: Text,
     /// What the reader clicks in the picture to see the move, such as `Pod shop/web-1`. `*` is a wildcard.
-    pub on: Option<String>,
+    pub subject_pattern: Option<String>,
     pub action: UserAction,
 }
 
@@ -35,27 +35,30 @@ impl AuthoredMove {
             }
         }
         Ok(AuthoredMove {
-            name: spec.name.clone().ok_or_else(|| requires(field.clone(), "name"))?,
+            name: spec
+                .name
+                .clone()
+                .ok_or_else(|| requires_error(field.clone(), "name"))?,
             label: spec.label.clone(),
-            on: spec.on.clone(),
+            subject_pattern: spec.on.clone(),
             action: UserAction::new(field, spec)?,
         })
     }
 
     /// If `input` names this move, returns the move with `$name` filled in. `input` is the move's name, followed by a
-    /// subject if `on` has a wildcard.
+    /// subject if `subject_pattern` has a wildcard.
     pub(super) fn resolve(&self, input: &str) -> Option<Self> {
-        let on = self.on.as_deref().unwrap_or_default();
+        let pattern = self.subject_pattern.as_deref().unwrap_or_default();
         let subject = match input.strip_prefix(&self.name)? {
-            "" if !on.contains('*') => on,
+            "" if !pattern.contains('*') => pattern,
             rest => rest
                 .strip_prefix(' ')
-                .filter(|subject| on.contains('*') && matches_wildcard(on, subject))?,
+                .filter(|subject| pattern.contains('*') && matches_wildcard(pattern, subject))?,
         };
         Some(AuthoredMove {
             name: input.to_owned(),
             label: self.label.replace("$name", short_name(subject)),
-            on: self.on.as_ref().map(|_| subject.to_owned()),
+            subject_pattern: self.subject_pattern.as_ref().map(|_| subject.to_owned()),
             action: self.action.for_subject(subject),
         })
     }
@@ -65,7 +68,7 @@ impl Attempt {
     /// The challenge's first right solution, as the reader would play it. `self` must be the initial state. Consecutive
     /// waits are merged into one.
     pub(super) fn solution(&self, language: &Language) -> Vec<RichText> {
-        let (challenge, lang, mut attempt) = (&self.challenge, language.labels, self.clone());
+        let (challenge, lang, mut attempt) = (&self.challenge, language.label_lang, self.clone());
         let generated = |text: &str| language.rich(&Text::generated(lang, text));
         if !challenge.settings.is_empty() {
             return challenge
@@ -74,31 +77,37 @@ impl Attempt {
                 .map(|line| generated(line))
                 .collect();
         }
-        let wait = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
-        let input_groups =
-            challenge.right[0].chunk_by(|first, second| wait(first).and(wait(second)).is_some());
+        let wait_duration = |input: &String| parse_duration(wait_argument(input)?).or(challenge.wait);
+        let input_groups = challenge.right[0]
+            .chunk_by(|first, second| wait_duration(first).and(wait_duration(second)).is_some());
         let lines = input_groups.map(|inputs| {
-            let offered = attempt
+            let offered_move = attempt
                 .moves(language)
                 .into_iter()
-                .find(|offered| offered.id == inputs[0]);
+                .find(|offered_move| offered_move.id == inputs[0]);
             inputs
                 .iter()
                 .for_each(|input| drop(attempt.apply_input(input, lang)));
             // Show the move's label, except for a delete command, which is short enough to show as it is typed.
-            match offered
-                .filter(|offered| offered.group.is_some() || offered.command.as_ref() != Some(&offered.id))
-            {
+            match offered_move.filter(|offered_move| {
+                offered_move.group.is_some() || offered_move.command.as_ref() != Some(&offered_move.id)
+            }) {
                 Some(Move {
-                    on, group, mut label, ..
+                    on: subject,
+                    group,
+                    mut label,
+                    ..
                 }) => {
-                    let path = on.map(|on| generated(&on)).into_iter().chain(group);
+                    let path = subject
+                        .map(|subject| generated(&subject))
+                        .into_iter()
+                        .chain(group);
                     let spans = path.flat_map(|part| part.spans.into_iter().chain(generated(": ").spans));
                     label.spans.splice(0..0, spans);
                     label
                 }
-                None if wait(&inputs[0]).is_some() => {
-                    let total = Duration(inputs.iter().filter_map(wait).map(|time| time.0).sum());
+                None if wait_duration(&inputs[0]).is_some() => {
+                    let total = Duration(inputs.iter().filter_map(wait_duration).map(|time| time.0).sum());
                     let text = tr!(lang, lesson_solution_wait, time = format_duration(lang, total));
                     language.replaceable(&text, Some("wait"), Some(total))
                 }
@@ -120,18 +129,18 @@ impl Attempt {
                 selected: Some(index == chosen),
             }));
         }
-        for authored in &challenge.moves {
+        for authored_move in &challenge.moves {
             let inputs = subjects
                 .iter()
-                .map(|subject| format!("{} {subject}", authored.name));
-            let offered = inputs
-                .chain([authored.name.clone()])
-                .filter_map(|input| authored.resolve(&input));
-            moves.extend(offered.map(|offered| Move {
-                label: language.rich(&offered.label),
-                command: offered.action.command(),
-                id: offered.name,
-                on: offered.on,
+                .map(|subject| format!("{} {subject}", authored_move.name));
+            let offered_moves = inputs
+                .chain([authored_move.name.clone()])
+                .filter_map(|input| authored_move.resolve(&input));
+            moves.extend(offered_moves.map(|offered_move| Move {
+                label: language.rich(&offered_move.label),
+                command: offered_move.action.command(),
+                id: offered_move.name,
+                on: offered_move.subject_pattern,
                 group: None,
                 selected: None,
             }));
@@ -154,10 +163,10 @@ fn add_built_in_moves(
     moves: &mut Vec<Move>,
     cluster: &Cluster,
     object: &Object,
-    drawn: &[&Object],
+    drawn_objects: &[&Object],
     language: &Language,
 ) {
-    let (lang, text) = (language.labels, |name| cluster.names.text(name));
+    let (lang, text) = (language.label_lang, |name| cluster.names.text(name));
     let rich = |text: &str| language.rich(&Text::generated(lang, text));
     let replaceable = |key, text: &str| language.replaceable(text, Some(key), None);
     let subject = ObjectRef::of(cluster, object).to_string();
@@ -208,11 +217,11 @@ fn add_built_in_moves(
     }
     let owners = &object.meta.owner_references;
     let set_owners = |removed: Option<Name>, added: Option<&OwnerReference>| {
-        let kept = owners
+        let references = owners
             .iter()
             .filter(|owner| Some(owner.uid) != removed)
             .chain(added);
-        let list: Value = kept.map(|owner| reference_json(cluster, owner)).collect();
+        let list: Value = references.map(|owner| reference_json(cluster, owner)).collect();
         patch_command(
             cluster,
             object.key(),
@@ -228,7 +237,7 @@ fn add_built_in_moves(
             set_owners(Some(owner.uid), None),
         );
     }
-    for other in drawn {
+    for other in drawn_objects {
         let (kind, uid) = (cluster.kinds.get(other.kind), other.meta.uid);
         let owner = OwnerReference {
             api_version: kind.preferred(),
@@ -237,7 +246,7 @@ fn add_built_in_moves(
             uid,
             ..OwnerReference::default()
         };
-        if uid != object.meta.uid && owners.iter().all(|known| known.uid != uid) {
+        if uid != object.meta.uid && owners.iter().all(|existing| existing.uid != uid) {
             add(
                 Some(replaceable("addOwner", tr!(lang, lesson_move_add_owner))),
                 rich(&label(&owner)),

@@ -3,7 +3,7 @@
 use super::LessonError;
 use super::error::suggestion;
 use crate::events::{self, KeyEvent, matches_wildcard};
-use kubeloupe_formats::error::nearest;
+use kubeloupe_formats::error::closest_match;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::fmt;
@@ -51,10 +51,12 @@ impl TryFrom<String> for Pattern {
         let (name, subject) = head.split_once(' ').unwrap_or((head, ""));
         if !events::names().any(|known| known == name) {
             let known = Vec::from_iter(BTreeSet::from_iter(events::names()));
-            let suggested = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
-            return Err(match suggested.or_else(|| nearest(name, &known)) {
-                Some(suggested) => {
-                    format!("unknown event `{name}`, expected `{suggested}` or another that `--events` lists")
+            let suggestion = ["deleted", "delete", "gone"].contains(&name).then_some("removed");
+            return Err(match suggestion.or_else(|| closest_match(name, &known)) {
+                Some(suggestion) => {
+                    format!(
+                        "unknown event `{name}`, expected `{suggestion}` or another that `--events` lists"
+                    )
                 }
                 None => format!("unknown event `{name}`, expected one of {}", known.join(", ")),
             });
@@ -70,7 +72,7 @@ impl TryFrom<String> for Pattern {
 
 impl Pattern {
     /// The most specific pattern that matches `event`.
-    pub(super) fn of(event: &KeyEvent) -> Self {
+    pub(super) fn from_event(event: &KeyEvent) -> Self {
         Pattern {
             name: event.name.to_owned(),
             subject: event.subject.clone(),
@@ -89,45 +91,51 @@ impl Pattern {
     }
 
     /// The error for a pattern that has too few matches among the `later` events. It lists the events that do happen.
-    pub(super) fn not_found(&self, field: String, earlier: &[KeyEvent], later: &[KeyEvent]) -> LessonError {
+    pub(super) fn not_found_error(
+        &self,
+        field: String,
+        earlier: &[KeyEvent],
+        later: &[KeyEvent],
+    ) -> LessonError {
         let is_similar = |event: &KeyEvent| event.name == self.name || event.subject == self.subject;
         let only_similar = later.len() > MAX_LISTED && later.iter().any(is_similar);
         let listed = later.iter().filter(|event| !only_similar || is_similar(event));
         let list: String = listed
             .take(MAX_LISTED)
-            .map(|event| format!("\n  {}", Pattern::of(event)))
+            .map(|event| format!("\n  {}", Pattern::from_event(event)))
             .collect();
-        let event = &self.to_string();
+        let pattern_text = &self.to_string();
         let count = later.iter().filter(|event| self.matches(event)).count();
         let similar = later.iter().filter(|event| event.name == self.name).map(|event| {
-            let mut pattern = Pattern::of(event);
-            for (part, written) in [
+            let mut pattern = Pattern::from_event(event);
+            for (part, pattern_part) in [
                 (&mut pattern.subject, &self.subject),
                 (&mut pattern.detail, &self.detail),
             ] {
-                if matches_wildcard(written, part) {
-                    part.clone_from(written);
+                if matches_wildcard(pattern_part, part) {
+                    part.clone_from(pattern_part);
                 }
             }
             pattern.to_string()
         });
-        let end = later
+        let stuck_end = later
             .last()
             .filter(|end| end.name == "end" && end.detail == "stuck");
         // Suggest no similar events if the run is stuck on this subject: the cause is not a misspelling.
         let similar: Vec<_> = similar
-            .filter(|_| end.is_none_or(|end| end.subject != self.subject))
+            .filter(|_| stuck_end.is_none_or(|end| end.subject != self.subject))
             .collect();
-        let stuck = |lang| end.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
+        let stuck_caption =
+            |lang| stuck_end.map_or_else(String::new, |end| format!("\n{}", end.caption(lang)));
         LessonError::new(field, |lang| {
             let cause = if count > 0 {
-                tr!(lang, lesson_event_too_rare, event = event, count = count)
+                tr!(lang, lesson_event_too_rare, event = pattern_text, count = count)
             } else if earlier.iter().any(|event| self.matches(event)) {
-                tr!(lang, lesson_event_passed, event = event)
+                tr!(lang, lesson_event_passed, event = pattern_text)
             } else {
-                tr!(lang, lesson_event_missing, event = event)
-                    + &suggestion(event, &similar, lang)
-                    + &stuck(lang)
+                tr!(lang, lesson_event_missing, event = pattern_text)
+                    + &suggestion(pattern_text, &similar, lang)
+                    + &stuck_caption(lang)
             };
             format!(
                 "{cause}\n{}{list}",

@@ -95,10 +95,10 @@ impl Player {
     /// Toggles a choice of an unchecked prediction. If the prediction has a single answer, the choice replaces the
     /// current selection instead.
     pub fn toggle(&mut self, choice: usize) {
-        let open = self
+        let open_prediction = self
             .prediction()
-            .filter(|open| self.is_asking() && choice < open.choices.len());
-        let Some(&Prediction { multiple, .. }) = open else {
+            .filter(|prediction| self.is_asking() && choice < prediction.choices.len());
+        let Some(&Prediction { multiple, .. }) = open_prediction else {
             return;
         };
         let selected = &mut self.answers[self.page].selected;
@@ -147,11 +147,11 @@ impl Player {
     /// The number of correct answers, and the number of predictions.
     pub fn score(&self) -> (usize, usize) {
         let pages = self.lesson.steps.iter().zip(&self.answers);
-        let asked = pages.filter_map(|(step, answer)| Some((step.prediction.as_ref()?, answer)));
-        let correct = asked
+        let predictions = pages.filter_map(|(step, answer)| Some((step.prediction.as_ref()?, answer)));
+        let correct = predictions
             .clone()
             .filter(|(prediction, answer)| answer.checked && answer.mistakes(prediction).next().is_none());
-        (correct.count(), asked.count())
+        (correct.count(), predictions.count())
     }
 
     fn prediction(&self) -> Option<&Prediction> {

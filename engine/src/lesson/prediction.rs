@@ -1,7 +1,7 @@
 //! Predictions: questions about what happens next. Their answers are derived from the run's later events.
 
 use super::cursor::Cursor;
-use super::error::{check_length, check_unique, invalid_value, one_of, requires, unknown_name};
+use super::error::{check_length, check_unique, invalid_value, one_of_error, requires_error, unknown_name};
 use super::format::{AnswerSpec, StepSpec};
 use super::pattern::Pattern;
 use super::{LessonError, Text};
@@ -23,7 +23,7 @@ pub struct Prediction {
     pub multiple: bool,
     /// The possible answers.
     pub choices: Vec<Choice>,
-    /// The author's explanation.
+    /// The author's explanation of the correct answer.
     pub why: Text,
 }
 
@@ -43,7 +43,7 @@ pub struct Choice {
 
 /// What a question asks for. Each variant corresponds to the [`StepSpec`] field of the same name.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum QuestionKind {
     All,
     Next,
     Time,
@@ -60,46 +60,48 @@ struct Question<'a> {
     earlier: &'a [KeyEvent],
     later: &'a [KeyEvent],
     /// The subjects in the picture.
-    drawn: Vec<String>,
+    drawn_subjects: Vec<String>,
 }
 
 impl Prediction {
     /// Builds a step's prediction from the events after `cursor`. Returns `None` if the step has no `ask`.
-    pub(super) fn of_step(
+    pub(super) fn from_step(
         field: &str,
         spec: &StepSpec,
         cursor: &Cursor,
         warnings: &mut Vec<LessonError>,
     ) -> Result<Option<Self>, LessonError> {
         let kinds = [
-            ("all", Kind::All, &spec.all),
-            ("next", Kind::Next, &spec.next),
-            ("time", Kind::Time, &spec.time),
-            ("count", Kind::Count, &spec.count),
-            ("detail", Kind::Detail, &spec.detail),
+            ("all", QuestionKind::All, &spec.all),
+            ("next", QuestionKind::Next, &spec.next),
+            ("time", QuestionKind::Time, &spec.time),
+            ("count", QuestionKind::Count, &spec.count),
+            ("detail", QuestionKind::Detail, &spec.detail),
         ];
-        let mut given = kinds
+        let mut specified_kinds = kinds
             .iter()
             .filter_map(|&(key, kind, pattern)| Some((key, kind, pattern.as_ref()?)));
         if spec.ask.is_none() {
-            let unexpected = (given.next().map(|(key, ..)| key))
+            let unexpected = (specified_kinds.next().map(|(key, ..)| key))
                 .or(spec.before.as_ref().map(|_| "before"))
                 .or(spec.choices.as_ref().map(|_| "choices"))
                 .or(spec.why.as_ref().map(|_| "why"));
-            return unexpected.map_or(Ok(None), |key| Err(requires(format!("{field}.{key}"), "ask")));
+            return unexpected.map_or(Ok(None), |key| {
+                Err(requires_error(format!("{field}.{key}"), "ask"))
+            });
         }
-        let (Some((key, kind, pattern)), None) = (given.next(), given.next()) else {
-            return Err(one_of(field, &kinds.map(|(key, ..)| key).join(", ")));
+        let (Some((key, kind, pattern)), None) = (specified_kinds.next(), specified_kinds.next()) else {
+            return Err(one_of_error(field, &kinds.map(|(key, ..)| key).join(", ")));
         };
-        let why = spec
+        let explanation = spec
             .why
             .clone()
-            .ok_or_else(|| requires(format!("{field}.ask"), "why"))?;
+            .ok_or_else(|| requires_error(format!("{field}.ask"), "why"))?;
         let (earlier, mut later) = cursor.split_events();
         if let Some(before) = &spec.before {
             let end = later.iter().position(|event| before.matches(event));
-            later = &later
-                [..end.ok_or_else(|| cursor.not_found(before, format!("{field}.before"), earlier, later))?];
+            later = &later[..end
+                .ok_or_else(|| cursor.not_found_error(before, format!("{field}.before"), earlier, later))?];
         }
         let question = Question {
             field: format!("{field}.{key}"),
@@ -108,43 +110,48 @@ impl Prediction {
             cursor,
             earlier,
             later,
-            drawn: cursor.subjects(),
+            drawn_subjects: cursor.subjects(),
         };
-        let written = spec
+        let authored_values = spec
             .choices
             .as_ref()
             .map(|choices| choices.iter().map(|choice| choice.value.to_string()).collect());
-        let is_about_subjects = matches!(kind, Kind::All | Kind::Next);
-        let values = written
+        let is_about_subjects = matches!(kind, QuestionKind::All | QuestionKind::Next);
+        let values = authored_values
             .or_else(|| is_about_subjects.then(|| question.default_subjects()))
-            .ok_or_else(|| requires(question.field.clone(), "choices"))?;
+            .ok_or_else(|| requires_error(question.field.clone(), "choices"))?;
         question.check_subjects(if is_about_subjects { &values } else { &[] })?;
         check_length(&question.choices_field, values.len(), 2..=MAX_CHOICES)?;
         check_unique(&question.choices_field, values.iter())?;
         let mut choices = match kind {
-            Kind::All => values
+            QuestionKind::All => values
                 .iter()
                 .map(|subject| question.subject_choice(subject))
                 .collect(),
-            Kind::Next => question.next_subject_choices(&values)?,
-            Kind::Time => question.time_choices(&values, warnings)?,
-            Kind::Count => {
-                question.choices_with_answer(&values, &question.matches().count().to_string(), None)?
-            }
-            Kind::Detail => {
-                let event = question.matches().next().ok_or_else(|| question.not_found())?;
+            QuestionKind::Next => question.next_subject_choices(&values)?,
+            QuestionKind::Time => question.time_choices(&values, warnings)?,
+            QuestionKind::Count => question.choices_with_answer(
+                &values,
+                &question.matching_events().count().to_string(),
+                None,
+            )?,
+            QuestionKind::Detail => {
+                let event = question
+                    .matching_events()
+                    .next()
+                    .ok_or_else(|| question.not_found_error())?;
                 question.choices_with_answer(&values, &event.detail, Some(event))?
             }
         };
         apply_authored_texts(
             &mut choices,
             spec.choices.as_deref().unwrap_or_default(),
-            kind == Kind::All,
+            kind == QuestionKind::All,
         );
         Ok(Some(Prediction {
-            multiple: kind == Kind::All,
+            multiple: kind == QuestionKind::All,
             choices,
-            why,
+            why: explanation,
         }))
     }
 }
@@ -165,20 +172,20 @@ fn apply_authored_texts(choices: &mut [Choice], specs: &[AnswerSpec], multiple: 
 }
 
 impl Question<'_> {
-    fn matches(&self) -> impl Iterator<Item = &KeyEvent> {
+    fn matching_events(&self) -> impl Iterator<Item = &KeyEvent> {
         self.later.iter().filter(|event| self.pattern.matches(event))
     }
 
-    fn not_found(&self) -> LessonError {
+    fn not_found_error(&self) -> LessonError {
         self.cursor
-            .not_found(self.pattern, self.field.clone(), self.earlier, self.later)
+            .not_found_error(self.pattern, self.field.clone(), self.earlier, self.later)
     }
 
     /// Rejects a misspelled subject, which would otherwise turn into the answer "never" or "none".
     fn check_subjects(&self, choices: &[String]) -> Result<(), LessonError> {
-        let mentioned = self.earlier.iter().chain(self.later).map(|event| &event.subject);
-        let known = mentioned.chain(&self.drawn).map(String::as_str);
-        let unknown = |field, name| {
+        let event_subjects = self.earlier.iter().chain(self.later).map(|event| &event.subject);
+        let known = event_subjects.chain(&self.drawn_subjects).map(String::as_str);
+        let unknown_name_error = |field, name| {
             Err(unknown_name(
                 field,
                 name,
@@ -186,13 +193,13 @@ impl Question<'_> {
             ))
         };
         if !known.clone().any(|subject| self.pattern.matches_subject(subject)) {
-            return unknown(&self.field, &self.pattern.subject);
+            return unknown_name_error(&self.field, &self.pattern.subject);
         }
         match choices
             .iter()
             .find(|&choice| !known.clone().any(|known| known == choice))
         {
-            Some(choice) => unknown(&self.choices_field, choice),
+            Some(choice) => unknown_name_error(&self.choices_field, choice),
             None => Ok(()),
         }
     }
@@ -200,16 +207,17 @@ impl Question<'_> {
     /// The default choices: the drawn objects that still exist, and the subjects of the matching events.
     fn default_subjects(&self) -> Vec<String> {
         let exists = |subject: &&str| {
-            let mut own = self.earlier.iter().filter(|event| event.subject == *subject);
-            own.rfind(|event| matches!(event.name, "created" | "removed"))
+            let mut subject_events = self.earlier.iter().filter(|event| event.subject == *subject);
+            subject_events
+                .rfind(|event| matches!(event.name, "created" | "removed"))
                 .is_none_or(|event| event.name == "created")
         };
         let subjects = self
-            .drawn
+            .drawn_subjects
             .iter()
             .map(String::as_str)
             .filter(exists)
-            .chain(self.matches().map(|event| event.subject.as_str()));
+            .chain(self.matching_events().map(|event| event.subject.as_str()));
         let subjects =
             subjects.filter(|subject| !subject.is_empty() && self.pattern.matches_subject(subject));
         BTreeSet::from_iter(subjects)
@@ -219,7 +227,7 @@ impl Question<'_> {
     }
 
     fn subject_choice(&self, subject: &str) -> Choice {
-        let event = self.matches().find(|event| event.subject == subject);
+        let event = self.matching_events().find(|event| event.subject == subject);
         let last_important_event = || {
             self.later
                 .iter()
@@ -239,10 +247,12 @@ impl Question<'_> {
     }
 
     fn next_subject_choices(&self, subjects: &[String]) -> Result<Vec<Choice>, LessonError> {
-        let event = self.matches().find(|event| subjects.contains(&event.subject));
+        let event = self
+            .matching_events()
+            .find(|event| subjects.contains(&event.subject));
         let event = event
-            .or_else(|| self.matches().next())
-            .ok_or_else(|| self.not_found())?;
+            .or_else(|| self.matching_events().next())
+            .ok_or_else(|| self.not_found_error())?;
         let mut choices = self.choices_with_answer(subjects, &event.subject, Some(event))?;
         for (choice, subject) in choices.iter_mut().zip(subjects) {
             choice.subject = Some(subject.clone());
@@ -265,7 +275,7 @@ impl Question<'_> {
             )),
         };
         let times = values.iter().map(parse).collect::<Result<Vec<_>, _>>()?;
-        let event = self.matches().next();
+        let event = self.matching_events().next();
         let nearest = event.and_then(|event| {
             times
                 .iter()
@@ -274,7 +284,7 @@ impl Question<'_> {
                 .min_by_key(|time| time.0.abs_diff((event.time - Time::START).0))
         });
         if !times.contains(&nearest) {
-            return Err(self.not_found());
+            return Err(self.not_found_error());
         }
         if let Some((event, nearest)) = event.zip(nearest) {
             let actual = event.time - Time::START;

@@ -3,7 +3,7 @@
 use super::LessonError;
 use super::error::{nearest_name, suggestion};
 use super::scenario_draft::ScenarioDraft;
-use crate::events::{subject_of, switched_off_controller};
+use crate::events::{awaited_disabled_controller, subject_of};
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::World;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
@@ -25,16 +25,16 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
     let mut run = ScenarioRun::new(scenario, RunOptions::default());
     run.advance(u64::MAX);
     let (result, world, mut warnings) = (run.finish(), run.world(), misspelled_metadata(draft));
-    let listed = scenario
+    let initial_subjects = scenario
         .objects
         .iter()
         .map(|object| subject_of(&scenario.cluster, object));
-    let known: Vec<_> = listed
+    let known: Vec<_> = initial_subjects
         .chain(result.objects.iter().map(|object| object.reference.to_string()))
         .collect();
-    for refusal in result.refused.iter().filter(|refusal| refusal.code == 404) {
-        let name = &refusal.reference;
-        if let Some(field) = draft.action_on(name).filter(|_| !known.contains(name)) {
+    for rejection in result.refused.iter().filter(|rejection| rejection.code == 404) {
+        let name = &rejection.reference;
+        if let Some(field) = draft.action_path_for(name).filter(|_| !known.contains(name)) {
             warnings.push(LessonError::new(field, |lang| {
                 tr!(lang, lesson_warning_target, name = name) + &suggestion(name, &known, lang)
             }));
@@ -45,7 +45,7 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
         world
             .api()
             .objects()
-            .find_map(|object| waits_for_controller(draft, world, object)),
+            .find_map(|object| disabled_controller_warning(draft, world, object)),
     );
     warnings
 }
@@ -55,13 +55,13 @@ pub(super) fn run_warnings(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<Le
 /// controller off on purpose.
 pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec<LessonError> {
     let (mut causes, cluster) = (run_warnings(draft, scenario), &scenario.cluster);
-    let idle = scenario.objects.iter().find_map(|object| {
+    let idle_workload_warning = scenario.objects.iter().find_map(|object| {
         let kind = cluster.names.text(cluster.kinds.get(object.kind).kind);
         if !WORKLOAD_KINDS.contains(&kind) {
             return None;
         }
         let controller = &kind.to_ascii_lowercase();
-        let runs = scenario
+        let is_running = scenario
             .config
             .selected()
             .is_some_and(|selected| selected.contains(controller));
@@ -69,7 +69,7 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
             .objects
             .iter()
             .flat_map(|other| other.meta.owner_references.iter());
-        (!runs && owners.all(|owner| owner.uid != object.meta.uid)).then(|| {
+        (!is_running && owners.all(|owner| owner.uid != object.meta.uid)).then(|| {
             LessonError::new(controllers_field(draft), |lang| {
                 let name = subject_of(cluster, object);
                 tr!(
@@ -82,7 +82,7 @@ pub(super) fn possible_causes(draft: &ScenarioDraft, scenario: &Scenario) -> Vec
         })
     });
     if causes.is_empty() {
-        causes.extend(idle);
+        causes.extend(idle_workload_warning);
     }
     causes
 }
@@ -106,14 +106,14 @@ fn misspelled_metadata(draft: &ScenarioDraft) -> Vec<LessonError> {
 /// Warns if the scenario's `finalizers` names a finalizer that no object has, while a finalizer with a similar name
 /// blocks a deletion.
 fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonError> {
-    let (names, scripted) = (&world.cluster().names, &scenario.config.finalizer_controllers);
+    let (names, scripted_finalizers) = (&world.cluster().names, &scenario.config.finalizer_controllers);
     let terminating = world.api().objects().filter(|object| object.meta.is_deleting());
     let blocking: Vec<_> = terminating
         .flat_map(|object| object.meta.finalizers.iter())
-        .filter(|&&finalizer| scripted.iter().all(|known| known.0 != finalizer))
+        .filter(|&&finalizer| scripted_finalizers.iter().all(|entry| entry.0 != finalizer))
         .map(|&finalizer| names.text(finalizer).to_owned())
         .collect();
-    scripted.iter().find_map(|&(finalizer, _)| {
+    scripted_finalizers.iter().find_map(|&(finalizer, _)| {
         let name = names.text(finalizer);
         let is_used = scenario
             .objects
@@ -126,7 +126,7 @@ fn misspelled_finalizer(scenario: &Scenario, world: &World) -> Option<LessonErro
     })
 }
 
-fn waits_for_controller(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
+fn disabled_controller_warning(draft: &ScenarioDraft, world: &World, object: &Object) -> Option<LessonError> {
     let (field, nodes) = (controllers_field(draft), &world.config().nodes);
     if let Facts::Node(node) = &object.facts
         && nodes.lifecycle
@@ -140,7 +140,7 @@ fn waits_for_controller(draft: &ScenarioDraft, world: &World, object: &Object) -
             tr!(lang, node_event_end_eviction_off).to_owned()
         }));
     }
-    let controller = switched_off_controller(world, object)?;
+    let controller = awaited_disabled_controller(world, object)?;
     let blocker = subject_of(world.cluster(), object);
     Some(LessonError::new(field, |lang| {
         tr!(

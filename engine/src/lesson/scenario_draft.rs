@@ -89,8 +89,8 @@ impl ScenarioDraft {
     }
 
     /// The path in the file of the first action whose target has the same name as `subject` (`Kind namespace/name`).
-    pub(super) fn action_on(&self, subject: &str) -> Option<String> {
-        let targets = |action: &Value| {
+    pub(super) fn action_path_for(&self, subject: &str) -> Option<String> {
+        let matching_verb = |action: &Value| {
             let mut verbs = action.as_object().into_iter().flatten();
             verbs
                 .find(|(_, target)| target["name"] == short_name(subject))
@@ -98,7 +98,7 @@ impl ScenarioDraft {
         };
         let mut actions = self.tree["actions"].as_array()?.iter().enumerate();
         actions.find_map(|(index, action)| {
-            Some(self.origin(&format!("actions[{index}].{}.name", targets(action)?)))
+            Some(self.origin(&format!("actions[{index}].{}.name", matching_verb(action)?)))
         })
     }
 
@@ -108,13 +108,13 @@ impl ScenarioDraft {
         }
     }
 
-    /// Applies `set` as a JSON merge patch, except that `actions` are appended. `field` is the path of `set` in the
-    /// lesson file.
-    pub(super) fn apply(&mut self, field: String, set: &Overrides) -> Result<(), LessonError> {
-        for (key, value) in set {
+    /// Applies `overrides` as a JSON merge patch, except that `actions` are appended. `field` is the path of the `set`
+    /// field in the lesson file.
+    pub(super) fn apply(&mut self, field: String, overrides: &Overrides) -> Result<(), LessonError> {
+        for (key, value) in overrides {
             let origin = format!("{field}.{key}");
             match (key.as_str(), value) {
-                ("files", _) => return Err(files_refused(&origin)),
+                ("files", _) => return Err(files_not_allowed(&origin)),
                 ("actions", Value::Array(actions)) => {
                     for (index, action) in actions.iter().enumerate() {
                         self.add_action(format!("{origin}[{index}]"), action.clone());
@@ -139,7 +139,7 @@ impl ScenarioDraft {
     }
 
     /// A scenario whose only content is `objects`, as its `expect.objects`. `origin` is their path in the lesson file.
-    pub(super) fn of_expectations(origin: String, objects: Value) -> Self {
+    pub(super) fn from_expectations(origin: String, objects: Value) -> Self {
         let mut draft =
             ScenarioDraft::new("", json!({ "kubeloupe": "v1", "expect": { "objects": objects } }));
         draft.origins.push(("expect.objects".to_owned(), origin));
@@ -154,7 +154,7 @@ impl ScenarioDraft {
         })
     }
 
-    pub(super) fn play(&self) -> Result<Story, LessonError> {
+    pub(super) fn simulate(&self) -> Result<Story, LessonError> {
         Story::with_appearance(self.file(), self.read()?.into(), self.options, &self.appearance)
             .map_err(|error| LessonError::new(self.origin(""), |lang| error.describe(lang)))
     }
@@ -173,6 +173,6 @@ impl ScenarioDraft {
     }
 }
 
-pub(super) fn files_refused(field: &str) -> LessonError {
+pub(super) fn files_not_allowed(field: &str) -> LessonError {
     LessonError::new(field, |lang| tr!(lang, lesson_no_files).to_owned())
 }

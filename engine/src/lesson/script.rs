@@ -3,7 +3,7 @@
 use super::cursor::Cursor;
 use super::error::{check_length, check_unique, invalid_value};
 use super::format::{self, LessonSpec, VariantSpec};
-use super::scenario_draft::{ScenarioDraft, files_refused};
+use super::scenario_draft::{ScenarioDraft, files_not_allowed};
 use super::steps::{self, Branch, Scene};
 use super::text::is_language_tag;
 use super::{Challenge, LessonError, Text};
@@ -49,12 +49,12 @@ pub fn is_lesson(source: Source<'_>) -> bool {
         return true;
     }
     if source.bytes.len() > MAX_BYTES {
-        // The file is too large to parse into a tree. Look at its top-level keys anyway, so that an oversized lesson is
-        // refused instead of running as a plain scenario.
+        // The file is too large to parse into a tree. Still check its top-level keys, so that an oversized lesson is
+        // rejected instead of running as a plain scenario.
         let fields = serde_json::from_slice::<BTreeMap<String, IgnoredAny>>(source.bytes);
         return fields.is_ok_and(|fields| fields.contains_key("lesson"));
     }
-    source.bytes.windows(6).any(|word| word == b"lesson")
+    source.bytes.windows(6).any(|window| window == b"lesson")
         && read_tree(source, Limits::default()).is_ok_and(|tree| tree.get("lesson").is_some())
 }
 
@@ -83,7 +83,7 @@ impl Script {
     }
 
     fn build(source: Source<'_>, view: Option<Lens>) -> Result<Self, LessonError> {
-        let (mut draft, section) = split(source)?;
+        let (mut draft, section) = split_lesson_section(source)?;
         let spec: LessonSpec = format::parse(&section)?;
         let view = view
             .filter(|_| section.get("view").is_none())
@@ -116,7 +116,7 @@ impl Script {
                 .clone()
                 .unwrap_or_else(|| Text::literal(|_| spec.name.clone()))
         };
-        let cursors = play_variants(&draft, &spec.variants)?;
+        let cursors = simulate_variants(&draft, &spec.variants)?;
         let challenge = spec.challenge.map(|spec| Challenge::new(spec, draft.clone()));
         let resolved = steps::resolve(
             spec.steps.as_deref(),
@@ -142,7 +142,7 @@ impl Script {
 }
 
 /// Separates the scenario from its `lesson` section.
-pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
+pub(super) fn split_lesson_section(source: Source<'_>) -> Result<(ScenarioDraft, Value), LessonError> {
     if source.bytes.len() > MAX_BYTES {
         return Err(LessonError::new("", |lang| {
             tr!(lang, lesson_file_too_large, max = MAX_BYTES / 1024)
@@ -150,7 +150,7 @@ pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), Lesson
     }
     // This also reports invalid scenario fields at their original positions.
     if !files_needed(source, Limits::default())?.is_empty() {
-        return Err(files_refused("files"));
+        return Err(files_not_allowed("files"));
     }
     let mut draft = ScenarioDraft::new(source.name, read_tree(source, Limits::default())?);
     if !draft.has("kubeloupe") {
@@ -162,7 +162,10 @@ pub(super) fn split(source: Source<'_>) -> Result<(ScenarioDraft, Value), Lesson
 }
 
 /// Simulates each variant, or the scenario itself if there are none, and returns a cursor at the start of each run.
-pub(super) fn play_variants(base: &ScenarioDraft, specs: &[VariantSpec]) -> Result<Vec<Cursor>, LessonError> {
+pub(super) fn simulate_variants(
+    base: &ScenarioDraft,
+    specs: &[VariantSpec],
+) -> Result<Vec<Cursor>, LessonError> {
     check_length("lesson.variants", specs.len(), 0..=MAX_VARIANTS)?;
     check_unique("lesson.variants", specs.iter().map(|spec| &spec.name))?;
     if specs.is_empty() {

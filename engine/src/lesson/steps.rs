@@ -4,9 +4,9 @@
 //! choice. The option without steps is the *main option*, and continues with the next step. The top-level steps are
 //! the *main line*.
 
-use super::action::{UserAction, duration};
+use super::action::{UserAction, parse_duration_field};
 use super::cursor::Cursor;
-use super::error::{check_length, not_allowed, one_of, requires, unknown_name};
+use super::error::{check_length, not_allowed, one_of_error, requires_error, unknown_name};
 use super::format::{OptionSpec, StepSpec, VariantSpec};
 use super::goal::{Goal, read_expectations};
 use super::pattern::{EventOrTime, Pattern};
@@ -21,7 +21,7 @@ const MAX_STEPS: usize = 100;
 const MAX_OPTIONS: usize = 6;
 const MAX_DEPTH: usize = 3;
 
-/// One page of a lesson. `next` and `back` are indexes into [`Resolved::scenes`].
+/// One page of a lesson. `next` and `back` are indexes into [`ResolvedSteps::scenes`].
 pub(super) struct Scene {
     /// The caption or the question.
     pub text: Text,
@@ -33,7 +33,7 @@ pub(super) struct Scene {
     pub variant: Option<usize>,
     pub goals: Rc<Vec<Goal>>,
     pub prediction: Option<Prediction>,
-    /// Indexes into [`Resolved::branches`].
+    /// Indexes into [`ResolvedSteps::branches`].
     pub options: Vec<usize>,
     pub next: Option<usize>,
     /// The choice to which a side branch returns.
@@ -53,7 +53,7 @@ impl Scene {
 pub(super) struct Branch {
     pub label: Text,
     /// What the reader clicks in the picture to see the option, such as `Pod shop/web-1`.
-    pub on: Option<String>,
+    pub subject: Option<String>,
     pub action: UserAction,
     /// The index of the scene that the option leads to.
     pub scene: usize,
@@ -64,7 +64,7 @@ pub(super) struct Branch {
 }
 
 #[derive(Default)]
-pub(super) struct Resolved {
+pub(super) struct ResolvedSteps {
     pub scenes: Vec<Scene>,
     pub branches: Vec<Branch>,
     pub warnings: Vec<LessonError>,
@@ -82,7 +82,7 @@ struct StepState {
 struct Resolver<'a> {
     variants: &'a [VariantSpec],
     has_challenge: bool,
-    result: Resolved,
+    result: ResolvedSteps,
 }
 
 /// Builds the scenes. A lesson without steps gets one scene for each important event of its first variant. If there is
@@ -92,11 +92,11 @@ pub(super) fn resolve(
     variants: &[VariantSpec],
     cursors: Vec<Cursor>,
     has_challenge: bool,
-) -> Result<Resolved, LessonError> {
+) -> Result<ResolvedSteps, LessonError> {
     let mut resolver = Resolver {
         variants,
         has_challenge,
-        result: Resolved::default(),
+        result: ResolvedSteps::default(),
     };
     let state = StepState {
         cursors,
@@ -104,18 +104,18 @@ pub(super) fn resolve(
         depth: 0,
     };
     let exits = match specs {
-        Some(specs) => resolver.steps("lesson.steps", specs, state)?,
-        None => resolver.key_frames(state)?,
+        Some(specs) => resolver.add_steps("lesson.steps", specs, state)?,
+        None => resolver.add_key_frames(state)?,
     };
     if has_challenge {
-        resolver.link(&exits);
+        resolver.link_exits(&exits);
     }
     Ok(resolver.result)
 }
 
 impl Resolver<'_> {
     /// Adds the scenes of a list of steps. Returns its exits: the scenes that lead to whatever follows the list.
-    fn steps(
+    fn add_steps(
         &mut self,
         field: &str,
         specs: &[StepSpec],
@@ -125,23 +125,27 @@ impl Resolver<'_> {
         let (mut exits, mut scenes) = (Vec::new(), Vec::new());
         for (index, spec) in specs.iter().enumerate() {
             let (field, next_field) = (format!("{field}[{index}]"), format!("{field}[{}]", index + 1));
-            let text = (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of(&field, "say, ask"))?;
+            let text =
+                (spec.say.clone().xor(spec.ask.clone())).ok_or_else(|| one_of_error(&field, "say, ask"))?;
             let mut variant = self.advance(&field, spec, &mut state.cursors)?;
-            let asked_variant = variant.unwrap_or(0);
+            let question_variant = variant.unwrap_or(0);
             if let Some(goals) = &spec.goals {
                 state.goals =
-                    Goal::list(&field, goals, 0, state.cursors[asked_variant].story.scenario())?.into();
+                    Goal::read_list(&field, goals, 0, state.cursors[question_variant].story.scenario())?
+                        .into();
             }
-            let mut question_cursor = state.cursors[asked_variant].clone();
+            let mut question_cursor = state.cursors[question_variant].clone();
             if let Some(next) = specs.get(index + 1).filter(|_| spec.ask.is_some()) {
-                question_cursor = self.prediction_cursor(&next_field, next, &state.cursors, asked_variant)?;
+                question_cursor =
+                    self.prediction_cursor(&next_field, next, &state.cursors, question_variant)?;
             }
-            let prediction = Prediction::of_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
+            let prediction =
+                Prediction::from_step(&field, spec, &question_cursor, &mut self.result.warnings)?;
             if prediction.is_some() {
-                variant = Some(asked_variant);
+                variant = Some(question_variant);
             }
-            self.link(&exits);
-            let scene = self.push(field, text, index, &mut state)?;
+            self.link_exits(&exits);
+            let scene = self.push_scene(field, text, index, &mut state)?;
             (
                 self.result.scenes[scene].variant,
                 self.result.scenes[scene].prediction,
@@ -149,14 +153,14 @@ impl Resolver<'_> {
             scenes.push(scene);
             exits = match &spec.options {
                 Some(_) if spec.ask.is_some() => {
-                    return Err(requires(
+                    return Err(requires_error(
                         format!("{}.options", self.result.scenes[scene].field),
                         "say",
                     ));
                 }
                 Some(options) => {
-                    let continues = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
-                    self.choice(scene, options, &mut state, continues)?
+                    let has_next_step = index + 1 < specs.len() || state.depth == 0 && self.has_challenge;
+                    self.add_choice(scene, options, &mut state, has_next_step)?
                 }
                 None => vec![scene],
             };
@@ -175,7 +179,7 @@ impl Resolver<'_> {
         Ok(exits)
     }
 
-    fn key_frames(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
+    fn add_key_frames(&mut self, mut state: StepState) -> Result<Vec<usize>, LessonError> {
         let (story, mut exits) = (state.cursors[0].story.clone(), Vec::new());
         let frames = story.key_frames();
         if frames.len() > MAX_STEPS {
@@ -185,18 +189,18 @@ impl Resolver<'_> {
         }
         for (step, index) in frames.into_iter().enumerate() {
             let event = &story.events()[index];
-            state.cursors[0].to = Moment::of_event(index);
+            state.cursors[0].to = Moment::at_event(index);
             state.cursors[1..]
                 .iter_mut()
                 .for_each(|cursor| advance_to_just_before(cursor, event.time));
-            self.link(&exits);
+            self.link_exits(&exits);
             let text = Text::literal(|lang| event.caption(lang).to_owned());
-            exits = vec![self.push("lesson".to_owned(), text, step, &mut state)?];
+            exits = vec![self.push_scene("lesson".to_owned(), text, step, &mut state)?];
         }
         Ok(exits)
     }
 
-    fn push(
+    fn push_scene(
         &mut self,
         field: String,
         text: Text,
@@ -225,7 +229,7 @@ impl Resolver<'_> {
     }
 
     /// Sets `next` of each scene in `exits` to the scene that is added next.
-    fn link(&mut self, exits: &[usize]) {
+    fn link_exits(&mut self, exits: &[usize]) {
         for &exit in exits {
             self.result.scenes[exit].next = Some(self.result.scenes.len());
         }
@@ -233,16 +237,16 @@ impl Resolver<'_> {
 
     /// Adds the side branches of a choice, and moves `state` into the main option. Returns the scenes that lead to the
     /// next step.
-    fn choice(
+    fn add_choice(
         &mut self,
-        choice: usize,
+        choice_scene: usize,
         options: &[OptionSpec],
         state: &mut StepState,
-        continues: bool,
+        has_next_step: bool,
     ) -> Result<Vec<usize>, LessonError> {
-        let field = format!("{}.options", self.result.scenes[choice].field);
+        let field = format!("{}.options", self.result.scenes[choice_scene].field);
         check_length(&field, options.len(), 1..=MAX_OPTIONS)?;
-        let (mut exits, mut main) = (Vec::new(), None);
+        let (mut exits, mut main_option) = (Vec::new(), None);
         for (index, option) in options.iter().enumerate() {
             let field = format!("{field}[{index}]");
             if option.name.is_some() {
@@ -252,14 +256,14 @@ impl Resolver<'_> {
             let cursors = state.cursors.iter().map(|cursor| cursor.branch(&action));
             let cursors = cursors.collect::<Result<Vec<_>, _>>()?;
             let branch = self.result.branches.len();
-            self.result.scenes[choice].options.push(branch);
+            self.result.scenes[choice_scene].options.push(branch);
             let expectations = option
                 .expect
                 .as_ref()
                 .map(|list| read_expectations(format!("{field}.expect"), list));
             self.result.branches.push(Branch {
                 label: option.label.clone(),
-                on: option.on.clone(),
+                subject: option.on.clone(),
                 action,
                 scene: self.result.scenes.len(),
                 is_main: option.steps.is_none(),
@@ -267,7 +271,7 @@ impl Resolver<'_> {
                 expectations: expectations.transpose()?.unwrap_or_default(),
             });
             let Some(steps) = &option.steps else {
-                if main.replace((branch, cursors)).is_some() || !continues {
+                if main_option.replace((branch, cursors)).is_some() || !has_next_step {
                     return Err(LessonError::new(field, |lang| {
                         tr!(lang, lesson_option_needs_steps).into()
                     }));
@@ -279,17 +283,17 @@ impl Resolver<'_> {
                     tr!(lang, lesson_too_deep, max = MAX_DEPTH)
                 }));
             }
-            let side = StepState {
+            let side_state = StepState {
                 cursors,
                 goals: state.goals.clone(),
                 depth: state.depth + 1,
             };
-            for exit in self.steps(&format!("{field}.steps"), steps, side)? {
-                self.result.scenes[exit].back = Some(choice);
+            for exit in self.add_steps(&format!("{field}.steps"), steps, side_state)? {
+                self.result.scenes[exit].back = Some(choice_scene);
                 exits.push(exit);
             }
         }
-        let Some((branch, cursors)) = main else {
+        let Some((branch, cursors)) = main_option else {
             state
                 .cursors
                 .iter_mut()
@@ -308,18 +312,18 @@ impl Resolver<'_> {
         field: &str,
         next: &StepSpec,
         cursors: &[Cursor],
-        asked_variant: usize,
+        question_variant: usize,
     ) -> Result<Cursor, LessonError> {
         let options = next.options.as_deref().unwrap_or_default();
-        let Some(main) = options.iter().position(|option| option.steps.is_none()) else {
-            return Ok(cursors[asked_variant].clone());
+        let Some(main_index) = options.iter().position(|option| option.steps.is_none()) else {
+            return Ok(cursors[question_variant].clone());
         };
-        let mut later = cursors.to_vec();
-        self.advance(field, next, &mut later)?;
-        let action = UserAction::new(format!("{field}.options[{main}]"), &options[main])?;
-        let mut cursor = later[asked_variant].branch(&action)?;
-        if cursors[asked_variant].to.event < cursor.to.event {
-            cursor.to = cursors[asked_variant].to;
+        let mut next_cursors = cursors.to_vec();
+        self.advance(field, next, &mut next_cursors)?;
+        let action = UserAction::new(format!("{field}.options[{main_index}]"), &options[main_index])?;
+        let mut cursor = next_cursors[question_variant].branch(&action)?;
+        if cursors[question_variant].to.event < cursor.to.event {
+            cursor.to = cursors[question_variant].to;
         }
         Ok(cursor)
     }
@@ -331,19 +335,19 @@ impl Resolver<'_> {
         spec: &StepSpec,
         cursors: &mut [Cursor],
     ) -> Result<Option<usize>, LessonError> {
-        let named = spec
+        let lookup = spec
             .variant
             .as_ref()
             .map(|name| self.find_variant(format!("{field}.in"), name));
-        let variant = named.transpose()?;
+        let variant = lookup.transpose()?;
         match (&spec.at, spec.nth) {
             (Some(EventOrTime::Event(pattern)), nth) => {
                 seek(field, pattern, nth.map_or(1, usize::from), variant, cursors)?;
             }
-            (_, Some(_)) => return Err(requires(format!("{field}.nth"), "at: EVENT")),
+            (_, Some(_)) => return Err(requires_error(format!("{field}.nth"), "at: EVENT")),
             (Some(EventOrTime::Time(text)), None) => {
                 let field = format!("{field}.at");
-                let time = Time::START + duration(field.clone(), text)?;
+                let time = Time::START + parse_duration_field(field.clone(), text)?;
                 for cursor in cursors {
                     let now = cursor.event().time;
                     if now > time {
@@ -351,7 +355,9 @@ impl Resolver<'_> {
                             tr!(lang, lesson_time_passed, now = now.to_string())
                         }));
                     }
-                    cursor.wait_until(time).map_err(|error| error.within(&field))?;
+                    cursor
+                        .wait_until(time)
+                        .map_err(|error| error.with_default_field(&field))?;
                 }
             }
             (None, None) => {}
@@ -361,23 +367,23 @@ impl Resolver<'_> {
 
     fn find_variant(&self, field: String, name: &str) -> Result<usize, LessonError> {
         if self.variants.is_empty() {
-            return Err(requires(field, "variants"));
+            return Err(requires_error(field, "variants"));
         }
         let names = || self.variants.iter().map(|variant| variant.name.as_str());
         (names().position(|known| known == name)).ok_or_else(|| unknown_name(&field, name, names()))
     }
 }
 
-/// Moves each variant, or just the variant `only`, to its `nth` next matching event. Variants that are excluded or have
+/// Moves each variant, or just `only_variant`, to its `nth` next matching event. Variants that are excluded or have
 /// no such event advance to just before the latest of those events.
 fn seek(
     field: &str,
     pattern: &Pattern,
     nth: usize,
-    only: Option<usize>,
+    only_variant: Option<usize>,
     cursors: &mut [Cursor],
 ) -> Result<(), LessonError> {
-    let (mut now, mut others) = (None, Vec::new());
+    let (mut now, mut unmatched_variants) = (None, Vec::new());
     for (index, cursor) in cursors.iter_mut().enumerate() {
         let events = cursor.story.events();
         // Search after the shown event, but include that event if it is `start` or `end`, because several steps can
@@ -387,19 +393,24 @@ fn seek(
             false => (cursor.to.event + 1).min(events.len() - 1),
         };
         let found = (from..events.len())
-            .filter(|&at| pattern.matches(&events[at]))
+            .filter(|&event_index| pattern.matches(&events[event_index]))
             .nth(nth - 1);
-        match found.filter(|_| only.is_none_or(|only| only == index)) {
-            Some(at) => (cursor.to, now) = (Moment::of_event(at), now.max(Some(events[at].time))),
-            None => others.push(index),
+        match found.filter(|_| only_variant.is_none_or(|only_variant| only_variant == index)) {
+            Some(event_index) => {
+                (cursor.to, now) = (
+                    Moment::at_event(event_index),
+                    now.max(Some(events[event_index].time)),
+                )
+            }
+            None => unmatched_variants.push(index),
         }
     }
     let Some(now) = now else {
-        let cursor = &cursors[only.unwrap_or(0)];
+        let cursor = &cursors[only_variant.unwrap_or(0)];
         let (earlier, later) = cursor.story.events().split_at(cursor.to.event + 1);
-        return Err(cursor.not_found(pattern, format!("{field}.at"), earlier, later));
+        return Err(cursor.not_found_error(pattern, format!("{field}.at"), earlier, later));
     };
-    others
+    unmatched_variants
         .into_iter()
         .for_each(|index| advance_to_just_before(&mut cursors[index], now));
     Ok(())
@@ -407,9 +418,9 @@ fn seek(
 
 /// Stops just before `now`, so that later steps can still match the events at that time.
 fn advance_to_just_before(cursor: &mut Cursor, now: Time) {
-    let passed = cursor.story.events().iter().rposition(|event| event.time < now);
-    if let Some(passed) = passed.filter(|&passed| passed > cursor.to.event) {
-        cursor.to = Moment::of_event(passed);
+    let last_earlier = cursor.story.events().iter().rposition(|event| event.time < now);
+    if let Some(last_earlier) = last_earlier.filter(|&last_earlier| last_earlier > cursor.to.event) {
+        cursor.to = Moment::at_event(last_earlier);
     }
     // Also advance this variant's clock, so that its countdowns and Lease ages keep pace with the other variants.
     if cursor.to != cursor.story.last_moment() && now - cursor.event().time > Duration::from_secs(1) {

@@ -1,6 +1,6 @@
 //! Checks `lesson.strings`, which replaces the lesson player's interface texts, such as "Next".
 
-use super::error::{space, suggestion};
+use super::error::{sentence_separator, suggestion};
 use super::{LessonError, Text};
 
 /// The valid keys, each followed by its placeholders as `key:first:second`. A test compares these keys with those of
@@ -31,15 +31,15 @@ pub(super) fn warnings(strings: &[(String, Text)]) -> Vec<LessonError> {
             }));
             continue;
         };
-        let known: Vec<_> = parts.skip(1).collect();
+        let placeholders: Vec<_> = parts.skip(1).collect();
         let parts = text.all_spans().flat_map(|span| span.text.split('{').skip(1));
         for name in parts.filter_map(|part| Some(part.split_once('}')?.0.trim())) {
-            if !known.iter().any(|known| known == name) {
+            if !placeholders.iter().any(|placeholder| placeholder == name) {
                 warnings.push(LessonError::new(&field, |lang| {
                     let mut message = tr!(lang, lesson_warning_placeholder, name = name);
-                    if !known.is_empty() {
-                        message += space(lang);
-                        message += &tr!(lang, lesson_known_placeholders, known = known.join(", "));
+                    if !placeholders.is_empty() {
+                        message += sentence_separator(lang);
+                        message += &tr!(lang, lesson_known_placeholders, known = placeholders.join(", "));
                     }
                     message
                 }));

@@ -7,26 +7,26 @@ use kubeloupe_formats::text::Lang;
 /// Marks the terms in captions, explanations and the hint, and lists their definitions.
 pub(super) fn link(script: &mut Script) {
     for scene in &mut script.scenes {
-        mark(&mut scene.text, &mut script.terms);
+        link_terms(&mut scene.text, &mut script.terms);
         if let Some(question) = &mut scene.question {
-            mark(&mut question.why, &mut script.terms);
+            link_terms(&mut question.why, &mut script.terms);
         }
     }
     if let Some(challenge) = &mut script.challenge {
-        mark(&mut challenge.hint, &mut script.terms);
+        link_terms(&mut challenge.hint, &mut script.terms);
     }
 }
 
 /// Links the first mention of each term in `text`, if the glossary exists in the text's language.
-fn mark(text: &mut RichText, terms: &mut Vec<Term>) {
+fn link_terms(text: &mut RichText, terms: &mut Vec<Term>) {
     let lang = Lang::of_tag(&text.lang);
     if text.lang.split('-').next() != lang.tag().split('-').next() {
         return;
     }
     let mut seen = Vec::new();
     for span in std::mem::take(&mut text.spans) {
-        for (part, found) in glossary::annotate(&span.text, lang) {
-            let index = found.map(|glossary::Term { name, definition, .. }| {
+        for (part, glossary_term) in glossary::annotate(&span.text, lang) {
+            let index = glossary_term.map(|glossary::Term { name, definition, .. }| {
                 let term = Term { name, definition };
                 terms.iter().position(|known| *known == term).unwrap_or_else(|| {
                     terms.push(term);

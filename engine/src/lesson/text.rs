@@ -16,13 +16,14 @@ pub struct Text(
     Vec<(String, Vec<Span>)>,
 );
 
-/// Chooses among the versions of a text for one reader.
+/// Chooses among the translations of a text for one reader.
 pub struct Language {
-    wanted: String,
+    /// The language tag that the reader requested.
+    requested_tag: String,
     /// The tag of the lesson's plain strings.
-    own: String,
+    default_tag: String,
     /// The language of generated text.
-    pub labels: Lang,
+    pub label_lang: Lang,
 }
 
 /// Characters with one style. Render `text` as text, never as markup.
@@ -41,21 +42,22 @@ impl Text {
     /// Generated text, which is not parsed as Markdown. If it is the same in English and Chinese, it gets no language
     /// tag.
     pub(super) fn literal(text: impl Fn(Lang) -> String) -> Self {
-        let mut versions = Vec::from(Lang::ALL.map(|lang| version(lang.tag(), text(lang), false)));
-        if versions[0].1 == versions[1].1 {
-            versions.truncate(1);
-            versions[0].0.clear();
+        let mut translations =
+            Vec::from(Lang::ALL.map(|lang| single_span_translation(lang.tag(), text(lang), false)));
+        if translations[0].1 == translations[1].1 {
+            translations.truncate(1);
+            translations[0].0.clear();
         }
-        Text(versions)
+        Text(translations)
     }
 
     /// Generated text in one language.
     pub(super) fn generated(lang: Lang, text: &str) -> Self {
-        Text(vec![version(lang.tag(), text.to_owned(), false)])
+        Text(vec![single_span_translation(lang.tag(), text.to_owned(), false)])
     }
 
     pub(super) fn code(text: &str) -> Self {
-        Text(vec![version("", text.to_owned(), true)])
+        Text(vec![single_span_translation("", text.to_owned(), true)])
     }
 
     pub(super) fn replace(&self, from: &str, to: &str) -> Self {
@@ -81,15 +83,17 @@ impl Text {
         Language::new(lang.tag(), "").plain(self)
     }
 
-    /// The translation that best matches the wanted language, or else the lesson's own language, or else English.
-    fn choose(&self, wanted: &str, own: &str) -> &(String, Vec<Span>) {
-        let closest = |wanted: &str| {
+    /// The translation that best matches the requested language, or else the lesson's own language, or else English.
+    fn choose(&self, requested_tag: &str, default_tag: &str) -> &(String, Vec<Span>) {
+        let closest = |requested_tag: &str| {
             let find = |is_match: &dyn Fn(&str) -> bool| self.0.iter().find(|(tag, _)| is_match(tag));
-            find(&|tag| tag.eq_ignore_ascii_case(wanted))
-                .or_else(|| find(&|tag| tag.eq_ignore_ascii_case(primary(wanted))))
-                .or_else(|| find(&|tag| primary(tag).eq_ignore_ascii_case(primary(wanted))))
+            find(&|tag| tag.eq_ignore_ascii_case(requested_tag))
+                .or_else(|| find(&|tag| tag.eq_ignore_ascii_case(primary_subtag(requested_tag))))
+                .or_else(|| {
+                    find(&|tag| primary_subtag(tag).eq_ignore_ascii_case(primary_subtag(requested_tag)))
+                })
         };
-        [wanted, own, "en"]
+        [requested_tag, default_tag, "en"]
             .into_iter()
             .find_map(closest)
             .unwrap_or(&self.0[0])
@@ -97,18 +101,27 @@ impl Text {
 }
 
 impl Language {
-    pub fn new(wanted: &str, own: &str) -> Self {
-        let wanted = if is_language_tag(wanted) { wanted } else { "en" };
+    pub fn new(requested_tag: &str, default_tag: &str) -> Self {
+        let requested_tag = if is_language_tag(requested_tag) {
+            requested_tag
+        } else {
+            "en"
+        };
         Language {
-            wanted: wanted.to_owned(),
-            own: if own.is_empty() { wanted } else { own }.to_owned(),
-            labels: Lang::of_tag(wanted),
+            requested_tag: requested_tag.to_owned(),
+            default_tag: if default_tag.is_empty() {
+                requested_tag
+            } else {
+                default_tag
+            }
+            .to_owned(),
+            label_lang: Lang::of_tag(requested_tag),
         }
     }
 
     pub fn rich(&self, text: &Text) -> RichText {
-        let (tag, spans) = text.choose(&self.wanted, &self.own);
-        let tag = if tag.is_empty() { &self.own } else { tag };
+        let (tag, spans) = text.choose(&self.requested_tag, &self.default_tag);
+        let tag = if tag.is_empty() { &self.default_tag } else { tag };
         let spans = spans.iter().map(|span| compiled::Span {
             text: span.text.clone(),
             code: span.code,
@@ -132,7 +145,7 @@ impl Language {
         key: Option<&'static str>,
         time: Option<Duration>,
     ) -> RichText {
-        let mut rich = self.rich(&Text::generated(self.labels, text));
+        let mut rich = self.rich(&Text::generated(self.label_lang, text));
         (rich.spans[0].key, rich.spans[0].seconds) = (key, time.map(|time| time.0 as f64 / 1e9));
         rich
     }
@@ -142,8 +155,8 @@ impl Language {
     }
 
     /// Whether the translations of `first` and `second` that are chosen for this reader are in the same language.
-    pub(super) fn agrees(&self, first: &Text, second: &Text) -> bool {
-        primary(&self.rich(first).lang) == primary(&self.rich(second).lang)
+    pub(super) fn is_same_language(&self, first: &Text, second: &Text) -> bool {
+        primary_subtag(&self.rich(first).lang) == primary_subtag(&self.rich(second).lang)
     }
 }
 
@@ -151,17 +164,17 @@ impl Language {
 pub(super) fn is_language_tag(text: &str) -> bool {
     let is_subtag =
         |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
-    let language = primary(text);
+    let language = primary_subtag(text);
     (2..=3).contains(&language.len())
         && language.bytes().all(|byte| byte.is_ascii_lowercase())
         && text.split('-').all(is_subtag)
 }
 
-fn primary(tag: &str) -> &str {
+fn primary_subtag(tag: &str) -> &str {
     tag.split('-').next().unwrap_or(tag)
 }
 
-fn version(tag: &str, text: String, code: bool) -> (String, Vec<Span>) {
+fn single_span_translation(tag: &str, text: String, code: bool) -> (String, Vec<Span>) {
     let span = Span {
         text,
         code,
@@ -186,7 +199,7 @@ impl<'de> Deserialize<'de> for Text {
         let Some(map) = value.as_object().filter(|map| !map.is_empty()) else {
             return Ok(Text(vec![read("", &value)?]));
         };
-        let versions = map.iter().map(|(tag, text)| match is_language_tag(tag) {
+        let translations = map.iter().map(|(tag, text)| match is_language_tag(tag) {
             true => read(tag, text),
             // YAML 1.1 reads `no`, the language tag of Norwegian, as `false`.
             false if tag == "false" => read("no", text),
@@ -194,7 +207,7 @@ impl<'de> Deserialize<'de> for Text {
                 "`{tag}` is not a language tag such as `de`. If it is part of the text, put the text in quotes"
             ))),
         });
-        versions.collect::<Result<_, _>>().map(Text)
+        translations.collect::<Result<_, _>>().map(Text)
     }
 }
 
@@ -204,11 +217,11 @@ fn parse(markdown: &str) -> Vec<Span> {
     const PREFIX: &str = "x ";
     let line = PREFIX.to_owned() + &markdown.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
     let mut spans: Vec<Span> = Vec::new();
-    let (mut emphasis, mut strong, mut copied) = (0, 0, 0);
+    let (mut emphasis, mut strong, mut copied_end) = (0, 0, 0);
     for (event, range) in Parser::new(&line).into_offset_iter() {
         let mut text = "";
         match &event {
-            _ if range.end <= copied => {}
+            _ if range.end <= copied_end => {}
             Event::Start(Tag::Emphasis) => emphasis += 1,
             Event::End(TagEnd::Emphasis) => emphasis -= 1,
             Event::Start(Tag::Strong) => strong += 1,
@@ -217,7 +230,7 @@ fn parse(markdown: &str) -> Vec<Span> {
             // An entity such as `&amp;` stays as it was written.
             Event::Text(_) if line[range.clone()].starts_with('&') => text = &line[range],
             Event::Text(content) | Event::Code(content) => text = content,
-            _ => (copied, text) = (range.end, &line[range]),
+            _ => (copied_end, text) = (range.end, &line[range]),
         }
         let (code, emphasis, strong) = (matches!(event, Event::Code(_)), emphasis > 0, strong > 0);
         match spans.last_mut() {

@@ -32,7 +32,7 @@ pub struct Warning {
 }
 
 impl Warning {
-    pub(super) fn list(warnings: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
+    pub(super) fn from_errors(warnings: Vec<LessonError>, source: Source<'_>, lang: Lang) -> Vec<Self> {
         let mut distinct = Vec::new();
         for warning in warnings {
             if distinct.len() < MAX_WARNINGS && !distinct.contains(&warning) {
@@ -41,7 +41,7 @@ impl Warning {
         }
         let located = distinct.into_iter().map(|warning| warning.locate(source));
         let warnings = located.map(|warning| Warning {
-            message: warning.cause(lang).to_owned(),
+            message: warning.message(lang).to_owned(),
             field: warning.field,
             line: warning.line,
         });
@@ -52,7 +52,7 @@ impl Warning {
 /// The warnings for a scenario that was read from `source` and has no `lesson` section.
 pub fn scenario_warnings(source: Source<'_>, scenario: &Scenario, lang: Lang) -> Vec<Warning> {
     let tree = read_tree(source, Limits::default()).unwrap_or_default();
-    Warning::list(
+    Warning::from_errors(
         run_warnings(&ScenarioDraft::new(source.name, tree), scenario),
         source,
         lang,
@@ -69,20 +69,20 @@ pub(super) struct KnownNames {
 impl KnownNames {
     pub(super) fn add(&mut self, story: &Story) {
         let scenario = story.scenario();
-        let drawn = story
+        let drawn_subjects = story
             .draw(usize::MAX, Width::Wide, Lang::En)
             .groups
             .into_iter()
             .filter_map(|group| group.subject);
-        let listed = scenario
+        let initial_subjects = scenario
             .objects
             .iter()
             .map(|object| subject_of(&scenario.cluster, object));
-        for subject in drawn
-            .chain(listed)
+        for subject in drawn_subjects
+            .chain(initial_subjects)
             .chain(story.events().iter().map(|event| event.subject.clone()))
         {
-            insert(&mut self.subjects, &subject);
+            insert_unique(&mut self.subjects, &subject);
         }
         let finalizers = scenario
             .objects
@@ -91,7 +91,7 @@ impl KnownNames {
         let finalizers = finalizers.map(|&name| scenario.cluster.names.text(name));
         let details = story.events().iter().map(|event| event.detail.as_str());
         for detail in details.chain(finalizers).chain(COMMON_DETAILS.split_whitespace()) {
-            insert(&mut self.details, detail);
+            insert_unique(&mut self.details, detail);
         }
     }
 
@@ -106,14 +106,18 @@ impl KnownNames {
                 warnings.extend(self.check_pattern(format!("{field}.{key}"), pattern));
             }
         }
-        let options = script.branches.iter().map(|branch| (&branch.action, &branch.on));
+        let options = script
+            .branches
+            .iter()
+            .map(|branch| (&branch.action, &branch.subject));
         let moves = challenge
             .flat_map(|challenge| &challenge.moves)
-            .map(|one| (&one.action, &one.on));
-        for (action, on) in options.chain(moves) {
+            .map(|authored_move| (&authored_move.action, &authored_move.subject_pattern));
+        for (action, subject) in options.chain(moves) {
             warnings.extend(
-                on.as_ref()
-                    .and_then(|on| self.check_subject(format!("{}.on", action.field), on)),
+                subject
+                    .as_ref()
+                    .and_then(|subject| self.check_subject(format!("{}.on", action.field), subject)),
             );
         }
         for (index, entry) in script.base.appearance.hide.iter().enumerate() {
@@ -127,7 +131,11 @@ impl KnownNames {
                     .iter()
                     .filter_map(|subject| Some(subject.split_once(' ')?.0.to_owned()));
                 let known: Vec<_> = kinds.chain(self.subjects.iter().cloned()).collect();
-                warnings.push(unknown(format!("lesson.hide[{index}]"), entry, &known));
+                warnings.push(unknown_name_warning(
+                    format!("lesson.hide[{index}]"),
+                    entry,
+                    &known,
+                ));
             }
         }
         warnings
@@ -140,7 +148,7 @@ impl KnownNames {
         // misspelling.
         let is_suspect = pattern.name == "request" || nearest_name(detail, &self.details).is_some();
         if is_unseen && is_suspect && detail.parse::<u32>().is_err() {
-            return Some(unknown(field, detail, &self.details));
+            return Some(unknown_name_warning(field, detail, &self.details));
         }
         self.check_subject(field, &pattern.subject)
     }
@@ -148,17 +156,17 @@ impl KnownNames {
     fn check_subject(&self, field: String, subject: &str) -> Option<LessonError> {
         let is_known =
             subject.is_empty() || self.subjects.iter().any(|known| matches_wildcard(subject, known));
-        (!is_known).then(|| unknown(field, subject, &self.subjects))
+        (!is_known).then(|| unknown_name_warning(field, subject, &self.subjects))
     }
 }
 
-fn unknown(field: String, name: &str, known: &[String]) -> LessonError {
+fn unknown_name_warning(field: String, name: &str, known: &[String]) -> LessonError {
     LessonError::new(field, |lang| {
         tr!(lang, lesson_warning_unknown, name = name) + &suggestion(name, known, lang)
     })
 }
 
-fn insert(list: &mut Vec<String>, text: &str) {
+fn insert_unique(list: &mut Vec<String>, text: &str) {
     if !text.is_empty() && !list.iter().any(|known| known == text) {
         list.push(text.to_owned());
     }

@@ -54,7 +54,7 @@ impl NodeEvents {
         let timeline = &mut self.timeline;
         match step.action {
             Action::Fault(Fault::Nodes(fault)) => {
-                self.faults.fault(timeline, step, *fault);
+                self.faults.record_fault(timeline, step, *fault);
                 self.batches.iter_mut().for_each(Vec::clear);
             }
             Action::Fault(Fault::RestartControllers) => {
@@ -76,7 +76,7 @@ impl NodeEvents {
             Action::Nodes(NodeAction::Heartbeats | NodeAction::One(_))
         );
         if !self.is_condensed && (has_heartbeats || step.position == 1) {
-            self.faults.heartbeats(timeline, step);
+            self.faults.record_heartbeats(timeline, step);
         }
         for effect in step.effects {
             match effect {
@@ -84,10 +84,12 @@ impl NodeEvents {
                 Effect::Written {
                     before: Some(before),
                     after,
-                    by,
+                    by: actor,
                     ..
-                } if matches!(after.facts, Facts::Node(_)) => self.node_written(step, before, after, *by),
-                _ => self.pod_written(step, effect),
+                } if matches!(after.facts, Facts::Node(_)) => {
+                    self.record_node_write(step, before, after, *actor)
+                }
+                _ => self.record_pod_write(step, effect),
             }
         }
         for batch in self.batches.iter_mut().flatten() {
@@ -101,7 +103,7 @@ impl NodeEvents {
         }
     }
 
-    fn pod_event(
+    fn add_pod_event(
         &mut self,
         step: &RecordedStep<'_>,
         (name, importance): (&'static str, Importance),
@@ -115,8 +117,8 @@ impl NodeEvents {
                 .add(step, name, &subject, importance)
                 .caption(caption);
         };
-        let earlier = batches.iter().position(|batch| batch.name == name);
-        let count = earlier.map_or(0, |index| batches.remove(index).count) + 1;
+        let batch_index = batches.iter().position(|batch| batch.name == name);
+        let count = batch_index.map_or(0, |index| batches.remove(index).count) + 1;
         let pending = Some((subject, importance, caption));
         batches.push(PodBatch { name, count, pending });
     }
@@ -222,7 +224,7 @@ impl NodeEvents {
                 });
                 // The controller also cancels the timer of a Pod that it has already evicted.
                 if let Some(pod) = pod.filter(|pod| !pod.meta.is_deleting()) {
-                    self.pod_event(
+                    self.add_pod_event(
                         step,
                         ("evictionCancelled", Importance::Never),
                         pod,
@@ -234,9 +236,12 @@ impl NodeEvents {
         }
     }
 
-    fn node_written(&mut self, step: &RecordedStep<'_>, before: &Object, after: &Object, by: Actor) {
+    fn record_node_write(&mut self, step: &RecordedStep<'_>, before: &Object, after: &Object, actor: Actor) {
         let (timeline, subject) = (&mut self.timeline, node_subject(step, after.meta.name));
-        let (old, new) = (NodeStateFlags::of_node(before), NodeStateFlags::of_node(after));
+        let (old, new) = (
+            NodeStateFlags::from_node(before),
+            NodeStateFlags::from_node(after),
+        );
         if new.status() != old.status() {
             match new.status() {
                 Mark::Ready => timeline
@@ -253,7 +258,7 @@ impl NodeEvents {
             }
         }
         match (
-            by,
+            actor,
             old.has(NodeStateFlags::TAINTED),
             new.has(NodeStateFlags::TAINTED),
         ) {
@@ -267,12 +272,12 @@ impl NodeEvents {
         }
     }
 
-    fn pod_written(&mut self, step: &RecordedStep<'_>, effect: &Effect) {
+    fn record_pod_write(&mut self, step: &RecordedStep<'_>, effect: &Effect) {
         let Effect::Written {
             change,
             before,
             after,
-            by,
+            by: actor,
             ..
         } = effect
         else {
@@ -282,7 +287,7 @@ impl NodeEvents {
             return;
         }
         if evicted_from(effect).is_some() {
-            self.pod_event(
+            self.add_pod_event(
                 step,
                 ("evicted", Importance::FirstAndLast),
                 after,
@@ -294,19 +299,19 @@ impl NodeEvents {
                 .as_ref()
                 .is_some_and(|pod| ready_since(pod, Name::READY).is_some())
         };
-        match (change, by) {
+        match (change, actor) {
             (Change::Deleted, _) => {
-                self.pod_event(step, ("removed", Importance::Last), after, |lang, name, count| {
+                self.add_pod_event(step, ("removed", Importance::Last), after, |lang, name, count| {
                     tr!(lang, node_event_removed, name = name, count = count)
                 })
             }
             (Change::Added, _) => {
-                self.pod_event(step, ("created", Importance::Last), after, |lang, name, count| {
+                self.add_pod_event(step, ("created", Importance::Last), after, |lang, name, count| {
                     tr!(lang, node_event_created, name = name, count = count)
                 })
             }
             (_, Actor::NodeLifecycle) if !self.is_condensed && was_ready() => {
-                self.pod_event(
+                self.add_pod_event(
                     step,
                     ("podNotReady", Importance::Never),
                     after,

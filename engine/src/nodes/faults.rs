@@ -51,16 +51,21 @@ impl FaultEvents {
         }
     }
 
-    pub(super) fn fault(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>, fault: NodeFault) {
+    pub(super) fn record_fault(
+        &mut self,
+        timeline: &mut Timeline,
+        step: &RecordedStep<'_>,
+        fault: NodeFault,
+    ) {
         let Some(controllers) = step.world.nodes() else {
             return;
         };
         let (node, id) = match fault {
-            NodeFault::Node { node, down } => return self.outage(timeline, step, node, down),
+            NodeFault::Node { node, down } => return self.record_outage(timeline, step, node, down),
             NodeFault::Zone { zone, down } => {
                 let nodes = step.world.api().of_kind(controllers.kinds().node);
                 for node in nodes.filter(|node| ZoneKey::of(node) == zone) {
-                    self.outage(timeline, step, node.meta.name, down);
+                    self.record_outage(timeline, step, node.meta.name, down);
                 }
                 return;
             }
@@ -97,7 +102,7 @@ impl FaultEvents {
     }
 
     /// Reports each node's first heartbeat, and the first one that it misses after a fault.
-    pub(super) fn heartbeats(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
+    pub(super) fn record_heartbeats(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>) {
         let config = &step.world.config().nodes;
         let (interval, grace) = (config.renew_interval, config.flags.monitor_grace_period);
         for (node, kubelet) in kubelets(step) {
@@ -133,7 +138,7 @@ impl FaultEvents {
         }
     }
 
-    fn outage(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>, node: Name, down: bool) {
+    fn record_outage(&mut self, timeline: &mut Timeline, step: &RecordedStep<'_>, node: Name, down: bool) {
         if !self.update_kubelet(step, node) {
             return;
         }
@@ -154,7 +159,7 @@ impl FaultEvents {
 
     /// Stores a kubelet's state after a fault. Returns `false` only if that state is known to be unchanged.
     fn update_kubelet(&mut self, step: &RecordedStep<'_>, node: Name) -> bool {
-        let faults = |kubelet: Kubelet| {
+        let fault_state = |kubelet: Kubelet| {
             (
                 kubelet.down,
                 kubelet.renews,
@@ -164,7 +169,8 @@ impl FaultEvents {
             )
         };
         let kubelet = step.world.nodes().and_then(|nodes| nodes.kubelets()?.get(node));
-        kubelet
-            .is_none_or(|&kubelet| self.kubelets.insert(node, kubelet).map(faults) != Some(faults(kubelet)))
+        kubelet.is_none_or(|&kubelet| {
+            self.kubelets.insert(node, kubelet).map(fault_state) != Some(fault_state(kubelet))
+        })
     }
 }

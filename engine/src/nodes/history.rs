@@ -20,7 +20,7 @@ pub struct NodeHistory {
     pub(crate) nodes: Vec<Track<NodeStateFlags>>,
     /// For each node, when its Lease was last renewed in the API server and in the controller's cache. Empty in a
     /// large cluster.
-    pub(crate) leases: Vec<[Track<Time>; 2]>,
+    pub(crate) lease_renewals: Vec<[Track<Time>; 2]>,
     /// Once a run is idle, its clock jumps to the end without simulating heartbeats. For each node that still renews
     /// its Lease, this is the first skipped renewal.
     pub(super) skipped_renewals: Vec<Option<Time>>,
@@ -78,7 +78,7 @@ pub struct ZoneSample {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct NodeCounts {
-    pub existing: usize,
+    pub total: usize,
     pub ready: usize,
     /// The nodes that count towards the zone's health.
     pub(crate) counted: usize,
@@ -102,7 +102,7 @@ pub(crate) struct PodHistory {
     /// The UID of its controller.
     pub owner: Option<Name>,
     /// The index of its node, and its slot in that node's box. `None` if it is never scheduled.
-    pub place: Option<(usize, usize)>,
+    pub slot: Option<(usize, usize)>,
     /// Whether it was created during the run.
     pub is_new: bool,
     /// The index of the Pod that it replaces.
@@ -153,16 +153,16 @@ impl NodeHistory {
 
     /// When the node's Lease was last renewed. `None` in a large cluster.
     pub fn lease_renewal(&self, node: usize, time: Time) -> Option<Time> {
-        self.renewal(node, &self.leases.get(node)?[0], self.moment_at(time))
+        self.renewal(node, &self.lease_renewals.get(node)?[0], self.moment_at(time))
     }
 
-    /// The last renewal of a node's Lease, in the API server or in the cache. If `copy` was up to date when the clock
+    /// The last renewal of a node's Lease, in the API server or in the cache. If `track` was up to date when the clock
     /// jumped to the end of the run, the skipped renewals are extrapolated.
-    pub(crate) fn renewal(&self, node: usize, copy: &Track<Time>, moment: Moment) -> Option<Time> {
-        let (sampled, interval) = (*copy.at(moment.position)?, self.renew_interval);
+    pub(crate) fn renewal(&self, node: usize, track: &Track<Time>, moment: Moment) -> Option<Time> {
+        let (sampled, interval) = (*track.at(moment.position)?, self.renew_interval);
         Some(match self.skipped_renewals[node] {
-            Some(first) if first <= moment.time && first - sampled <= interval => {
-                Time(moment.time.0 - (moment.time - first).0 % interval.0.max(1))
+            Some(first_skipped) if first_skipped <= moment.time && first_skipped - sampled <= interval => {
+                Time(moment.time.0 - (moment.time - first_skipped).0 % interval.0.max(1))
             }
             _ => sampled,
         })
@@ -172,7 +172,7 @@ impl NodeHistory {
     pub fn pods_at(&self, node: usize, time: Time) -> impl Iterator<Item = (&str, Option<Time>)> {
         let position = self.moment_at(time).position;
         let pods = self.pods.iter();
-        pods.filter(move |pod| pod.place.is_some_and(|place| place.0 == node))
+        pods.filter(move |pod| pod.slot.is_some_and(|slot| slot.0 == node))
             .filter_map(move |pod| match *pod.samples.at(position)? {
                 PodSample::Removed => None,
                 PodSample::Tolerating { due, .. } => Some((pod.name.as_str(), Some(due))),

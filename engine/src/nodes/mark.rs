@@ -53,7 +53,7 @@ impl NodeStateFlags {
     /// last health check skipped it.
     pub fn of(world: &World, name: Name, draining: bool, skipped: bool) -> Option<Self> {
         let (kind, namespace) = (world.nodes()?.kinds().node, Name::EMPTY);
-        let stored = NodeStateFlags::of_node(world.api().get(&ObjectKey {
+        let stored = NodeStateFlags::from_node(world.api().get(&ObjectKey {
             kind,
             namespace,
             name,
@@ -75,7 +75,7 @@ impl NodeStateFlags {
     }
 
     /// Returns the flags that can be derived from the Node object alone.
-    pub(crate) fn of_node(node: &Object) -> Self {
+    pub(crate) fn from_node(node: &Object) -> Self {
         let excluded = node
             .meta
             .labels
@@ -99,16 +99,16 @@ impl NodeStateFlags {
 
     /// The accessible name of a node.
     pub fn describe(self, lang: Lang, name: &str) -> String {
-        let hidden = [
+        let secondary_marks = [
             (NodeStateFlags::SILENT, Mark::Silent),
             (NodeStateFlags::EXCLUDED, Mark::Excluded),
             (NodeStateFlags::SKIPPED, Mark::Skipped),
         ];
-        let hidden = hidden
+        let secondary_marks = secondary_marks
             .into_iter()
             .filter(|&(bit, other)| self.has(bit) && other != self.mark());
         let mut labels = vec![self.mark().label(lang)];
-        labels.extend(hidden.map(|(_, other)| other.label(lang)));
+        labels.extend(secondary_marks.map(|(_, other)| other.label(lang)));
         labels.extend(
             (self.has(NodeStateFlags::DEGRADED) && !self.has(NodeStateFlags::SILENT))
                 .then(|| tr!(lang, nodes_mark_degraded)),

@@ -67,7 +67,7 @@ pub(crate) fn taint_rate(limiter: &Limiter) -> f32 {
     }
 }
 
-/// A positive rate in words, such as "1 node every 10 s".
+/// Formats a positive rate, such as "1 node every 10 s".
 pub(crate) fn describe_rate(lang: Lang, rate: f32) -> String {
     if rate > 1.0 {
         tr!(lang, node_rate_fast, rate = rate.to_string())

@@ -12,7 +12,7 @@ pub(super) struct PodTracker {
     /// Indexes into the history's Pods, by UID.
     indexes: Map<Name, usize>,
     /// For each node, the index of the Pod that last occupied each slot in the node's box.
-    places: Vec<Vec<usize>>,
+    slots: Vec<Vec<usize>>,
     max_pods: usize,
 }
 
@@ -20,7 +20,7 @@ impl PodTracker {
     pub(super) fn new(nodes: usize, max_pods: usize) -> Self {
         PodTracker {
             indexes: Map::default(),
-            places: vec![Vec::new(); nodes],
+            slots: vec![Vec::new(); nodes],
             max_pods,
         }
     }
@@ -60,10 +60,10 @@ impl PodTracker {
                 None if facts.phase == PodPhase::Pending => PodSample::Pending,
                 None => PodSample::NotReady,
             };
-            if pods[index].place.is_none()
+            if pods[index].slot.is_none()
                 && let Some(node) = history.roster.find(facts.node)
             {
-                pods[index].place = Some((node, self.take_place(node, index, pods)));
+                pods[index].slot = Some((node, self.assign_slot(node, index, pods)));
             }
         }
         let mut is_changed = false;
@@ -73,8 +73,8 @@ impl PodTracker {
             };
             if pod.is_new && pod.samples.last().is_none() && pod.owner.is_some() {
                 pod.replaces = earlier.iter().zip(&samples).position(|(old, sample)| {
-                    let has_left = matches!(sample, PodSample::Terminating | PodSample::Removed);
-                    has_left && old.owner == pod.owner && !old.is_replaced
+                    let is_deleted = matches!(sample, PodSample::Terminating | PodSample::Removed);
+                    is_deleted && old.owner == pod.owner && !old.is_replaced
                 });
                 pod.replaces.inspect(|&old| earlier[old].is_replaced = true);
             }
@@ -84,13 +84,13 @@ impl PodTracker {
     }
 
     /// Gives a Pod the first free slot in its node's box.
-    fn take_place(&mut self, node: usize, pod: usize, pods: &[PodHistory]) -> usize {
-        let places = &mut self.places[node];
-        let is_free = |&old: &usize| pods[old].samples.last() == Some(&PodSample::Removed);
-        let place = places.iter().position(is_free).unwrap_or(places.len());
-        places.resize(places.len().max(place + 1), pod);
-        places[place] = pod;
-        place
+    fn assign_slot(&mut self, node: usize, pod: usize, pods: &[PodHistory]) -> usize {
+        let slots = &mut self.slots[node];
+        let is_free = |&occupant: &usize| pods[occupant].samples.last() == Some(&PodSample::Removed);
+        let slot = slots.iter().position(is_free).unwrap_or(slots.len());
+        slots.resize(slots.len().max(slot + 1), pod);
+        slots[slot] = pod;
+        slot
     }
 }
 
@@ -102,7 +102,7 @@ fn new_pod(world: &World, pod: &Object, is_new: bool) -> PodHistory {
         owner: owners
             .find(|owner| owner.controller == Some(true))
             .map(|owner| owner.uid),
-        place: None,
+        slot: None,
         is_new,
         replaces: None,
         is_replaced: false,

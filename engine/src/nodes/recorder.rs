@@ -34,12 +34,12 @@ pub struct NodeRecorder {
     draining: Vec<bool>,
     /// The nodes that the last health check skipped.
     skipped: Set<Name>,
-    outdated: Outdated,
+    dirty: DirtyState,
 }
 
 /// What the next sample must read again.
 #[derive(Default)]
-struct Outdated {
+struct DirtyState {
     all_nodes: bool,
     nodes: Vec<usize>,
     zones: bool,
@@ -68,18 +68,18 @@ impl Recorder for NodeRecorder {
             self.record_skipped_renewals(step.world);
         }
         if matches!(step.action, Action::Fault(_) | Action::Client(_)) {
-            self.outdated = Outdated::everything();
+            self.dirty = DirtyState::all();
         }
-        self.outdated.leases |= !matches!(step.action, Action::Advance);
+        self.dirty.leases |= !matches!(step.action, Action::Advance);
         for effect in step.effects {
             self.observe(effect);
         }
     }
 }
 
-impl Outdated {
-    fn everything() -> Self {
-        Outdated {
+impl DirtyState {
+    fn all() -> Self {
+        DirtyState {
             all_nodes: true,
             nodes: Vec::new(),
             zones: true,
@@ -92,17 +92,17 @@ impl Outdated {
 impl NodeRecorder {
     pub fn new(roster: Rc<Roster>, config: &Config) -> Self {
         let (nodes, zones) = (roster.nodes.len(), roster.zones.len());
-        let leases = if nodes <= MAX_LEASES { nodes } else { 0 };
-        let lists_pods = leases > 0 && roster.pods <= MAX_PODS;
+        let lease_count = if nodes <= MAX_LEASES { nodes } else { 0 };
+        let tracks_pods = lease_count > 0 && roster.pods <= MAX_PODS;
         NodeRecorder {
-            events: NodeEvents::condensed(!lists_pods),
+            events: NodeEvents::condensed(!tracks_pods),
             moment: Moment::default(),
-            pods: lists_pods.then(|| PodTracker::new(nodes, 2 * MAX_PODS)),
+            pods: tracks_pods.then(|| PodTracker::new(nodes, 2 * MAX_PODS)),
             zones: vec![ZoneSample::default(); zones],
-            renew_times: vec![[None; 2]; leases],
+            renew_times: vec![[None; 2]; lease_count],
             draining: vec![false; nodes],
             skipped: Set::default(),
-            outdated: Outdated::everything(),
+            dirty: DirtyState::all(),
             history: NodeHistory {
                 roster,
                 peak_not_ready: 0,
@@ -111,8 +111,8 @@ impl NodeRecorder {
                 has_eviction: config.nodes.taint_eviction,
                 zones: vec![Track::default(); zones],
                 nodes: vec![Track::default(); nodes],
-                leases: vec![Default::default(); leases],
-                skipped_renewals: vec![None; leases],
+                lease_renewals: vec![Default::default(); lease_count],
+                skipped_renewals: vec![None; lease_count],
                 renew_interval: config.nodes.renew_interval,
                 pods: Vec::new(),
                 cache: Track::default(),
@@ -128,32 +128,32 @@ impl NodeRecorder {
         let Some(controllers) = world.nodes() else {
             return;
         };
-        let (mut outdated, mut layers) = (std::mem::take(&mut self.outdated), 0);
-        let leases = InformerId {
+        let (mut dirty, mut layers) = (std::mem::take(&mut self.dirty), 0);
+        let lease_informer = InformerId {
             watcher: Watcher::NodeLifecycle,
             kind: controllers.kinds().lease,
         };
-        if outdated.leases {
-            self.sample_leases(world, leases);
+        if dirty.leases {
+            self.sample_leases(world, lease_informer);
         }
-        if let Some(lifecycle) = controllers.lifecycle().filter(|_| outdated.zones) {
-            outdated.all_nodes |= self.update_skipped(lifecycle);
+        if let Some(lifecycle) = controllers.lifecycle().filter(|_| dirty.zones) {
+            dirty.all_nodes |= self.update_skipped(lifecycle);
             let cache = CacheSample {
-                is_stalled: controllers.stalled().any(|informer| informer == leases),
+                is_stalled: controllers.stalled().any(|informer| informer == lease_informer),
                 is_paused: !lifecycle.consistency().is_empty(),
             };
             layers |= layer::ZONES * u8::from(self.history.cache.set(self.moment.position, cache));
         }
-        if outdated.all_nodes {
-            outdated.nodes = (0..self.draining.len()).collect();
+        if dirty.all_nodes {
+            dirty.nodes = (0..self.draining.len()).collect();
         }
-        for &node in &outdated.nodes {
+        for &node in &dirty.nodes {
             layers |= layer::NODES * u8::from(self.sample_node(world, node));
         }
-        if outdated.zones || layers != 0 {
+        if dirty.zones || layers != 0 {
             layers |= self.sample_zones(controllers);
         }
-        if let Some(pods) = self.pods.as_mut().filter(|_| outdated.pods) {
+        if let Some(pods) = self.pods.as_mut().filter(|_| dirty.pods) {
             match pods.sample(world, &mut self.history, self.moment.position) {
                 Some(is_changed) => layers |= layer::PODS * u8::from(is_changed),
                 None => (self.pods, self.history.pods) = (None, Vec::new()),
@@ -166,30 +166,30 @@ impl NodeRecorder {
     }
 
     fn observe(&mut self, effect: &Effect) {
-        let (roster, outdated) = (&self.history.roster, &mut self.outdated);
+        let (roster, dirty) = (&self.history.roster, &mut self.dirty);
         match effect {
             Effect::Written { after, .. } => {
-                outdated.pods |= matches!(after.facts, Facts::Pod(_));
+                dirty.pods |= matches!(after.facts, Facts::Pod(_));
                 if matches!(after.facts, Facts::Node(_)) {
-                    outdated.nodes.extend(roster.find(after.meta.name));
+                    dirty.nodes.extend(roster.find(after.meta.name));
                 }
                 if let Some(node) = evicted_from(effect).and_then(|node| roster.find(node)) {
                     self.draining[node] = true;
                     self.zones[roster.nodes[node].zone].evicted += 1;
-                    outdated.nodes.push(node);
-                    outdated.zones = true;
+                    dirty.nodes.push(node);
+                    dirty.zones = true;
                 }
             }
             Effect::Nodes { effect, .. } => match *effect {
                 NodeEffect::Heartbeats { .. } => {}
-                NodeEffect::EvictionSet { .. } | NodeEffect::EvictionCancelled { .. } => outdated.pods = true,
+                NodeEffect::EvictionSet { .. } | NodeEffect::EvictionCancelled { .. } => dirty.pods = true,
                 NodeEffect::Token { node, tainted, .. } => {
                     if let Some(node) = roster.find(node) {
                         self.zones[roster.nodes[node].zone].tainted += usize::from(tainted);
                     }
-                    outdated.zones = true;
+                    dirty.zones = true;
                 }
-                _ => outdated.zones = true,
+                _ => dirty.zones = true,
             },
             _ => {}
         }
@@ -210,13 +210,13 @@ impl NodeRecorder {
     fn sample_node(&mut self, world: &World, index: usize) -> bool {
         let history = &mut self.history;
         let node = &history.roster.nodes[index];
-        let stored = || {
+        let stored_flags = || {
             let key = ObjectKey {
                 kind: world.nodes()?.kinds().node,
                 namespace: Name::EMPTY,
                 name: node.id,
             };
-            Some(NodeStateFlags::of_node(world.api().get(&key)?))
+            Some(NodeStateFlags::from_node(world.api().get(&key)?))
         };
         let flags = NodeStateFlags::of(
             world,
@@ -224,14 +224,14 @@ impl NodeRecorder {
             self.draining[index],
             self.skipped.contains(&node.id),
         )
-        .or_else(stored)
+        .or_else(stored_flags)
         .unwrap_or(NodeStateFlags(NodeStateFlags::ABSENT));
         self.draining[index] = flags.has(NodeStateFlags::DRAINING);
         let counts = &mut self.zones[node.zone].counts;
         if let Some(&old) = history.nodes[index].last() {
-            counts.count(old, -1);
+            counts.adjust(old, -1);
         }
-        counts.count(flags, 1);
+        counts.adjust(flags, 1);
         history.marks |= 1 << flags.mark() as u16;
         history.nodes[index].set(self.moment.position, flags)
     }
@@ -242,13 +242,13 @@ impl NodeRecorder {
         let not_ready = self
             .zones
             .iter()
-            .map(|zone| zone.counts.existing - zone.counts.ready);
+            .map(|zone| zone.counts.total - zone.counts.ready);
         history.peak_not_ready = history.peak_not_ready.max(not_ready.sum());
         for (index, zone) in self.zones.iter_mut().enumerate() {
             let key = history.roster.zones[index].key;
-            let known = controllers.lifecycle().and_then(|lifecycle| lifecycle.zone(key));
-            let queue = known.and_then(|known| known.queue.as_ref());
-            zone.state = known.and_then(|known| known.state);
+            let controller_zone = controllers.lifecycle().and_then(|lifecycle| lifecycle.zone(key));
+            let queue = controller_zone.and_then(|controller_zone| controller_zone.queue.as_ref());
+            zone.state = controller_zone.and_then(|controller_zone| controller_zone.state);
             zone.limiter = queue.map(|queue| queue.limiter().clone());
             let heap = queue.map_or(&[][..], |queue| queue.queue().heap());
             let head = heap.first().and_then(|entry| history.roster.find(entry.value));
@@ -277,8 +277,8 @@ impl NodeRecorder {
 
     fn record_skipped_renewals(&mut self, world: &World) {
         let (history, kubelets) = (&mut self.history, world.nodes().and_then(Nodes::kubelets));
-        for (first, node) in history.skipped_renewals.iter_mut().zip(&history.roster.nodes) {
-            *first = kubelets
+        for (first_skipped, node) in history.skipped_renewals.iter_mut().zip(&history.roster.nodes) {
+            *first_skipped = kubelets
                 .and_then(|kubelets| kubelets.get(node.id))
                 .filter(|kubelet| kubelet.renews && !kubelet.down && kubelet.next <= world.now())
                 .map(|kubelet| kubelet.next);
@@ -299,7 +299,7 @@ impl NodeRecorder {
             for ((lease, latest), track) in copies
                 .into_iter()
                 .zip(latest)
-                .zip(&mut self.history.leases[index])
+                .zip(&mut self.history.lease_renewals[index])
             {
                 let renew_time = match lease.map(|lease| &lease.facts) {
                     Some(Facts::Lease(lease)) => lease.renew_time,
@@ -318,10 +318,10 @@ impl NodeRecorder {
 
 impl NodeCounts {
     /// Adds a node to the counts if `change` is 1, or removes it if `change` is -1.
-    fn count(&mut self, node: NodeStateFlags, change: isize) {
+    fn adjust(&mut self, node: NodeStateFlags, change: isize) {
         let is_counted = !node.has(NodeStateFlags::EXCLUDED);
         let counters = [
-            (&mut self.existing, true),
+            (&mut self.total, true),
             (&mut self.ready, node.is_ready()),
             (&mut self.counted, is_counted),
             (&mut self.unhealthy, is_counted && !node.is_ready()),

@@ -51,7 +51,7 @@ impl NodeHistory {
 
 impl NodeReport {
     /// The report of a run that has not ended. `None` before its first sample.
-    pub fn so_far(run: &Run<NodeRecorder>) -> Option<Self> {
+    pub fn in_progress(run: &Run<NodeRecorder>) -> Option<Self> {
         Self::new(&run.recorder, run.world(), false)
     }
 
@@ -67,15 +67,15 @@ impl NodeReport {
         let (history, mut log) = (recorder.history.clone(), recorder.events.timeline.condensed());
         // Drop the events of the current time, which has no sample yet.
         log.retain(|event| event.time <= history.end());
-        let (mut taints, mut zone_states) = (0, BTreeSet::new());
+        let (mut taint_count, mut zone_states) = (0, BTreeSet::new());
         for event in &mut log {
             match event.name {
                 "nodeDown" | "nodeUp" | "fault" | "cacheStalled" | "cacheResumed" => {
-                    (taints, zone_states) = (0, BTreeSet::new());
+                    (taint_count, zone_states) = (0, BTreeSet::new());
                 }
                 "tainted" => {
-                    taints += 1;
-                    event.important |= taints <= MAX_TAINT_STEPS;
+                    taint_count += 1;
+                    event.important |= taint_count <= MAX_TAINT_STEPS;
                 }
                 "zoneState" => {
                     event.important |= zone_states.insert(format!("{} {}", event.subject, event.detail))
@@ -92,7 +92,7 @@ impl NodeReport {
         }
         let avoided = world.nodes().map_or(&[][..], |nodes| nodes.avoided_taints());
         Some(NodeReport {
-            avoided_taints: avoided.iter().map(|&(at, _)| at).collect(),
+            avoided_taints: avoided.iter().map(|&(time, _)| time).collect(),
             history,
             log,
             is_complete,
@@ -108,20 +108,20 @@ impl NodeReport {
     /// Describes the key step at `time`. Between key steps, the caption names the next node to be tainted, or else
     /// repeats the last event.
     pub fn caption(&self, time: Time, lang: Lang) -> String {
-        let past = self.log.partition_point(|event| event.time <= time);
-        let Some(last) = self.log[..past].last() else {
+        let past_count = self.log.partition_point(|event| event.time <= time);
+        let Some(last) = self.log[..past_count].last() else {
             return tr!(lang, node_event_start).to_owned();
         };
-        let step = self.steps.iter().find(|step| step.contains(&(past - 1)));
+        let step = self.steps.iter().find(|step| step.contains(&(past_count - 1)));
         match step.filter(|_| time - last.time <= KEY_STEP_WINDOW) {
-            Some(step) => self.step_caption(&self.log[step.start..past], time, lang),
+            Some(step) => self.step_caption(&self.log[step.start..past_count], time, lang),
             None if self.is_complete && time >= self.history.end() => {
                 let totals = || self.history.totals();
                 let taints: usize = totals().map(|zone| zone.tainted).sum();
                 let pods: usize = totals().map(|zone| zone.evicted).sum();
                 self.history.end_caption(taints, pods, lang)
             }
-            None => self.next_taint(time, lang).unwrap_or_else(|| {
+            None => self.next_taint_caption(time, lang).unwrap_or_else(|| {
                 let (time, event) = (format_time(lang, last.time), last.caption(lang));
                 tr!(lang, node_caption_earlier, time = time, event = event)
             }),
@@ -130,14 +130,14 @@ impl NodeReport {
 
     fn step_caption(&self, events: &[KeyEvent], time: Time, lang: Lang) -> String {
         let rank = |event: &KeyEvent| CAPTION_ORDER.iter().position(|name| *name == event.name);
-        let best = |excluded: Option<&KeyEvent>| {
+        let highest_priority = |excluded: Option<&KeyEvent>| {
             let is_other = |event: &&KeyEvent| {
                 excluded.is_none_or(|first| (first.name, &first.detail) != (event.name, &event.detail))
             };
             let candidates = events.iter().rev().filter(is_other);
             candidates.min_by_key(|event| (!event.important, rank(event)))
         };
-        let Some(first) = best(None) else {
+        let Some(first) = highest_priority(None) else {
             return String::new();
         };
         if self.avoided_taints.contains(&first.time) {
@@ -149,7 +149,7 @@ impl NodeReport {
                 second = second
             );
         }
-        let second = match best(Some(first)) {
+        let second = match highest_priority(Some(first)) {
             // Two events of the same name, such as state changes of two zones, are described in chronological order.
             Some(second) if second.name == first.name => {
                 return tr!(
@@ -162,7 +162,7 @@ impl NodeReport {
             Some(second) if second.important || first.name != "tainted" => {
                 Some(second.caption(lang).to_owned())
             }
-            _ if first.name == "tainted" => self.next_taint(time, lang),
+            _ if first.name == "tainted" => self.next_taint_caption(time, lang),
             _ => None,
         };
         let first = first.caption(lang);
@@ -174,7 +174,7 @@ impl NodeReport {
 
     /// A caption that names the queued node that will get the next rate limiter token, or `None` if no node will get
     /// one.
-    fn next_taint(&self, time: Time, lang: Lang) -> Option<String> {
+    fn next_taint_caption(&self, time: Time, lang: Lang) -> Option<String> {
         let (history, position) = (&self.history, self.history.moment_at(time).position);
         let zones = history.zones.iter().filter_map(|zone| zone.at(position));
         let heads =

@@ -60,9 +60,9 @@ impl Roster {
             let by_zone = left.1.compare(right.1, names);
             by_zone.then_with(|| names.compare(left.0, right.0))
         });
-        for members in nodes.chunk_by(|left, right| left.1 == right.1) {
-            let (start, key) = (roster.nodes.len(), members[0].1);
-            for &(id, _) in members {
+        for zone_nodes in nodes.chunk_by(|left, right| left.1 == right.1) {
+            let (start, key) = (roster.nodes.len(), zone_nodes[0].1);
+            for &(id, _) in zone_nodes {
                 roster.indexes.insert(id, roster.nodes.len());
                 let (name, zone) = (names.text(id).to_owned(), roster.zones.len());
                 roster.nodes.push(RosterNode { id, name, zone });

@@ -35,13 +35,13 @@ pub struct Group {
     /// Circular gauges, in front of the shapes.
     #[serde(default, skip_serializing_if = "is_default")]
     dials: Vec<Dial>,
-    /// The key of the group from which this one travels when it appears.
+    /// The key of the group from which this group travels when it appears.
     #[serde(default, skip_serializing_if = "is_default")]
     from: Option<String>,
-    /// The key of the group to which this one travels when it disappears.
+    /// The key of the group to which this group travels when it disappears.
     #[serde(default, skip_serializing_if = "is_default")]
     to: Option<String>,
-    /// The control point of the quadratic curve on which the group's centre travels to this place.
+    /// The control point of the quadratic curve on which the group's centre travels to its position.
     #[serde(default, skip_serializing_if = "is_default")]
     via: Option<[f64; 2]>,
     /// Makes the group a button in the app, and identifies it.
@@ -61,7 +61,7 @@ pub struct Dial {
     pub x: f64,
     pub y: f64,
     pub radius: f64,
-    /// The share of the circle, from 0 to 1.
+    /// The fraction of the circle, from 0 to 1.
     pub fraction: f64,
     pub stroke: Stroke,
 }
@@ -105,6 +105,7 @@ pub enum Shape {
         bold: bool,
         #[serde(default, skip_serializing_if = "is_default")]
         mono: bool,
+        /// Whether the text is struck through.
         #[serde(default, skip_serializing_if = "is_default")]
         struck: bool,
         #[serde(default, skip_serializing_if = "is_default")]
@@ -117,7 +118,7 @@ pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 /// Rounds to half pixels, which keeps frame files small.
-fn round(value: f64) -> f64 {
+fn round_to_half_pixel(value: f64) -> f64 {
     (value * 2.0).round() / 2.0
 }
 
@@ -135,8 +136,8 @@ impl Drawing {
         let index = self.groups.len();
         self.groups.push(Group {
             key: key.into(),
-            x: round(x),
-            y: round(y),
+            x: round_to_half_pixel(x),
+            y: round_to_half_pixel(y),
             ..Group::default()
         });
         &mut self.groups[index]
@@ -154,8 +155,8 @@ impl Group {
     /// Adds a gauge in front of the shapes.
     pub fn dial(&mut self, centre: Point, radius: f64, fraction: f64, stroke: Stroke) -> &mut Self {
         self.dials.push(Dial {
-            x: round(centre.x),
-            y: round(centre.y),
+            x: round_to_half_pixel(centre.x),
+            y: round_to_half_pixel(centre.y),
             radius,
             fraction: (fraction.clamp(0.0, 1.0) * 1000.0).round() / 1000.0,
             stroke,
@@ -182,7 +183,7 @@ impl Group {
     /// Makes the group move to its position along a quadratic curve. The control point is in the drawing's
     /// coordinates.
     pub fn via(&mut self, point: Point) -> &mut Self {
-        self.via = Some([round(point.x), round(point.y)]);
+        self.via = Some([round_to_half_pixel(point.x), round_to_half_pixel(point.y)]);
         self
     }
 
@@ -210,17 +211,17 @@ impl Group {
             } => Some(Rect { x, y, width, height }),
             _ => None,
         });
-        rects.reduce(|all, rect| all.union(&rect))
+        rects.reduce(|bounds, rect| bounds.union(&rect))
     }
 }
 
 impl Pen for Group {
     fn rect(&mut self, rect: Rect, radius: f64, fill: Option<Ink>, stroke: Option<Stroke>) {
         self.shapes.push(Shape::Rect {
-            x: round(rect.x),
-            y: round(rect.y),
-            width: round(rect.width),
-            height: round(rect.height),
+            x: round_to_half_pixel(rect.x),
+            y: round_to_half_pixel(rect.y),
+            width: round_to_half_pixel(rect.width),
+            height: round_to_half_pixel(rect.height),
             radius,
             fill,
             stroke,
@@ -241,8 +242,8 @@ impl Pen for Group {
 
     fn text(&mut self, line: Line<'_>) {
         self.shapes.push(Shape::Text {
-            x: round(line.at.x),
-            y: round(line.at.y),
+            x: round_to_half_pixel(line.at.x),
+            y: round_to_half_pixel(line.at.y),
             size: line.size,
             text: line.text.to_owned(),
             fill: line.ink,

@@ -21,7 +21,7 @@ impl EdgeStyle {
         let (Some(&first), Some(&last)) = (line.first(), line.last()) else {
             return;
         };
-        let (width, dash, head) = match self {
+        let (width, dash, arrowhead_size) = match self {
             EdgeStyle { removed: true, .. } => (1.0, 4.0, 0.0),
             EdgeStyle { dotted: true, .. } => (1.4, 2.0, 7.0),
             EdgeStyle { blocks: true, .. } => (2.8, 0.0, 10.0),
@@ -35,8 +35,8 @@ impl EdgeStyle {
         } else {
             edge_segments(line)
         };
-        if head > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
-            pen.path(&arrowhead(&segments, head), Some(ink), None);
+        if arrowhead_size > 0.0 && scale >= MIN_TEXT_SCALE / 2.0 {
+            pen.path(&arrowhead(&segments, arrowhead_size), Some(ink), None);
             // End the line just short of the arrow's tip, which a thick line would blunt.
             if let Some(PathSegment::Curve(_, control, tip)) = segments.last_mut() {
                 let fraction = 3.0 / (control.x - tip.x).hypot(control.y - tip.y).max(3.0);
@@ -53,17 +53,17 @@ impl EdgeStyle {
         );
     }
 
-    /// The label's rectangle when it is centred on `at`.
-    pub fn label_rect(&self, at: Point) -> Rect {
+    /// The label's rectangle, centred on `centre`.
+    pub fn label_rect(&self, centre: Point) -> Rect {
         let width = self.label.map_or(0.0, |(text, _)| text_width(text, 12.0)) + 4.0;
-        Rect::new(at.x - width / 2.0, at.y - 7.0, width, 14.0)
+        Rect::new(centre.x - width / 2.0, centre.y - 7.0, width, 14.0)
     }
 
-    /// Draws the label, if any, centred on `at`.
-    pub fn draw_label(&self, at: Point, background: Ink, pen: &mut dyn Pen) {
+    /// Draws the label, if any, centred on `centre`.
+    pub fn draw_label(&self, centre: Point, background: Ink, pen: &mut dyn Pen) {
         if let Some((text, ink)) = self.label {
-            pen.rect(self.label_rect(at), 4.0, Some(background), None);
-            pen.text(Line::new(text, at.x, at.y + 4.0, ink).centred());
+            pen.rect(self.label_rect(centre), 4.0, Some(background), None);
+            pen.text(Line::new(text, centre.x, centre.y + 4.0, ink).centred());
         }
     }
 }
@@ -76,16 +76,16 @@ pub fn label_point(line: &[Point], is_loop: bool, t: f64) -> Point {
     if is_loop {
         return Point::new(from.x + 32.0, from.y + 11.0);
     }
-    let (across, along) = (t * t * (3.0 - 2.0 * t), 1.5 * t * (1.0 - t) + t * t * t);
+    let (x_fraction, y_fraction) = (t * t * (3.0 - 2.0 * t), 1.5 * t * (1.0 - t) + t * t * t);
     Point::new(
-        from.x + (to.x - from.x) * across,
-        from.y + (to.y - from.y) * along,
+        from.x + (to.x - from.x) * x_fraction,
+        from.y + (to.y - from.y) * y_fraction,
     )
 }
 
 /// Builds the path of a reference. It runs from the dependent to its owner, the direction in which the arrow points.
-pub(super) fn edge_segments(from_owner: &[Point]) -> Vec<PathSegment> {
-    let mut points = from_owner.iter().rev();
+pub(super) fn edge_segments(line: &[Point]) -> Vec<PathSegment> {
+    let mut points = line.iter().rev();
     let Some(&first) = points.next() else {
         return Vec::new();
     };
@@ -105,9 +105,9 @@ pub(super) fn edge_segments(from_owner: &[Point]) -> Vec<PathSegment> {
 }
 
 /// Builds the path of a self-reference: one curve, whose endpoints and control points come from `route`.
-fn loop_segments(from_owner: &[Point]) -> Vec<PathSegment> {
-    let &[start, first_control, second_control, end] = from_owner else {
-        return edge_segments(from_owner);
+fn loop_segments(line: &[Point]) -> Vec<PathSegment> {
+    let &[start, first_control, second_control, end] = line else {
+        return edge_segments(line);
     };
     vec![
         PathSegment::Move(end),

@@ -11,11 +11,11 @@ pub struct Fitted {
 }
 
 const COLUMN_GAP: f64 = 10.0;
-/// Room for an edge with its label.
+/// Space for an edge with its label.
 const ROW_GAP: f64 = 38.0;
-/// Room for the badge on a box's top border.
+/// Space for the badge on a box's top border.
 const COMPONENT_GAP: f64 = 12.0;
-/// Room for a self-reference with its label.
+/// Space for a self-reference with its label.
 const LOOP_WIDTH: f64 = 60.0;
 /// The preferred distance between a box and an edge that passes it.
 const CLEARANCE: f64 = 12.0;
@@ -40,33 +40,34 @@ impl Layout for Fitted {
         };
         let mut occupied = Vec::new();
         for nodes in components {
-            let local = |node| nodes.binary_search(node).ok();
+            let local_index = |node| nodes.binary_search(node).ok();
             let (indexes, edges): (Vec<_>, Vec<_>) = (edges.iter().enumerate())
-                .filter_map(|(index, edge)| Some((index, (local(&edge.0)?, local(&edge.1)?))))
+                .filter_map(|(index, edge)| Some((index, (local_index(&edge.0)?, local_index(&edge.1)?))))
                 .unzip();
-            let (mut part, bounds) = self.component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
-            let place = self.free_position(bounds, &occupied);
-            part.shift(Point::new(place.x - bounds.x, place.y - bounds.y));
+            let (mut component, bounds) =
+                self.place_component(nodes.iter().map(|&node| sizes[node]).collect(), &edges);
+            let position = self.free_position(bounds, &occupied);
+            component.shift(Point::new(position.x - bounds.x, position.y - bounds.y));
             if edges.iter().any(|(owner, dependent)| owner == dependent) {
-                occupied.push(place);
+                occupied.push(position);
             }
             // Later components can use the space beside the boxes and edges.
-            occupied.extend(&part.nodes);
+            occupied.extend(&component.nodes);
             let point_rect = |point: Point| Rect::new(point.x, point.y, 0.0, 0.0);
-            let segments = part.edges.iter().flat_map(|line| line.windows(2));
+            let segments = component.edges.iter().flat_map(|line| line.windows(2));
             occupied.extend(segments.map(|ends| point_rect(ends[0]).union(&point_rect(ends[1]))));
-            for (&node, rect) in nodes.iter().zip(part.nodes) {
+            for (&node, rect) in nodes.iter().zip(component.nodes) {
                 placement.nodes[node] = rect;
             }
-            for (index, line) in indexes.into_iter().zip(part.edges) {
+            for (index, line) in indexes.into_iter().zip(component.edges) {
                 placement.edges[index] = line;
             }
         }
-        let used = occupied
+        let used_width = occupied
             .iter()
             .map(|rect| rect.x + rect.width)
             .fold(0.0, f64::max);
-        placement.shift(Point::new(((self.width - used) / 2.0).floor(), 0.0));
+        placement.shift(Point::new(((self.width - used_width) / 2.0).floor(), 0.0));
         placement
     }
 }
@@ -81,17 +82,17 @@ impl Fitted {
             .map(|other| other.y + other.height + COMPONENT_GAP);
         ys.chain([0.0])
             .flat_map(|y| xs.clone().map(move |x| Rect { x, y, ..rect }))
-            .filter(|place| {
+            .filter(|position| {
                 !occupied
                     .iter()
-                    .any(|other| other.expanded(COLUMN_GAP - 1.0).intersects(place))
+                    .any(|other| other.expanded(COLUMN_GAP - 1.0).intersects(position))
             })
             .min_by(|a, b| a.y.total_cmp(&b.y).then(a.x.total_cmp(&b.x)))
             .unwrap_or(rect)
     }
 
     /// Places a connected graph, and returns the area that it needs.
-    fn component(&self, mut sizes: Vec<Size>, edges: &[(usize, usize)]) -> (Placement, Rect) {
+    fn place_component(&self, mut sizes: Vec<Size>, edges: &[(usize, usize)]) -> (Placement, Rect) {
         let (loops, non_loops): (Vec<_>, Vec<_>) =
             edges.iter().partition(|(owner, dependent)| owner == dependent);
         for &(node, _) in &loops {
@@ -99,7 +100,10 @@ impl Fitted {
         }
         let mut nodes = Layered.place(&sizes, &non_loops).nodes;
         self.fit_rows(&mut nodes);
-        let bends = edges.iter().map(|&edge| self.detour(&nodes, edge)).collect();
+        let bends = edges
+            .iter()
+            .map(|&edge| self.route_between_rows(&nodes, edge))
+            .collect();
         let mut placement = Placement { nodes, edges: bends };
         let mut bounds = placement.bounds();
         for &(node, _) in &loops {
@@ -135,20 +139,20 @@ impl Fitted {
                 let row;
                 (row, rest) = rest.split_at_mut(count.unwrap_or(1));
                 let height = row.iter().map(|rect| rect.height).fold(0.0, f64::max);
-                let mut remaining = span(row);
-                let spare = (self.width - remaining) / (row.len() + 1) as f64;
+                let mut remaining_width = span(row);
+                let even_gap = (self.width - remaining_width) / (row.len() + 1) as f64;
                 let mut left = 0.0;
                 for rect in row {
                     let offset = rect.x + rect.width / 2.0 - bounds.x - bounds.width / 2.0;
                     let preferred_x = if wraps {
-                        left + spare
+                        left + even_gap
                     } else {
                         (self.width - rect.width) / 2.0 + offset * x_scale
                     };
-                    let x = preferred_x.min(self.width - remaining).max(left).floor();
+                    let x = preferred_x.min(self.width - remaining_width).max(left).floor();
                     **rect = Rect::new(x, y, rect.width, height);
                     left = x + rect.width + COLUMN_GAP;
-                    remaining -= rect.width + COLUMN_GAP;
+                    remaining_width -= rect.width + COLUMN_GAP;
                 }
                 y += height + ROW_GAP;
             }
@@ -156,7 +160,7 @@ impl Fitted {
     }
 
     /// Routes an edge through the nearest gap in each row that lies between the edge's two ends.
-    fn detour(&self, nodes: &[Rect], (owner, dependent): (usize, usize)) -> Vec<Point> {
+    fn route_between_rows(&self, nodes: &[Rect], (owner, dependent): (usize, usize)) -> Vec<Point> {
         let [from, to] =
             [nodes[owner], nodes[dependent]].map(|rect| Point::new(rect.x + rect.width / 2.0, rect.y));
         let is_between = |rect: &&Rect| from.y.min(to.y) < rect.y && rect.y < from.y.max(to.y);
@@ -199,17 +203,21 @@ mod tests {
     fn wide_layers_cycles_and_components_fit_without_overlaps() {
         let mut edges: Vec<_> = (1..8).map(|dependent| (0, dependent)).collect();
         edges.extend([(8, 9), (9, 10), (10, 8), (11, 11)]);
-        let placed = Fitted { width: 280.0 }.place(
+        let placement = Fitted { width: 280.0 }.place(
             &[Size {
                 width: 110.0,
                 height: 44.0,
             }; 14],
             &edges,
         );
-        for (index, node) in placed.nodes.iter().enumerate() {
+        for (index, node) in placement.nodes.iter().enumerate() {
             assert!(node.x >= 0.0 && node.x + node.width <= 280.0, "{node:?}");
-            assert!(!placed.nodes[..index].iter().any(|other| other.intersects(node)));
-            for pair in placed.edges[..10].iter().flat_map(|line| line.windows(2)) {
+            assert!(
+                !placement.nodes[..index]
+                    .iter()
+                    .any(|other| other.intersects(node))
+            );
+            for pair in placement.edges[..10].iter().flat_map(|line| line.windows(2)) {
                 let middle = Point::new(pair[0].x.midpoint(pair[1].x), pair[0].y.midpoint(pair[1].y));
                 assert!(!node.contains(middle), "an edge crosses box {index}");
             }

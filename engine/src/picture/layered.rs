@@ -128,16 +128,16 @@ mod tests {
 
     #[test]
     fn owners_are_placed_above_their_dependents() {
-        let placed = Layered.place(&[SIZE; 4], &[(0, 1), (0, 2), (2, 3)]);
-        assert!(placed.nodes[0].y < placed.nodes[1].y);
-        assert!(placed.nodes[2].y < placed.nodes[3].y);
-        assert!(placed.edges.iter().all(|edge| edge.len() >= 2));
+        let placement = Layered.place(&[SIZE; 4], &[(0, 1), (0, 2), (2, 3)]);
+        assert!(placement.nodes[0].y < placement.nodes[1].y);
+        assert!(placement.nodes[2].y < placement.nodes[3].y);
+        assert!(placement.edges.iter().all(|edge| edge.len() >= 2));
     }
 
     #[test]
     fn cycles_and_self_references_are_placed() {
-        let placed = Layered.place(&[SIZE; 2], &[(0, 1), (1, 0), (1, 1)]);
-        assert_eq!(placed.nodes.len(), 2);
-        assert_ne!(placed.nodes[0], placed.nodes[1]);
+        let placement = Layered.place(&[SIZE; 2], &[(0, 1), (1, 0), (1, 1)]);
+        assert_eq!(placement.nodes.len(), 2);
+        assert_ne!(placement.nodes[0], placement.nodes[1]);
     }
 }

@@ -62,12 +62,12 @@ impl Rect {
 
     /// Returns the rectangle with a margin added on every side.
     #[must_use]
-    pub fn expanded(&self, by: f64) -> Rect {
+    pub fn expanded(&self, margin: f64) -> Rect {
         Rect::new(
-            self.x - by,
-            self.y - by,
-            self.width + 2.0 * by,
-            self.height + 2.0 * by,
+            self.x - margin,
+            self.y - margin,
+            self.width + 2.0 * margin,
+            self.height + 2.0 * margin,
         )
     }
 
@@ -146,14 +146,14 @@ impl Placement {
     }
 
     /// Translates all nodes and edges.
-    pub fn shift(&mut self, by: Point) {
+    pub fn shift(&mut self, offset: Point) {
         for node in &mut self.nodes {
-            node.x += by.x;
-            node.y += by.y;
+            node.x += offset.x;
+            node.y += offset.y;
         }
         for point in self.edges.iter_mut().flatten() {
-            point.x += by.x;
-            point.y += by.y;
+            point.x += offset.x;
+            point.y += offset.y;
         }
     }
 }

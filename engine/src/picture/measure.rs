@@ -24,8 +24,8 @@ pub fn text_width(text: &str, size: f64) -> f64 {
 
 /// Shortens text in the middle until it fits, but not below four characters.
 pub fn fit(text: &str, size: f64, max_width: f64) -> String {
-    let longest = text.chars().count().min((max_width / (0.3 * size)) as usize);
-    (4..=longest)
+    let max_length = text.chars().count().min((max_width / (0.3 * size)) as usize);
+    (4..=max_length)
         .rev()
         .map(|length| shorten(text, length))
         .find(|text| text_width(text, size) <= max_width + 0.01)

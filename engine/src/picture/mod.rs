@@ -29,7 +29,7 @@ pub use ink::Ink;
 pub use layered::Layered;
 pub use layout::{Layout, Placement, Point, Rect, Size};
 pub use measure::{fit, text_width, wrap};
-pub(crate) use motion::Beat;
+pub(crate) use motion::Keyframe;
 pub use motion::{Clip, Transition};
 pub use node::{Label, NodeStyle, Row, badge};
 pub use pack::{find_root, pack_grid, pack_rows, preferred_row_width};

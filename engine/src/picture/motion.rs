@@ -15,15 +15,16 @@ use std::collections::BTreeMap;
 pub struct Clip {
     /// Each distinct group, once.
     groups: Vec<Group>,
-    beats: Vec<Beat>,
+    /// The keyframes, in order.
+    keyframes: Vec<Keyframe>,
     #[serde(skip)]
     by_key: BTreeMap<String, Vec<usize>>,
 }
 
-/// A drawing, and the transition that leads to it.
+/// One drawing of a clip, and the transition that leads to it.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct Beat {
+pub(crate) struct Keyframe {
     width: f64,
     pub(crate) height: f64,
     /// Indexes into the clip's groups, from back to front.
@@ -62,7 +63,7 @@ impl Transition {
 }
 
 impl Clip {
-    /// A clip that shows a drawing at once.
+    /// A clip that shows a drawing immediately.
     pub fn still(drawing: Drawing) -> Self {
         let mut clip = Clip::default();
         clip.push(drawing, Transition::Change(0), 0, Time::START);
@@ -73,7 +74,7 @@ impl Clip {
     pub fn push(&mut self, drawing: Drawing, transition: Transition, position: usize, time: Time) {
         let (Transition::Change(millis) | Transition::Elapse(millis)) = transition;
         let groups = self.intern(drawing.groups);
-        self.beats.push(Beat {
+        self.keyframes.push(Keyframe {
             width: drawing.width,
             height: drawing.height,
             groups,
@@ -86,10 +87,10 @@ impl Clip {
 
     /// The drawings, in order.
     pub fn drawings(&self) -> impl DoubleEndedIterator<Item = Drawing> + ExactSizeIterator {
-        self.beats.iter().map(|beat| Drawing {
-            width: beat.width,
-            height: beat.height,
-            groups: beat
+        self.keyframes.iter().map(|keyframe| Drawing {
+            width: keyframe.width,
+            height: keyframe.height,
+            groups: keyframe
                 .groups
                 .iter()
                 .map(|&index| self.groups[index].clone())
@@ -99,7 +100,7 @@ impl Clip {
 
     /// The real time that the clip takes, in milliseconds.
     pub fn millis(&self) -> u32 {
-        self.beats.iter().map(|beat| beat.millis).sum()
+        self.keyframes.iter().map(|keyframe| keyframe.millis).sum()
     }
 
     /// The groups of all drawings, for editing.
@@ -107,13 +108,13 @@ impl Clip {
         &mut self.groups
     }
 
-    pub(crate) fn has_beats(&self) -> bool {
-        !self.beats.is_empty()
+    pub(crate) fn has_keyframes(&self) -> bool {
+        !self.keyframes.is_empty()
     }
 
-    /// Removes and returns the beats. Their group indexes stay valid, because the groups remain.
-    pub(crate) fn take_beats(&mut self) -> Vec<Beat> {
-        std::mem::take(&mut self.beats)
+    /// Removes and returns the keyframes. Their group indexes stay valid, because the groups remain.
+    pub(crate) fn take_keyframes(&mut self) -> Vec<Keyframe> {
+        std::mem::take(&mut self.keyframes)
     }
 
     pub(crate) fn into_groups(self) -> Vec<Group> {
@@ -127,8 +128,8 @@ impl Clip {
 
     fn index_of(&mut self, group: Group) -> usize {
         let versions = self.by_key.entry(group.key.clone()).or_default();
-        let known = versions.iter().rev().find(|&&index| self.groups[index] == group);
-        known.copied().unwrap_or_else(|| {
+        let existing = versions.iter().rev().find(|&&index| self.groups[index] == group);
+        existing.copied().unwrap_or_else(|| {
             versions.push(self.groups.len());
             self.groups.push(group);
             self.groups.len() - 1

@@ -201,10 +201,15 @@ impl NodeStyle {
     }
 }
 
-/// Draws text on a rounded background, 17 px high, with its top left corner at `at`. Returns its width.
-pub fn badge(pen: &mut dyn Pen, at: Point, text: &str, ink: Ink, background: Ink) -> f64 {
+/// Draws text on a rounded background, 17 px high, with its top left corner at `corner`. Returns its width.
+pub fn badge(pen: &mut dyn Pen, corner: Point, text: &str, ink: Ink, background: Ink) -> f64 {
     let width = text_width(text, 12.0) + 8.0;
-    pen.rect(Rect::new(at.x, at.y, width, 17.0), 5.0, Some(background), None);
-    pen.text(Line::new(text, at.x + width / 2.0, at.y + 12.5, ink).centred());
+    pen.rect(
+        Rect::new(corner.x, corner.y, width, 17.0),
+        5.0,
+        Some(background),
+        None,
+    );
+    pen.text(Line::new(text, corner.x + width / 2.0, corner.y + 12.5, ink).centred());
     width
 }

@@ -25,14 +25,14 @@ pub fn preferred_row_width(sizes: impl Iterator<Item = Size>, gap: f64) -> f64 {
 pub fn pack_rows(sizes: &[Size], rows: &[Option<u32>], width: f64, gap: f64) -> (Vec<Point>, Vec<u32>, Size) {
     let keeps_rows = rows.iter().any(Option::is_some);
     let mut assigned_rows: Vec<u32> = Vec::with_capacity(sizes.len());
-    let (mut row, mut filled) = (0_u32, 0.0_f64);
+    let (mut row, mut row_width) = (0_u32, 0.0_f64);
     for (size, previous) in sizes.iter().zip(rows) {
         if keeps_rows {
             row = previous.unwrap_or(row);
-        } else if filled > 0.0 && filled + size.width / 2.0 > width {
-            (row, filled) = (row + 1, 0.0);
+        } else if row_width > 0.0 && row_width + size.width / 2.0 > width {
+            (row, row_width) = (row + 1, 0.0);
         }
-        filled += size.width + gap;
+        row_width += size.width + gap;
         assigned_rows.push(row);
     }
     let mut order: Vec<usize> = (0..sizes.len()).collect();
@@ -88,11 +88,11 @@ pub fn pack_grid(sizes: &[Size], gap: f64) -> (Vec<Point>, Size) {
         clippy::cast_precision_loss,
         reason = "box counts are small enough to be exact in an f64"
     )]
-    let place = |index: usize| Point {
+    let cell_position = |index: usize| Point {
         x: (index % columns) as f64 * step.width,
         y: (index / columns) as f64 * step.height,
     };
-    let points: Vec<Point> = (0..sizes.len()).map(place).collect();
+    let points: Vec<Point> = (0..sizes.len()).map(cell_position).collect();
     let total = points.iter().zip(sizes).fold(
         Size {
             width: 0.0,

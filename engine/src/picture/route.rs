@@ -86,28 +86,28 @@ const MAX_PORT_GAP: f64 = 60.0;
 /// The space without ports at each end of a border, in pixels.
 const CORNER_MARGIN: f64 = 16.0;
 
-/// Returns, for each edge, its port's offset from the left side of the node that `sides` returns first.
+/// Returns, for each edge, its port's offset from the left side of the node that `endpoints` returns first.
 fn ports(
     nodes: &[Rect],
     edges: &[(usize, usize)],
     bends: &[Vec<Point>],
-    sides: impl Fn(&(usize, usize)) -> (usize, usize),
+    endpoints: impl Fn(&(usize, usize)) -> (usize, usize),
 ) -> Vec<f64> {
     let mut by_node: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let is_not_loop = |(_, edge): &(usize, &(usize, usize))| edge.0 != edge.1;
     for (index, edge) in edges.iter().enumerate().filter(is_not_loop) {
-        by_node.entry(sides(edge).0).or_default().push(index);
+        by_node.entry(endpoints(edge).0).or_default().push(index);
     }
     let mut ports = vec![0.0; edges.len()];
     for (node, mut indexes) in by_node {
-        let middle = |index: &usize| {
-            let other = &nodes[sides(&edges[*index]).1];
+        let middle_x = |index: &usize| {
+            let other = &nodes[endpoints(&edges[*index]).1];
             match &bends[*index] {
                 line if line.len() > 3 => line[line.len() / 2].x,
                 _ => other.x + other.width / 2.0,
             }
         };
-        indexes.sort_by(|left, right| middle(left).total_cmp(&middle(right)).then(left.cmp(right)));
+        indexes.sort_by(|left, right| middle_x(left).total_cmp(&middle_x(right)).then(left.cmp(right)));
         let width = nodes[node].width;
         #[expect(clippy::cast_precision_loss, reason = "a node has few edges")]
         let gaps = (indexes.len() - 1) as f64;

@@ -12,8 +12,8 @@ pub fn grace_percent(meta: &ObjectMeta, now: Time) -> Option<u8> {
     let grace = Duration::from_secs(meta.deletion_grace_period_s.unwrap_or(0))
         .0
         .max(1);
-    let left = (end - now).0.clamp(0, grace);
-    Some(u8::try_from(100 - left.saturating_mul(100) / grace).unwrap_or(100))
+    let remaining = (end - now).0.clamp(0, grace);
+    Some(u8::try_from(100 - remaining.saturating_mul(100) / grace).unwrap_or(100))
 }
 
 impl NodeStyle {

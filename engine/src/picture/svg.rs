@@ -15,12 +15,13 @@ impl Shape {
 
     /// The attributes of the SVG element, unescaped.
     pub fn attributes<'a>(&self, colour: &dyn Fn(Ink) -> &'a str) -> Vec<(&'static str, String)> {
-        let numbers = |list: &[(&'static str, &f64)]| -> Vec<_> {
-            list.iter()
+        let format_numbers = |values: &[(&'static str, &f64)]| -> Vec<_> {
+            values
+                .iter()
                 .map(|&(name, value)| (name, value.to_string()))
                 .collect()
         };
-        let (mut list, fill, stroke, opacity) = match self {
+        let (mut attributes, fill, stroke, opacity) = match self {
             Shape::Rect {
                 x,
                 y,
@@ -31,14 +32,14 @@ impl Shape {
                 stroke,
                 opacity,
             } => {
-                let list = [
+                let geometry = [
                     ("x", x),
                     ("y", y),
                     ("width", width),
                     ("height", height),
                     ("rx", radius),
                 ];
-                (numbers(&list), *fill, *stroke, opacity)
+                (format_numbers(&geometry), *fill, *stroke, opacity)
             }
             Shape::Path {
                 d,
@@ -58,7 +59,7 @@ impl Shape {
                 opacity,
                 ..
             } => {
-                let mut list = numbers(&[("x", x), ("y", y), ("font-size", size)]);
+                let mut attributes = format_numbers(&[("x", x), ("y", y), ("font-size", size)]);
                 let styles = [
                     (*anchor == Some(Anchor::Middle), "text-anchor", "middle"),
                     (*anchor == Some(Anchor::End), "text-anchor", "end"),
@@ -66,23 +67,23 @@ impl Shape {
                     (*mono, "font-family", "ui-monospace, Menlo, Consolas, monospace"),
                     (*struck, "text-decoration", "line-through"),
                 ];
-                list.extend(
+                attributes.extend(
                     styles
                         .iter()
                         .filter(|style| style.0)
                         .map(|style| (style.1, style.2.into())),
                 );
-                (list, Some(*fill), None, opacity)
+                (attributes, Some(*fill), None, opacity)
             }
         };
-        list.push(("fill", fill.map_or("none", colour).into()));
+        attributes.push(("fill", fill.map_or("none", colour).into()));
         if let Some(stroke) = stroke {
-            list.push(("stroke", colour(stroke.ink).into()));
-            list.push(("stroke-width", stroke.width.to_string()));
-            list.extend((stroke.dash > 0.0).then(|| ("stroke-dasharray", stroke.dash.to_string())));
+            attributes.push(("stroke", colour(stroke.ink).into()));
+            attributes.push(("stroke-width", stroke.width.to_string()));
+            attributes.extend((stroke.dash > 0.0).then(|| ("stroke-dasharray", stroke.dash.to_string())));
         }
-        list.extend(opacity.map(|opacity| ("opacity", opacity.to_string())));
-        list
+        attributes.extend(opacity.map(|opacity| ("opacity", opacity.to_string())));
+        attributes
     }
 }
 
@@ -181,8 +182,8 @@ mod tests {
     #[test]
     fn text_is_escaped() {
         let palette: Vec<String> = Ink::ALL.iter().map(|ink| format!("c{}", *ink as usize)).collect();
-        let mut pen = Group::default();
-        pen.text(Line {
+        let mut group = Group::default();
+        group.text(Line {
             text: "<script>&\"\u{1}",
             at: Point::default(),
             size: 12.0,
@@ -192,7 +193,7 @@ mod tests {
             struck: true,
             ink: Ink::Text,
         });
-        let file = svg_file(&[pen], Rect::default(), "", &|ink| &palette[ink as usize]);
+        let file = svg_file(&[group], Rect::default(), "", &|ink| &palette[ink as usize]);
         assert!(
             file.contains(">&lt;script&gt;&amp;&quot;\u{fffd}</text>"),
             "{file}"

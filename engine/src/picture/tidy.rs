@@ -25,7 +25,7 @@ impl Layout for Tidy {
 }
 
 fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
-    let parents = parents(sizes.len(), edges);
+    let parents = first_owners(sizes.len(), edges);
     let (starts, children) = child_lists(&parents);
     let order = breadth_first(&parents, &starts, &children);
     // Bottom-up: compute the size of each subtree, and its offset within its parent's subtree.
@@ -33,17 +33,17 @@ fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
     let mut offsets = vec![Point::default(); sizes.len()];
     let mut node_indents = vec![0.0; sizes.len()];
     for &node in order.iter().rev() {
-        let below = &children[starts[node]..starts[node + 1]];
-        if below.is_empty() {
+        let node_children = &children[starts[node]..starts[node + 1]];
+        if node_children.is_empty() {
             continue;
         }
-        let blocks: Vec<Size> = below.iter().map(|&child| subtree_sizes[child]).collect();
+        let blocks: Vec<Size> = node_children.iter().map(|&child| subtree_sizes[child]).collect();
         let (points, _, children_size) =
             pack_rows(&blocks, &vec![None; blocks.len()], MAX_ROW_WIDTH, SIBLING_GAP);
         let width = children_size.width.max(sizes[node].width);
         let indent = (width - children_size.width) / 2.0;
         let children_top = sizes[node].height + LEVEL_GAP;
-        for (&child, point) in below.iter().zip(points) {
+        for (&child, point) in node_children.iter().zip(points) {
             offsets[child] = Point {
                 x: point.x + indent,
                 y: point.y + children_top,
@@ -80,7 +80,7 @@ fn place(sizes: &[Size], edges: &[(usize, usize)]) -> Vec<Rect> {
 }
 
 /// Returns each node's first owner. Each cycle is broken by making one of its nodes a root.
-fn parents(count: usize, edges: &[(usize, usize)]) -> Vec<usize> {
+fn first_owners(count: usize, edges: &[(usize, usize)]) -> Vec<usize> {
     let mut parents = vec![NO_PARENT; count];
     for &(owner, dependent) in edges {
         if owner != dependent && parents[dependent] == NO_PARENT {
@@ -158,7 +158,7 @@ mod tests {
         height: 46.0,
     };
 
-    fn overlap(rect: &Rect, other: &Rect) -> bool {
+    fn overlaps(rect: &Rect, other: &Rect) -> bool {
         rect.x < other.x + other.width
             && other.x < rect.x + rect.width
             && rect.y < other.y + other.height
@@ -168,26 +168,26 @@ mod tests {
     #[test]
     fn owners_are_centred_above_their_dependents_without_overlaps() {
         let edges = [(0, 1), (0, 2), (1, 3), (1, 4), (2, 5), (2, 4)];
-        let placed = Tidy.place(&[SIZE; 6], &edges);
-        for (node, rect) in placed.nodes.iter().enumerate() {
-            assert!(placed.nodes[..node].iter().all(|other| !overlap(rect, other)));
+        let placement = Tidy.place(&[SIZE; 6], &edges);
+        for (node, rect) in placement.nodes.iter().enumerate() {
+            assert!(placement.nodes[..node].iter().all(|other| !overlaps(rect, other)));
         }
         for &(owner, dependent) in &edges {
-            assert!(placed.nodes[owner].y < placed.nodes[dependent].y);
+            assert!(placement.nodes[owner].y < placement.nodes[dependent].y);
         }
-        let middle = |rect: &Rect| rect.x + rect.width / 2.0;
-        let below = f64::midpoint(middle(&placed.nodes[3]), middle(&placed.nodes[4]));
-        assert!((middle(&placed.nodes[1]) - below).abs() < 1e-9);
+        let centre_x = |rect: &Rect| rect.x + rect.width / 2.0;
+        let children_centre = f64::midpoint(centre_x(&placement.nodes[3]), centre_x(&placement.nodes[4]));
+        assert!((centre_x(&placement.nodes[1]) - children_centre).abs() < 1e-9);
     }
 
     #[test]
     fn cycles_self_references_and_long_chains_are_placed() {
-        let placed = Tidy.place(&[SIZE; 3], &[(0, 1), (1, 2), (2, 0), (1, 1)]);
-        assert!(!overlap(&placed.nodes[0], &placed.nodes[1]));
-        assert!(!overlap(&placed.nodes[1], &placed.nodes[2]));
+        let placement = Tidy.place(&[SIZE; 3], &[(0, 1), (1, 2), (2, 0), (1, 1)]);
+        assert!(!overlaps(&placement.nodes[0], &placement.nodes[1]));
+        assert!(!overlaps(&placement.nodes[1], &placement.nodes[2]));
         let chain: Vec<(usize, usize)> = (1..50_000).map(|node| (node - 1, node)).collect();
-        let placed = Tidy.place(&vec![SIZE; 50_000], &chain);
-        assert!(placed.nodes[49_999].y > placed.nodes[0].y);
+        let placement = Tidy.place(&vec![SIZE; 50_000], &chain);
+        assert!(placement.nodes[49_999].y > placement.nodes[0].y);
     }
 
     #[test]

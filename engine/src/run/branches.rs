@@ -76,8 +76,8 @@ impl<R: Recorder> Run<R> {
     /// The steps after the position are kept if they belong to the first branch or the user has seen them. In that
     /// case, a new branch starts at the first new step that differs from them. Otherwise, they are discarded.
     pub fn reschedule(&mut self) -> Result<(), HistoryError> {
-        self.frontier = self.position.max(self.initial_requests);
-        if self.branch() == BranchId::default() || self.current_data().visited > self.frontier {
+        self.frontier = self.position.max(self.initial_request_count);
+        if self.branch() == BranchId::default() || self.current_data().furthest_visited > self.frontier {
             return Ok(());
         }
         self.truncate()
@@ -85,7 +85,7 @@ impl<R: Recorder> Run<R> {
 
     /// Discards the steps after the position, except those that lead to another branch.
     pub fn truncate(&mut self) -> Result<(), HistoryError> {
-        self.frontier = self.position.max(self.initial_requests);
+        self.frontier = self.position.max(self.initial_request_count);
         self.history.seek(self.frontier)?;
         if let Some(removed) = self.history.discard_later_steps() {
             self.remove_branch_data(removed);
@@ -95,7 +95,7 @@ impl<R: Recorder> Run<R> {
         if data.times.len() > length + 1 {
             data.times.truncate(length + 1);
             data.progress_at.truncate(length + 1);
-            data.extended_at.take_if(|at| *at > length);
+            data.extended_at.take_if(|position| *position > length);
             data.complete = false;
             self.recorder.truncate(self.history.branch(), length);
         }
@@ -103,11 +103,11 @@ impl<R: Recorder> Run<R> {
     }
 
     pub(super) fn add_branch_data(&mut self, parent: BranchId, length: usize) {
-        let from = &self.branch_data[parent.0];
+        let parent_data = &self.branch_data[parent.0];
         self.branch_data.push(BranchData {
-            times: from.times[..=length].to_vec(),
-            progress_at: from.progress_at[..=length].to_vec(),
-            extended_at: from.extended_at.filter(|&at| at <= length),
+            times: parent_data.times[..=length].to_vec(),
+            progress_at: parent_data.progress_at[..=length].to_vec(),
+            extended_at: parent_data.extended_at.filter(|&position| position <= length),
             ..BranchData::default()
         });
         self.recorder.branched(parent, length);

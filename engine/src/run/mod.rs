@@ -34,7 +34,7 @@ pub struct Run<R> {
     /// The number of steps after which [`advance`](Run::advance) continues. It can be ahead of `position`.
     frontier: usize,
     /// The number of actions that [`starting_with`](Run::starting_with) set.
-    initial_requests: usize,
+    initial_request_count: usize,
     effects: Vec<Effect>,
 }
 
@@ -49,7 +49,7 @@ struct BranchData {
     /// quiescent.
     extended_at: Option<usize>,
     /// The furthest position that the user has seen.
-    visited: usize,
+    furthest_visited: usize,
     complete: bool,
 }
 
@@ -77,7 +77,7 @@ impl<R: Recorder> Run<R> {
             scenario: None,
             position: 0,
             frontier: 0,
-            initial_requests: 0,
+            initial_request_count: 0,
             effects: Vec::new(),
         }
     }
@@ -115,7 +115,7 @@ impl<R: Recorder> Run<R> {
         for action in actions {
             self.apply(action, self.progress(), None)?;
         }
-        (self.initial_requests, self.frontier) = (actions.len(), actions.len());
+        (self.initial_request_count, self.frontier) = (actions.len(), actions.len());
         Ok(self)
     }
 
@@ -126,7 +126,7 @@ impl<R: Recorder> Run<R> {
             self.history.seek(self.frontier)?;
         }
         for _ in 0..steps {
-            let (action, progress) = self.scheduled();
+            let (action, progress) = self.next_scheduled_step();
             if let Some(action) = &action {
                 self.apply(action, progress, Some(self.schedule))?;
                 self.frontier += 1;
@@ -151,7 +151,7 @@ impl<R: Recorder> Run<R> {
         let action = match self.history.action(self.position) {
             Some(Action::Advance) if self.world().next_due().is_some_and(is_late) => None,
             Some(Action::Fault(Fault::Sleep(time))) if is_late(*time) => None,
-            Some(known) => Some(known.clone()),
+            Some(recorded) => Some(recorded.clone()),
             None if progress.ended && matches!(until, Until::Time(end) if end <= self.world().now()) => None,
             None => {
                 progress.ended = false;
@@ -168,24 +168,24 @@ impl<R: Recorder> Run<R> {
     /// If `action` is the scenario's next action and is due now, the scenario does not perform it again.
     pub fn act(&mut self, action: &Action) -> Result<(), HistoryError> {
         self.history.seek(self.position)?;
-        let before = self.progress();
-        let due = self
+        let progress = self.progress();
+        let next_action = self
             .scenario
             .as_ref()
-            .and_then(|scenario| scenario.actions.get(before.acted));
-        let is_due = due.is_some_and(|due| {
-            due.at <= self.world().now() && bind_action(self.world(), &due.action) == *action
+            .and_then(|scenario| scenario.actions.get(progress.acted));
+        let is_due = next_action.is_some_and(|timed| {
+            timed.at <= self.world().now() && bind_action(self.world(), &timed.action) == *action
         });
         let position = self.position;
         self.apply_and_move(
             action,
             ScenarioProgress {
                 ended: false,
-                acted: before.acted + usize::from(is_due),
-                ..before
+                acted: progress.acted + usize::from(is_due),
+                ..progress
             },
         )?;
-        if before.ended {
+        if progress.ended {
             self.current_data_mut().extended_at.get_or_insert(position);
         }
         Ok(())
@@ -198,7 +198,7 @@ impl<R: Recorder> Run<R> {
         if self
             .history
             .action(self.position)
-            .is_some_and(|known| known != action)
+            .is_some_and(|recorded| recorded != action)
         {
             self.truncate()?;
         }
@@ -309,7 +309,7 @@ impl<R: Recorder> Run<R> {
     }
 
     /// The step that `advance` takes from the current world, and the scenario's progress after it.
-    fn scheduled(&self) -> (Option<Action>, ScenarioProgress) {
+    fn next_scheduled_step(&self) -> (Option<Action>, ScenarioProgress) {
         let mut progress = self.progress();
         let position = if self.keeps_history {
             self.history.position()
@@ -319,7 +319,10 @@ impl<R: Recorder> Run<R> {
         if progress.ended || position as u64 >= self.max_steps || self.schedule == Schedule::Manual {
             return (None, progress);
         }
-        let is_extended = self.current_data().extended_at.is_some_and(|at| position > at);
+        let is_extended = self
+            .current_data()
+            .extended_at
+            .is_some_and(|extended_at| position > extended_at);
         let scenario = self.scenario.as_ref().filter(|_| !is_extended);
         let action = self.next_action(
             scenario.map_or(Until::Quiescent, |scenario| scenario.until),
@@ -341,35 +344,36 @@ impl<R: Recorder> Run<R> {
     fn apply_and_move(&mut self, action: &Action, progress: ScenarioProgress) -> Result<(), HistoryError> {
         self.apply(action, progress, None)?;
         self.update_position();
-        self.frontier = self.position.max(self.initial_requests);
+        self.frontier = self.position.max(self.initial_request_count);
         Ok(())
     }
 
     /// Moves the position to the history's current step.
     fn update_position(&mut self) {
         self.position = self.history.position();
-        self.current_data_mut().visited = self.current_data().visited.max(self.position);
+        self.current_data_mut().furthest_visited = self.current_data().furthest_visited.max(self.position);
     }
 
-    /// Applies an action to the current world, and records the step if it is new.
+    /// Applies an action to the current world, and records the step if it is new. `schedule` is the schedule that
+    /// chose the action, if any.
     fn apply(
         &mut self,
         action: &Action,
         progress: ScenarioProgress,
-        by: Option<Schedule>,
+        schedule: Option<Schedule>,
     ) -> Result<(), HistoryError> {
-        let (parent, before) = (self.history.branch(), self.history.position());
-        let known = self.history.action(before);
-        if known.is_some_and(|known| known != action) {
-            self.recorder.diverging(self.history.world(), action, by);
+        let (parent, start_position) = (self.history.branch(), self.history.position());
+        let recorded = self.history.action(start_position);
+        if recorded.is_some_and(|recorded| recorded != action) {
+            self.recorder.diverging(self.history.world(), action, schedule);
         }
-        let needs_effects = known == Some(action) || self.recorder.before(self.history.world(), action);
+        let needs_effects = recorded == Some(action) || self.recorder.before(self.history.world(), action);
         if self.keeps_history {
             self.effects = self.history.apply(action)?.effects;
             if self.history.branch().0 == self.branch_data.len() {
-                self.add_branch_data(parent, before);
+                self.add_branch_data(parent, start_position);
             }
-            if self.times().len() > before + 1 {
+            if self.times().len() > start_position + 1 {
                 return Ok(());
             }
             let now = self.world().now();
@@ -392,7 +396,11 @@ impl<R: Recorder> Run<R> {
         self.current_data_mut().complete = false;
         self.recorder.record(&RecordedStep {
             branch: self.history.branch(),
-            position: if self.keeps_history { before } else { self.frontier } + 1,
+            position: if self.keeps_history {
+                start_position
+            } else {
+                self.frontier
+            } + 1,
             world: self.history.world(),
             action,
             effects: &self.effects,

@@ -19,7 +19,7 @@ impl<R: Recorder> Run<R> {
 
     /// Whether [`starting_with`](Run::starting_with) set any actions.
     pub fn starts_with_requests(&self) -> bool {
-        self.initial_requests > 0
+        self.initial_request_count > 0
     }
 
     /// The next position at which the virtual time is later than now, or the end.
@@ -32,12 +32,14 @@ impl<R: Recorder> Run<R> {
 
     /// The position after each scenario action that has been simulated.
     pub fn action_positions(&self) -> Vec<usize> {
-        let after = |number| {
+        let position_after = |action_index| {
             self.current_data()
                 .progress_at
-                .partition_point(|progress| progress.acted <= number)
+                .partition_point(|progress| progress.acted <= action_index)
         };
-        (0..self.actions_done(self.length())).map(after).collect()
+        (0..self.actions_done(self.length()))
+            .map(position_after)
+            .collect()
     }
 
     /// If the next step is a controller's whole sync of one item, returns the action that only starts that sync and
@@ -52,28 +54,29 @@ impl<R: Recorder> Run<R> {
     /// The position after the sync that is in progress or starts with the next step; otherwise the next position.
     pub fn step_over(&self) -> usize {
         // Other steps can come between the requests of one sync.
-        let mut work = (self.position..self.length()).filter_map(|position| match self.action(position)? {
-            Action::Attempt(worker) | Action::Take(worker) => Some((position, worker, true)),
-            Action::Call { worker, .. } => Some((position, worker, false)),
-            _ => None,
-        });
-        let Some((first, worker, _)) = work
+        let mut worker_steps =
+            (self.position..self.length()).filter_map(|position| match self.action(position)? {
+                Action::Attempt(worker) | Action::Take(worker) => Some((position, worker, true)),
+                Action::Call { worker, .. } => Some((position, worker, false)),
+                _ => None,
+            });
+        let Some((first, worker, _)) = worker_steps
             .next()
-            .filter(|&(at, _, starts)| at == self.position || !starts)
+            .filter(|&(position, _, starts_sync)| position == self.position || !starts_sync)
         else {
             return self.position + 1;
         };
-        let calls = work
+        let calls = worker_steps
             .filter(|step| step.1 == worker)
-            .take_while(|&(_, _, starts)| !starts);
-        calls.last().map_or(first, |(at, ..)| at) + 1
+            .take_while(|&(_, _, starts_sync)| !starts_sync);
+        calls.last().map_or(first, |(position, ..)| position) + 1
     }
 
     /// The steps that the user can choose at the position. `#v1/` links depend on their order.
     pub fn choices(&self) -> Vec<Action> {
         if let Some(request) = self
             .action(self.position)
-            .filter(|_| self.position < self.initial_requests)
+            .filter(|_| self.position < self.initial_request_count)
         {
             return vec![request.clone()];
         }
@@ -92,20 +95,23 @@ impl<R: Recorder> Run<R> {
                 }
             });
         let enabled = self.world().enabled();
-        let losses = enabled.iter().filter_map(|action| match action {
+        let drop_actions = enabled.iter().filter_map(|action| match action {
             Action::Deliver(informer) => Some(Action::Drop(*informer)),
             _ => None,
         });
-        let choices = scripted.into_iter().chain(enabled.iter().cloned()).chain(losses);
+        let choices = scripted
+            .into_iter()
+            .chain(enabled.iter().cloned())
+            .chain(drop_actions);
         choices
             .chain([Action::Fault(Fault::RestartControllers)])
             .collect()
     }
 
-    /// The API requests and discovery changes that the user made on the current branch, with their times. If `initial`
-    /// is true, the actions from [`starting_with`](Run::starting_with) are included.
-    pub fn interventions(&self, initial: bool) -> impl Iterator<Item = (Time, &Action)> {
-        (if initial {
+    /// The API requests and discovery changes that the user made on the current branch, with their times. If
+    /// `include_initial` is true, the actions from [`starting_with`](Run::starting_with) are included.
+    pub fn interventions(&self, include_initial: bool) -> impl Iterator<Item = (Time, &Action)> {
+        (if include_initial {
             0
         } else {
             self.shared_initial_requests()
@@ -131,7 +137,8 @@ impl<R: Recorder> Run<R> {
             copy.history.seek(position).ok()?;
             copy.position = position;
             let action = self.action(position)?;
-            if position < self.initial_requests || copy.scheduled().0.as_ref() != Some(action) {
+            if position < self.initial_request_count || copy.next_scheduled_step().0.as_ref() != Some(action)
+            {
                 deviations.push((position, describe(&copy, action)?));
             }
         }
@@ -152,7 +159,7 @@ impl<R: Recorder> Run<R> {
             branch_data: self.branch_data.clone(),
             position: 0,
             frontier: self.frontier,
-            initial_requests: self.initial_requests,
+            initial_request_count: self.initial_request_count,
             effects: Vec::new(),
         })
     }
@@ -163,6 +170,6 @@ impl<R: Recorder> Run<R> {
         let ancestors = std::iter::successors(parent(self.branch()), |&(branch, _)| parent(branch));
         ancestors
             .map(|(_, shared)| shared)
-            .fold(self.initial_requests, usize::min)
+            .fold(self.initial_request_count, usize::min)
     }
 }

@@ -39,8 +39,8 @@ const SHORT_NAMES: &[(&str, &str)] = &[
 /// Returns the abbreviation of a kind, such as `deploy`, or the kind in lowercase if it has none.
 pub fn short_kind(kind: &str) -> String {
     let lower = kind.to_lowercase();
-    match SHORT_NAMES.binary_search_by_key(&lower.as_str(), |(long, _)| long) {
-        Ok(found) => SHORT_NAMES[found].1.to_owned(),
+    match SHORT_NAMES.binary_search_by_key(&lower.as_str(), |(full_name, _)| full_name) {
+        Ok(index) => SHORT_NAMES[index].1.to_owned(),
         Err(_) => lower,
     }
 }
@@ -51,7 +51,7 @@ mod tests {
 
     #[test]
     fn the_table_is_sorted() {
-        assert!(SHORT_NAMES.is_sorted_by_key(|(long, _)| long));
+        assert!(SHORT_NAMES.is_sorted_by_key(|(full_name, _)| full_name));
     }
 
     #[test]

@@ -15,10 +15,10 @@ pub fn format_duration(lang: Lang, duration: Duration) -> String {
         tr!(
             lang,
             duration_milliseconds,
-            value = decimals(nanos, SECOND / 1000, 1)
+            value = format_in_unit(nanos, SECOND / 1000, 1)
         )
     } else if nanos < MINUTE {
-        tr!(lang, duration_seconds, value = decimals(nanos, SECOND, 1))
+        tr!(lang, duration_seconds, value = format_in_unit(nanos, SECOND, 1))
     } else if nanos < HOUR {
         // Round first, so that 4 min 59.98 s becomes 5 min.
         let nanos = (nanos + SECOND / 20) / (SECOND / 10) * (SECOND / 10);
@@ -28,7 +28,7 @@ pub fn format_duration(lang: Lang, duration: Duration) -> String {
                 lang,
                 duration_minutes_seconds,
                 minutes = nanos / MINUTE,
-                seconds = decimals(rest, SECOND, 1)
+                seconds = format_in_unit(rest, SECOND, 1)
             ),
         }
     } else if nanos < 48 * HOUR {
@@ -63,7 +63,7 @@ pub fn format_time(lang: Lang, time: Time) -> String {
     format_duration(lang, Duration(time.0))
 }
 
-fn decimals(nanoseconds: i64, unit: i64, digits: usize) -> String {
+fn format_in_unit(nanoseconds: i64, unit: i64, digits: usize) -> String {
     #[expect(clippy::cast_precision_loss, reason = "only a few digits are shown")]
     let text = format!("{:.digits$}", nanoseconds as f64 / unit as f64);
     match text.strip_suffix(".0") {
@@ -78,14 +78,14 @@ mod tests {
 
     #[test]
     fn durations_use_units_that_suit_their_size() {
-        let of = |milliseconds| format_duration(Lang::En, Duration::from_millis(milliseconds));
-        assert_eq!(of(20), "20 ms");
-        assert_eq!(of(1_240), "1.2 s");
-        assert_eq!(of(31_000), "31 s");
-        assert_eq!(of(78_400), "1 min 18.4 s");
-        assert_eq!(of(1_000_000), "16 min 40 s");
-        assert_eq!(of(299_980), "5 min");
-        assert_eq!(of(3_600_000), "1 h 0 min");
+        let format_millis = |milliseconds| format_duration(Lang::En, Duration::from_millis(milliseconds));
+        assert_eq!(format_millis(20), "20 ms");
+        assert_eq!(format_millis(1_240), "1.2 s");
+        assert_eq!(format_millis(31_000), "31 s");
+        assert_eq!(format_millis(78_400), "1 min 18.4 s");
+        assert_eq!(format_millis(1_000_000), "16 min 40 s");
+        assert_eq!(format_millis(299_980), "5 min");
+        assert_eq!(format_millis(3_600_000), "1 h 0 min");
     }
 
     #[test]

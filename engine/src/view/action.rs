@@ -66,7 +66,7 @@ enum_view! {
         Advance => "advance" {}
         /// A timer-driven actor runs.
         Wake(agent) => "wake" { agent: Agent }
-        /// A node controller or kubelet runs.
+        /// A node controller or kubelet runs. If the step processes a single node, Pod or zone, `about` names it.
         Nodes(step) => "nodes" {
             step: NodeStep,
             informer: Option<Informer> = if let NodeAction::Deliver(id) = step { Some(id) } else { None },
@@ -113,7 +113,7 @@ enum_view! {
         }
         /// The garbage collector's list and watch of a resource fail or recover.
         Monitor { kind, fails } => "monitor" { kind: String, fails: bool }
-        /// The workload controllers receive a resource's watch events with extra delay.
+        /// The workload controllers receive a resource's watch events with the extra delay `by`.
         Lag { kind, by } => "lag" { kind: String, by: String }
         /// The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
         LoseEvents { kind, count } =>

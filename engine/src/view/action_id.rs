@@ -4,17 +4,18 @@ use super::{Context, NodeStep, QueueName, ToView, Watcher};
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::{NodeAction, NodeChoice};
 use kubeloupe_core::object::{Name, ObjectKey};
-use kubeloupe_core::sim::{Action, Agent, InformerId, Injected, WorkerId};
+use kubeloupe_core::sim::{Action, Agent, InformerId, InjectedError, WorkerId};
 use kubeloupe_formats::result::choice_subject;
 use kubeloupe_formats::text::describe_request;
 use kubeloupe_formats::wire;
 use serde::Serialize;
 
 pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
-    let informer =
+    let informer_action_id =
         |verb, id: &InformerId| format!("{verb} {} {}", Watcher::from(id.watcher), cx.resource(id.kind));
-    let worker = |verb, id: &WorkerId| format!("{verb} {} {}", QueueName::from(id.queue), id.number);
-    let object = |verb: &str, key: &ObjectKey| {
+    let worker_action_id =
+        |verb, id: &WorkerId| format!("{verb} {} {}", QueueName::from(id.queue), id.number);
+    let object_action_id = |verb: &str, key: &ObjectKey| {
         let (resource, name) = (cx.resource(key.kind), cx.text(key.name));
         match key.namespace {
             Name::EMPTY => format!("{verb} {resource} {name}"),
@@ -26,24 +27,24 @@ pub(super) fn action_id(cx: &Context<'_>, action: &Action) -> String {
             let request = describe_request(&cx.cluster.names, &cx.cluster.kinds, request);
             format!("client {request}")
         }
-        Action::Deliver(id) => informer("deliver", id),
-        Action::Drop(id) => informer("drop", id),
+        Action::Deliver(id) => informer_action_id("deliver", id),
+        Action::Drop(id) => informer_action_id("drop", id),
         Action::Graph => "graph".into(),
         Action::Discover => "discover".into(),
-        Action::Attempt(id) => worker("attempt", id),
-        Action::Take(id) => worker("take", id),
+        Action::Attempt(id) => worker_action_id("attempt", id),
+        Action::Take(id) => worker_action_id("take", id),
         Action::Call { worker: id, answer } => match answer {
-            Some(answer) => format!("{} {}", worker("call", id), wire::reason(answer.reason)),
-            None => worker("call", id),
+            Some(answer) => format!("{} {}", worker_action_id("call", id), wire::reason(answer.reason)),
+            None => worker_action_id("call", id),
         },
         Action::Advance => "advance".into(),
-        Action::Wake(Agent::Kubelet(key)) => object("kubelet", key),
+        Action::Wake(Agent::Kubelet(key)) => object_action_id("kubelet", key),
         Action::Wake(Agent::Finalizer { key, finalizer }) => {
-            object(&format!("finalizer {}", cx.text(*finalizer)), key)
+            object_action_id(&format!("finalizer {}", cx.text(*finalizer)), key)
         }
-        Action::Wake(Agent::CrdCleanup(key)) => object("cleanup", key),
-        Action::Wake(Agent::PodStart(key)) => object("start", key),
-        Action::Nodes(NodeAction::Deliver(id)) => informer("nodes deliver", id),
+        Action::Wake(Agent::CrdCleanup(key)) => object_action_id("cleanup", key),
+        Action::Wake(Agent::PodStart(key)) => object_action_id("start", key),
+        Action::Nodes(NodeAction::Deliver(id)) => informer_action_id("nodes deliver", id),
         Action::Nodes(action) => {
             let step: NodeStep = action.to_view(cx);
             let mut id = format!("nodes {}", std::fmt::from_fn(|output| step.serialize(output)));
@@ -71,8 +72,10 @@ pub fn find_action(cx: &Context<'_>, requested_id: &str) -> Option<Action> {
             }
             Action::Call { worker, .. } => {
                 let reason = requested_id.strip_prefix(&id)?.strip_prefix(' ')?;
-                let reason = REASONS.into_iter().find(|known| wire::reason(*known) == reason)?;
-                let answer = Some(Injected { reason });
+                let reason = REASONS
+                    .into_iter()
+                    .find(|candidate| wire::reason(*candidate) == reason)?;
+                let answer = Some(InjectedError { reason });
                 Some(Action::Call { worker, answer })
             }
             _ => None,

@@ -25,7 +25,8 @@ impl ToView<Effect> for sim::Effect {
 }
 
 enum_view! {
-    /// An effect of a step. `rule` is an id for `kubeloupe explain`, and `ref` is `Kind namespace/name`.
+    /// An effect of a step. `rule` is an id for `kubeloupe explain`, `ref` is `Kind namespace/name`, and `by` is the
+    /// component that acted.
     EffectData(sim::Effect, cx) {
         /// The API server stored or removed an object and sent the watch event.
         Written { change, before, after, by, rule } => "written" {
@@ -44,7 +45,7 @@ enum_view! {
         Dropped { informer, object } => "dropped" {
             informer: Informer, r#ref: String = object.key(), object: KubernetesObject,
         }
-        /// An item was enqueued, with a delay if `due` is set.
+        /// An item was enqueued, with a delay if `due` is set. `why` is the reason.
         Enqueued { queue, item, due, failures, why, rule } => "enqueued" {
             rule: String, queue: QueueName, item: QueueItem, due: Option<String>, failures: Option<u32>, why: Why,
         }
@@ -52,7 +53,7 @@ enum_view! {
         Due { queue, item } => "due" { queue: QueueName, item: QueueItem }
         /// A worker dequeued an item.
         Dequeued { queue, item } => "dequeued" { queue: QueueName, item: QueueItem }
-        /// A worker finished an item without requeuing it.
+        /// A worker finished an item without requeuing it. `why` is the reason.
         Forgotten { queue, item, why, rule } => "forgotten" { rule: String, queue: QueueName, item: QueueItem, why: Why }
         /// The graph builder added a node for an observed object.
         NodeAdded { node, rule } => "nodeAdded" { rule: String, r#ref: String = node, node: ObjectIdentity }
@@ -64,7 +65,7 @@ enum_view! {
         NodeObserved { node, was, rule } => "nodeObserved" {
             rule: String, r#ref: String = node, node: ObjectIdentity, was: Option<ObjectIdentity>,
         }
-        /// A virtual node's identity was replaced with the identity in another dependent's owner reference (GC-25).
+        /// A virtual node's identity, `was`, was replaced with the one in another dependent's owner reference (GC-25).
         NodeReidentified { node, was, rule } => "nodeReidentified" {
             rule: String, r#ref: String = node, node: ObjectIdentity, was: ObjectIdentity,
         }
@@ -81,7 +82,7 @@ enum_view! {
         CacheHit { owner, rule } => "cacheHit" { rule: String, r#ref: String = owner, owner: ObjectIdentity }
         /// The oldest entry was evicted from the absent-owner cache.
         CacheEvicted { owner } => "cacheEvicted" { r#ref: String = owner, owner: ObjectIdentity }
-        /// The garbage collector classified an owner reference.
+        /// The garbage collector classified an owner reference. `because` is the reason.
         Classified { item, reference, class, because, rule } => "classified" {
             rule: String, r#ref: String = item, item: ObjectIdentity, reference: OwnerReference,
             class: ReferenceClass, because: ClassReason,
@@ -92,14 +93,14 @@ enum_view! {
         }
         /// A controller recorded an Event.
         EventRecorded(event) => "eventRecorded" { r#ref: String = event.regarding, event: EventResult }
-        /// An effect of a workload controller.
+        /// An effect of a workload controller. `what` holds the details.
         Workload(what) => "workload" {
             rule: String = what.rule, by: Actor = what.by,
             r#ref: String = workload_key(&cx.cluster.names, what.queue, what.key), what: WorkloadWhat,
         }
         /// A worker backs off before retrying a call.
         Waits { by, delay, rule } => "waits" { rule: String, by: Actor, delay: String }
-        /// An effect of a node controller or kubelet.
+        /// An effect of a node controller or kubelet. `what` holds the details.
         Nodes { effect, rule } => "nodes" { rule: String, what: NodeEffect = effect }
         /// The garbage collector polled discovery, or stopped waiting for its monitors.
         DiscoveryRound { round, rule } => "discoveryRound" { rule: String, round: DiscoveryRound }
@@ -149,7 +150,7 @@ enum_view! {
         Unreadable => "unreadable" {}
         /// After a harmless conflict, the DELETE is retried with only the UID precondition.
         RetryWithUidOnly => "retryWithUidOnly" {}
-        /// The namespace controller finished a sync.
+        /// The namespace controller finished a sync. `pass` is its result.
         Namespace(pass) => "namespace" { pass: NamespaceDecision }
     }
 }

@@ -23,7 +23,8 @@ string_views! {
     Change(apiserver::Change, "camelCase") { Added, Modified, Deleted }
     /// The type of an event in the graph builder's queue.
     GraphChangeKind(gc::GraphChangeKind, "camelCase") { Add, Update, Delete, VirtualDelete }
-    /// Why an item was added to a queue or dropped from it.
+    /// The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
+    /// does not match the object with its UID, and `remaining` that a namespace still has content or finalizers.
     Why(sim::QueueReason, "camelCase") {
         VirtualOwner, BadCoordinates, OwnerRemoved, OwnerWaits, StartsWaiting, StartsOrphaning, Unblocked,
         DependentRemoved, Reidentified, StillVirtual, Failed, UnmappedKind, Done, StaleVirtual, AlreadyDeleting, Gone,
@@ -31,15 +32,15 @@ string_views! {
     }
     /// Whether the owner in a reference exists, is absent, or is waiting for its dependents to be deleted (GC-40).
     ReferenceClass(sim::ReferenceClass, "camelCase") { Solid, Dangling, Waiting }
-    /// The reason for the class of an owner reference.
+    /// The reason for the class of an owner reference. `lives` means that the owner exists and is not being deleted.
     ClassReason(sim::ClassReason, "camelCase") {
         CachedAbsent, NotFound, OtherUid, Lives, DeletingWithoutForeground, DeletingInForeground,
     }
-    /// The result of the garbage collector's discovery sync (GC-71).
+    /// The result of the garbage collector's discovery sync (GC-71). `resting` means that no sync was due.
     DiscoveryRound(gc::Round, "camelCase") {
         NothingFound, Unchanged, MonitorsFailed, Waiting, TimedOut, Accepted, Resting,
     }
-    /// The source of a timer.
+    /// The source of a timer. `startGate` is the timeout after which the garbage collector's workers start (GC-73).
     DueReason(sim::DueReason, "camelCase") {
         WatchEvent, Collector, Namespace, Workloads, Agent, Worker, StartGate, Discovery, Client, Nodes,
     }

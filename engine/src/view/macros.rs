@@ -45,7 +45,7 @@ macro_rules! enum_view {
     }) => {
         derive_view! {
             $(#[$meta])*
-            // Editors do not show comments on the members of a TypeScript union.
+            // Repeat the variants' comments on the enum, because editors do not show comments within a TypeScript union.
             $(#[doc = concat!(" - `", $tag, "`:", $doc)])+
             #[serde(tag = "type", rename_all_fields = "camelCase")]
             pub enum $name { $(#[serde(rename = $tag)] $(#[$attribute])* $variant { $($field: $view),* }),+ }

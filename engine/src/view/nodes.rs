@@ -23,7 +23,7 @@ impl Context<'_> {
     /// The scheduled evictions, earliest first.
     pub fn evictions(&self) -> Vec<Eviction> {
         let eviction = self.world.nodes().and_then(Nodes::eviction);
-        eviction.map_or_else(Vec::new, |eviction| self.list(eviction.due()))
+        eviction.map_or_else(Vec::new, |eviction| self.list(eviction.scheduled_deletions()))
     }
 }
 
@@ -136,7 +136,9 @@ struct_view! {
 }
 
 derive_view! {
-    /// A step of the node controllers or kubelets. `beat` and the values after it each process a single item.
+    /// A step of the node controllers or kubelets. `pass` checks the health of all nodes. `beat` and the values after it
+    /// each process a single item: `beat` sends one kubelet's heartbeat, `takeUp` starts one node's health check, and
+    /// `evaluateBriefly` evaluates a node with one attempt fewer to update its status (ND-5).
     #[serde(rename_all = "camelCase")]
     pub enum NodeStep {
         Deliver, Heartbeats, NodeWork, PodWork, EvictionWork, EvictionTimers, TaintTick, Pass, Beat, Node, Pod,

@@ -30,8 +30,8 @@ impl Context<'_> {
     /// and `status`.
     pub fn object(&self, reference: &str) -> Option<KubernetesObject> {
         let reference = ObjectRef::parse(reference)?;
-        let mut stored = self.world.api().objects();
-        let object = stored.find(|object| reference.matches(self.cluster, object))?;
+        let mut objects = self.world.api().objects();
+        let object = objects.find(|object| reference.matches(self.cluster, object))?;
         let mut view: KubernetesObject = object.to_view(self);
         let mut fields = self.world.fields(object);
         if let Facts::Pod(pod) = &object.facts {

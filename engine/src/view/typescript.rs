@@ -45,7 +45,7 @@ fn lesson_types_are_up_to_date() {
     module.visit::<crate::lesson::Layouts>();
     let shared = [
         "Anchor",
-        "Beat",
+        "Keyframe",
         "Clip",
         "Dial",
         "Frame",
@@ -55,7 +55,7 @@ fn lesson_types_are_up_to_date() {
         "Shape",
         "Stroke",
     ];
-    let imports = "{ Beat, Clip, Frame, Group, ScenarioFile } from \"./figure-types.js\"";
+    let imports = "{ Clip, Frame, Group, Keyframe, ScenarioFile } from \"./figure-types.js\"";
     let text = module.render(&shared).replace(
         &format!("{{ {} }} from \"./types.js\"", shared.join(", ")),
         imports,

@@ -8,7 +8,7 @@ use kubeloupe_formats::text::{sync_error, workload_key};
 
 struct_view! {
     /// The creations and deletions that a controller has yet to observe (EX-1).
-    Expected(expected: workloads::Expected, cx) {
+    Expected(expected: workloads::ControlleeExpectations, cx) {
         /// Pending creations. Negative if more were observed than expected (EX-3).
         add: i64 = expected.add,
         /// Pending deletions.
@@ -50,7 +50,7 @@ impl Context<'_> {
 }
 
 enum_view! {
-    /// An effect of a workload controller. `left` is what it still expects afterwards.
+    /// An effect of a workload controller. `left` holds the expectations that remain afterwards.
     WorkloadWhat[effect: WorkloadEffect => &effect.what, workloads::WorkloadEffectKind, cx] {
         /// Expectations were checked at the start of a sync (EX-7).
         Gate { verdict, expected } => "gate" { verdict: ExpectationsVerdict, expected: Option<Expected> }

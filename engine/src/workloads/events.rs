@@ -11,8 +11,8 @@ use kubeloupe_core::workloads::{Verdict, WorkloadEffect, WorkloadEffectKind, con
 
 /// Adds the events of a step. The step must already be recorded in `syncs`.
 pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &RecordedStep<'_>) {
-    if let Action::Fault(injected) = step.action {
-        add_fault_event(timeline, step, injected);
+    if let Action::Fault(fault) = step.action {
+        add_fault_event(timeline, step, fault);
     }
     for effect in step.effects {
         match effect {
@@ -30,13 +30,13 @@ pub(super) fn record(Recording { timeline, syncs, .. }: &mut Recording, step: &R
         .any(|effect| matches!(effect, Effect::Call(call) if call.by == Actor::ReplicaSetController))
         && let Some(sync) = syncs
             .iter()
-            .rfind(|sync| sync.last_request() == Some(step.position))
+            .rfind(|sync| sync.last_request_position() == Some(step.position))
     {
         add_batch_events(timeline, step, sync);
     }
 }
 
-fn set_subject(step: &RecordedStep<'_>, key: Name) -> String {
+fn replica_set_subject(step: &RecordedStep<'_>, key: Name) -> String {
     format!("ReplicaSet {}", step.world.cluster().names.text(key))
 }
 
@@ -67,12 +67,12 @@ fn add_fault_event(timeline: &mut Timeline, step: &RecordedStep<'_>, fault: &Fau
 
 fn add_lost_event(timeline: &mut Timeline, step: &RecordedStep<'_>, object: &Object) {
     // An informer reports any event for an uncached object as an add.
-    let mut cached = step.world.workloads().cache().pods.iter();
+    let mut cached_pods = step.world.workloads().cache().pods.iter();
     let is_creation = step.world.config().expectations
         && matches!(object.facts, Facts::Pod(_))
         && controller_of(object).is_some()
         && !object.meta.is_deleting()
-        && !cached.any(|pod| pod.meta.name == object.meta.name);
+        && !cached_pods.any(|pod| pod.meta.name == object.meta.name);
     let subject = subject_of(step.world.cluster(), object);
     let event = timeline.add(step, "eventLost", &subject, Importance::First);
     event.caption(move |lang, name, _| {
@@ -90,15 +90,22 @@ fn add_sync_events(
     effect: &WorkloadEffect,
     syncs: &[SyncRecord],
 ) {
-    let mut own = syncs.iter().rev().filter(|sync| sync.key == effect.key);
-    let Some(sync) = own.next() else { return };
-    let (subject, (cached, desired)) = (set_subject(step, sync.key), sync.counted.unwrap_or_default());
+    let mut replica_set_syncs = syncs.iter().rev().filter(|sync| sync.key == effect.key);
+    let Some(sync) = replica_set_syncs.next() else {
+        return;
+    };
+    let (subject, (cached, desired)) = (
+        replica_set_subject(step, sync.key),
+        sync.counted.unwrap_or_default(),
+    );
     let uses_expectations = step.world.config().expectations;
     // A retry after a rejected request does not start a new phase (see `Timeline`), so that playback does not stop at
     // each retry. Repeated deletions by a controller without expectations do not start a phase either.
-    let is_repeated = own.find(|earlier| earlier.scales()).is_some_and(|earlier| {
-        earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
-    });
+    let is_repeated = replica_set_syncs
+        .find(|earlier| earlier.changes_pod_count())
+        .is_some_and(|earlier| {
+            earlier.failed || !uses_expectations && earlier.deletions > 0 && sync.deletions > 0
+        });
     let importance = if is_repeated {
         Importance::First
     } else {
@@ -175,22 +182,22 @@ fn add_sync_events(
 }
 
 fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &WorkloadEffect) {
-    let (change, left) = match effect.what {
-        WorkloadEffectKind::CreationObserved { left: Some(left) } => ("creation", left.add),
+    let (change, remaining) = match effect.what {
+        WorkloadEffectKind::CreationObserved { left: Some(expected) } => ("creation", expected.add),
         WorkloadEffectKind::DeletionObserved {
             tracked: true,
-            left: Some(left),
+            left: Some(expected),
             ..
-        } => ("deletion", left.del),
+        } => ("deletion", expected.del),
         _ => return,
     };
-    let subject = set_subject(step, effect.key);
+    let subject = replica_set_subject(step, effect.key);
     if !step.world.config().expectations {
         let event = timeline
             .add(step, "observed", &subject, Importance::Never)
             .detail(change);
         event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
-        if left == 0 {
+        if remaining == 0 {
             let event = timeline.add(step, "fulfilled", &subject, Importance::Never);
             event.caption(|lang, _, _| tr!(lang, ex_event_delivered).into());
         }
@@ -200,7 +207,7 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
         step,
         "observed",
         &subject,
-        if left > 0 {
+        if remaining > 0 {
             Importance::First
         } else {
             Importance::Never
@@ -208,8 +215,8 @@ fn add_observation_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effe
     );
     event
         .detail(change)
-        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = left));
-    if left == 0 {
+        .caption(move |lang, _, _| tr!(lang, ex_event_observed, change = change, count = remaining));
+    if remaining == 0 {
         let event = timeline.add(step, "fulfilled", &subject, Importance::Last);
         event.caption(|lang, name, _| tr!(lang, ex_event_fulfilled, name = name));
     }
@@ -234,7 +241,8 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .detail(count);
         return event.caption(move |lang, name, _| tr!(lang, ex_event_scaled, name = name, count = count));
     }
-    let terminates = after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
+    let starts_terminating =
+        after.meta.is_deleting() && before.as_ref().is_some_and(|old| !old.meta.is_deleting());
     if *by == Actor::Client {
         let is_delete =
             matches!(step.action, Action::Client(request) if matches!(request.verb, Verb::Delete(_)));
@@ -251,12 +259,12 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
             .detail(verb)
             .caption(move |lang, _, _| tr!(lang, ex_event_request, verb = verb, object = object));
     }
-    let owned = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
-    let (id, importance) = match (change, owned) {
+    let has_controller = [before.as_deref(), Some(after)].map(|pod| pod.and_then(controller_of).is_some());
+    let (id, importance) = match (change, has_controller) {
         _ if !matches!(after.facts, Facts::Pod(_)) => return,
         (Change::Added, _) => ("created", Importance::Never),
         (Change::Deleted, _) => ("removed", Importance::Last),
-        _ if terminates => ("terminating", Importance::FirstAndLast),
+        _ if starts_terminating => ("terminating", Importance::FirstAndLast),
         (_, [false, true]) => ("adopted", Importance::Last),
         (_, [true, false]) => ("released", Importance::Last),
         _ => return,
@@ -279,15 +287,15 @@ fn add_write_events(timeline: &mut Timeline, step: &RecordedStep<'_>, effect: &E
 
 /// Reports the slow start batches that this step completed.
 fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &SyncRecord) {
-    let (subject, earlier) = (
-        set_subject(step, sync.key),
+    let (subject, sent_before_step) = (
+        replica_set_subject(step, sync.key),
         sync.results(RequestKind::Create, step.position - 1).count(),
     );
-    let mut sent = 0;
+    let mut sent_count = 0;
     for (batch, number) in sync.batches_at(step.position).into_iter().zip(1_u32..) {
         let (size, rejected) = (batch.size, batch.rejected);
-        sent += size;
-        if sent <= earlier || batch.created + rejected < size {
+        sent_count += size;
+        if sent_count <= sent_before_step || batch.created + rejected < size {
             continue;
         }
         // A batch is not important if a `batchFailed` event follows it, or if the whole sync is one step, in which case
@@ -300,7 +308,7 @@ fn add_batch_events(timeline: &mut Timeline, step: &RecordedStep<'_>, sync: &Syn
         let event = timeline.add(step, "batch", &subject, importance).detail(size);
         event.caption(move |lang, _, _| tr!(lang, ex_event_batch, number = number, count = size));
         if rejected > 0 {
-            let skipped = sync.creations - sent;
+            let skipped = sync.creations - sent_count;
             let event = timeline
                 .add(step, "batchFailed", &subject, Importance::FirstAndLast)
                 .detail(rejected);

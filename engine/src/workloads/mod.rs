@@ -16,7 +16,7 @@ pub use scene::{Scene, ScenePod};
 use kubeloupe_core::workloads::Verdict;
 use kubeloupe_formats::text::Lang;
 
-/// The titles of [`PodView::lanes`]: the API server, the watch and the cache.
+/// The titles of the picture's three lanes ([`PodView::lanes`]): the API server, the watch and the cache.
 pub fn lane_titles(lang: Lang) -> [&'static str; 3] {
     [
         tr!(lang, ex_lane_api),

@@ -14,8 +14,9 @@ use std::collections::BTreeSet;
 pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
     let mut positions = BTreeSet::from([0, session.length()]);
     for (index, run) in session.runs().iter().enumerate() {
-        let own = run.recorder.timeline.key_positions();
-        positions.extend(own.filter_map(|own| timeline_position(session, index, own)));
+        let run_positions = run.recorder.timeline.key_positions();
+        positions
+            .extend(run_positions.filter_map(|run_position| timeline_position(session, index, run_position)));
     }
     positions
 }
@@ -24,57 +25,59 @@ pub fn key_positions(session: &Session<Recording>) -> BTreeSet<usize> {
 pub fn waypoints(session: &Session<Recording>, from: usize, to: usize) -> Vec<usize> {
     let mut positions = BTreeSet::new();
     for (index, run) in session.runs().iter().enumerate() {
-        let own = run.recorder.waypoints.iter();
-        positions.extend(own.filter_map(|&own| timeline_position(session, index, own)));
+        let run_positions = run.recorder.waypoints.iter();
+        positions.extend(
+            run_positions.filter_map(|&run_position| timeline_position(session, index, run_position)),
+        );
     }
     select_waypoints(positions.into_iter(), from, to)
 }
 
-/// Converts the position `own` of the run at `index` to a position on the session's timeline.
-pub fn timeline_position(session: &Session<Recording>, index: usize, own: usize) -> Option<usize> {
-    session.find(|at| session.run_position(index, at) >= own)
+/// Converts a position of the run at `index` to a position on the session's timeline.
+pub fn timeline_position(session: &Session<Recording>, index: usize, run_position: usize) -> Option<usize> {
+    session.find(|position| session.run_position(index, position) >= run_position)
 }
 
 /// Describes the step that led to `position`, at which the first run shows `scene`. Also returns the index of the run
 /// that the text is about.
 pub fn caption(session: &Session<Recording>, position: usize, scene: &Scene, lang: Lang) -> (usize, String) {
-    let event = |index: usize, is_key: bool| {
-        let own = session.run_position(index, position);
+    let event_caption = |index: usize, is_key: bool| {
+        let run_position = session.run_position(index, position);
         let timeline = &session.runs().get(index)?.recorder.timeline;
-        if own == session.run_position(index, position.checked_sub(1)?) {
+        if run_position == session.run_position(index, position.checked_sub(1)?) {
             return None;
         }
         let text = if is_key {
-            timeline.caption(own, lang)
+            timeline.caption(run_position, lang)
         } else {
-            timeline.any_caption(own, lang)
+            timeline.any_caption(run_position, lang)
         }?;
         Some(match index {
             0 => (0, text),
             _ => (index, tr!(lang, ex_event_without, event = text)),
         })
     };
-    let mut choices = [(0, true), (1, true), (0, false), (1, false)].into_iter();
-    match choices.find_map(|(index, is_key)| event(index, is_key)) {
+    let mut candidates = [(0, true), (1, true), (0, false), (1, false)].into_iter();
+    match candidates.find_map(|(index, is_key)| event_caption(index, is_key)) {
         Some(found) => found,
         None if position == 0 => (0, tr!(lang, ex_event_start).into()),
-        None => (0, status(scene, lang)),
+        None => (0, status_text(scene, lang)),
     }
 }
 
 /// Summarizes the runs, which must have ended.
 pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
-    let created = |recording: &Recording| recording.timeline.count("created");
+    let created_count = |recording: &Recording| recording.timeline.count("created");
     let recording = &session.primary().recorder;
     if let Some(other) = session.runs().get(1) {
         return tr!(
             lang,
             ex_outcome_compared,
-            count = created(recording),
-            other = created(&other.recorder)
+            count = created_count(recording),
+            other = created_count(&other.recorder)
         );
     }
-    let requests = |kind, succeeded: bool| {
+    let request_count = |kind, succeeded: bool| {
         let results = recording
             .syncs
             .iter()
@@ -82,13 +85,13 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
         results.filter(|&ok| ok == succeeded).count()
     };
     let (deleted, rejected) = (
-        requests(RequestKind::Delete, true),
-        requests(RequestKind::Create, false),
+        request_count(RequestKind::Delete, true),
+        request_count(RequestKind::Create, false),
     );
     tr!(
         lang,
         ex_outcome,
-        count = created(recording),
+        count = created_count(recording),
         deleted = deleted,
         rejected = rejected
     )
@@ -97,36 +100,48 @@ pub fn outcome(session: &Session<Recording>, lang: Lang) -> String {
 /// A few evenly spread positions between `from` and `to`, followed by `to`.
 pub(crate) fn select_waypoints(positions: impl Iterator<Item = usize>, from: usize, to: usize) -> Vec<usize> {
     const MAX_WAYPOINTS: usize = 6;
-    let between: Vec<_> = positions.filter(|&at| from < at && at < to).collect();
-    let stride = between.len().div_ceil(MAX_WAYPOINTS).max(1);
-    between.into_iter().step_by(stride).chain([to]).collect()
+    let intermediate: Vec<_> = positions
+        .filter(|&position| from < position && position < to)
+        .collect();
+    let stride = intermediate.len().div_ceil(MAX_WAYPOINTS).max(1);
+    intermediate.into_iter().step_by(stride).chain([to]).collect()
 }
 
 /// A sentence that says what the first ReplicaSet in `scene` is waiting for.
-fn status(scene: &Scene, lang: Lang) -> String {
+fn status_text(scene: &Scene, lang: Lang) -> String {
     let Some(set) = scene.sets.first() else {
         return tr!(lang, ex_status_absent).into();
     };
-    let until = |time: Time| format_duration(lang, time - scene.time);
+    let format_time_until = |time: Time| format_duration(lang, time - scene.time);
     let (counts, count) = (set.counts, set.counts.add.max(0) + set.counts.del.max(0));
     match (set.verdict, set.expected) {
         (Some(Verdict::Waiting), Some(expected)) => match scene.pending().next() {
             Some((_, due)) if due > scene.time => {
-                tr!(lang, ex_status_waiting, count = count, delay = until(due))
+                tr!(
+                    lang,
+                    ex_status_waiting,
+                    count = count,
+                    delay = format_time_until(due)
+                )
             }
-            None if scene.requests.latest.is_none() && expected.set_at < scene.time => {
+            None if scene.requests.latest_group.is_none() && expected.set_at < scene.time => {
                 tr!(
                     lang,
                     ex_status_stalled,
                     count = count,
-                    delay = until(expected.holds_until())
+                    delay = format_time_until(expected.holds_until())
                 )
             }
             _ => tr!(lang, ex_status_expecting, count = count),
         },
         (Some(Verdict::Expired), _) => tr!(lang, ex_status_expired).into(),
         _ if let Some((time, count)) = set.retry => {
-            tr!(lang, ex_status_retry, count = count, delay = until(time))
+            tr!(
+                lang,
+                ex_status_retry,
+                count = count,
+                delay = format_time_until(time)
+            )
         }
         _ if counts.stored != counts.desired => {
             tr!(

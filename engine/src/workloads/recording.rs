@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::kinds::{POD, REPLICA_SET};
 use kubeloupe_core::object::{Duration, Facts, Name, Names, Object, Time};
 use kubeloupe_core::sim::{Action, Actor, BranchId, Effect, Item, QueueName, WorkerId, World};
 use kubeloupe_core::workloads::{
-    Expected, Verdict, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
+    ControlleeExpectations, Verdict, WorkloadEffect, WorkloadEffectKind, controller_of, is_active,
 };
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -34,9 +34,9 @@ pub struct Recording {
     pub syncs: Vec<SyncRecord>,
     /// For each object's UID, the position at which the object was created, and the index of the creation among that
     /// step's effects.
-    pub(super) created: Map<Name, (usize, usize)>,
+    pub(super) creation_order: Map<Name, (usize, usize)>,
     /// The position, UID and resource version of each lost watch event.
-    pub(super) lost: Vec<(usize, Name, u64)>,
+    pub(super) lost_events: Vec<(usize, Name, u64)>,
     /// The positions that an animation should pass through, in order: before idle time, and before and after each sync
     /// that creates or deletes Pods.
     pub(crate) waypoints: Vec<usize>,
@@ -111,14 +111,14 @@ pub struct Batch {
 }
 
 impl Batch {
-    pub(crate) fn sent(self) -> usize {
+    pub(crate) fn sent_count(self) -> usize {
         self.created + self.rejected
     }
 }
 
 impl SyncRecord {
     /// Whether the sync decided to create or delete Pods.
-    pub(super) fn scales(&self) -> bool {
+    pub(super) fn changes_pod_count(&self) -> bool {
         self.creations + self.deletions > 0
     }
 
@@ -137,7 +137,7 @@ impl SyncRecord {
         batches.collect()
     }
 
-    pub(super) fn last_request(&self) -> Option<usize> {
+    pub(super) fn last_request_position(&self) -> Option<usize> {
         self.requests.last().map(|request| request.0)
     }
 
@@ -188,7 +188,7 @@ impl Recording {
             focus,
             ..Recording::default()
         };
-        recording.sample(world);
+        recording.record_sample(world);
         recording
     }
 
@@ -197,13 +197,13 @@ impl Recording {
     pub fn focused<'w>(&self, world: &'w World) -> Option<&'w Arc<Object>> {
         let names = &world.cluster().names;
         let focus = self.focus.split_once('/');
-        stored_sets(world).find(|set| {
+        stored_replica_sets(world).find(|set| {
             focus.is_none_or(|focus| focus == (names.text(set.meta.namespace), names.text(set.meta.name)))
         })
     }
 
     fn add_waypoints(&mut self, position: usize, time: Time) {
-        let sync = self.syncs.last().filter(|sync| sync.scales());
+        let sync = self.syncs.last().filter(|sync| sync.changes_pod_count());
         let was_idle = time - std::mem::replace(&mut self.time, time) >= MIN_IDLE;
         if (was_idle || sync.is_some_and(|sync| sync.start == position))
             && self.waypoints.last() != Some(&(position - 1))
@@ -215,14 +215,17 @@ impl Recording {
         }
     }
 
-    fn sample(&mut self, world: &World) {
+    fn record_sample(&mut self, world: &World) {
         let key = |set: &Arc<Object>| queue_key(&world.cluster().names, set);
         if self.samples.is_empty() {
-            self.replica_sets.extend(stored_sets(world).map(key));
+            self.replica_sets.extend(stored_replica_sets(world).map(key));
         }
         if self.focus.is_empty() {
-            self.focus
-                .extend(stored_sets(world).find(|set| replicas(set) > Some(0)).map(key));
+            self.focus.extend(
+                stored_replica_sets(world)
+                    .find(|set| replicas(set) > Some(0))
+                    .map(key),
+            );
         }
         let sample = self.focused(world).map(|set| Sample::new(world, set));
         self.samples.push(sample.unwrap_or_default());
@@ -240,7 +243,7 @@ impl Recorder for Recording {
             ..
         }: &RecordedStep<'_>,
     ) {
-        self.sample(world);
+        self.record_sample(world);
         let (time, cluster) = (world.now(), world.cluster());
         let worker = match *action {
             Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. } => Some(worker),
@@ -251,7 +254,7 @@ impl Recorder for Recording {
                 Effect::Written {
                     before: None, after, ..
                 } => {
-                    self.created.insert(after.meta.uid, (position, index));
+                    self.creation_order.insert(after.meta.uid, (position, index));
                     self.replica_sets
                         .extend(replicas(after).map(|_| queue_key(&cluster.names, after)));
                 }
@@ -271,7 +274,7 @@ impl Recorder for Recording {
                     self.effects.push((position, time, WorkloadEffect::clone(effect)));
                 }
                 Effect::Dropped { object, .. } => {
-                    self.lost
+                    self.lost_events
                         .push((position, object.meta.uid, object.meta.resource_version));
                 }
                 _ => {}
@@ -289,7 +292,7 @@ impl Recorder for Recording {
     fn truncate(&mut self, _: BranchId, length: usize) {
         self.timeline.truncate(length);
         self.samples.truncate(length + 1);
-        self.lost.retain(|loss| loss.0 <= length);
+        self.lost_events.retain(|loss| loss.0 <= length);
         self.waypoints.retain(|&position| position <= length);
         self.time = Time::START;
         self.effects.retain(|effect| effect.0 <= length);
@@ -308,7 +311,8 @@ impl Sample {
         let stored =
             stored_pods(world).filter(|pod| controller_of(pod).is_some_and(|owner| owner.uid == uid));
         let cached = world.workloads().cache().pods.controlled_by(uid);
-        let (add, del) = expected(world, set).map_or((0, 0), |expected| (expected.add, expected.del));
+        let (add, del) =
+            expectation_counters(world, set).map_or((0, 0), |expected| (expected.add, expected.del));
         Sample {
             desired: replicas(set).unwrap_or(0),
             stored: stored.filter(|pod| is_active(pod)).count() as i64,
@@ -333,7 +337,7 @@ pub(super) fn stored_pods(world: &World) -> impl Iterator<Item = &Arc<Object>> {
 }
 
 /// The ReplicaSets whose spec is known.
-pub(super) fn stored_sets(world: &World) -> impl Iterator<Item = &Arc<Object>> {
+pub(super) fn stored_replica_sets(world: &World) -> impl Iterator<Item = &Arc<Object>> {
     let kind = world.cluster().kind_named(REPLICA_SET);
     kind.into_iter()
         .flat_map(|kind| world.api().of_kind(kind))
@@ -347,7 +351,7 @@ pub(super) fn replicas(set: &Object) -> Option<i64> {
     Some(facts.spec.replicas.into())
 }
 
-pub(super) fn expected(world: &World, set: &Object) -> Option<Expected> {
+pub(super) fn expectation_counters(world: &World, set: &Object) -> Option<ControlleeExpectations> {
     let names = &world.cluster().names;
     let key = names.find(&queue_key(names, set))?;
     world
@@ -359,7 +363,7 @@ pub(super) fn expected(world: &World, set: &Object) -> Option<Expected> {
         .copied()
 }
 
-/// `namespace/name`.
+/// Returns a ReplicaSet's key in the work queue: `namespace/name`.
 pub fn queue_key(names: &Names, set: &Object) -> String {
     format!("{}/{}", names.text(set.meta.namespace), names.text(set.meta.name))
 }

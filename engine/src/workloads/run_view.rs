@@ -1,7 +1,8 @@
 //! The ReplicaSets and Pods of one run at one position.
 
 use super::recording::{
-    Recording, Sample, SyncRecord, expected, queue_key, replicas, stored_pods, stored_sets,
+    Recording, Sample, SyncRecord, expectation_counters, queue_key, replicas, stored_pods,
+    stored_replica_sets,
 };
 use crate::run::Run;
 use kubeloupe_core::Map;
@@ -11,7 +12,7 @@ use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Facts, Name, Object, PodPhase, Time};
 use kubeloupe_core::sim::{Effect, InformerId, QueueName, Watcher, World};
 use kubeloupe_core::sorted::sort_by_key;
-use kubeloupe_core::workloads::{Expected, Verdict, controller_of, ready_since};
+use kubeloupe_core::workloads::{ControlleeExpectations, Verdict, controller_of, ready_since};
 use kubeloupe_formats::scenario::active_pods;
 use kubeloupe_formats::text::Lang;
 
@@ -47,7 +48,7 @@ pub struct SetView {
     /// `spec.replicas` in the cache.
     pub desired_cached: Option<i64>,
     /// `None` until expectations are set.
-    pub expected: Option<Expected>,
+    pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
     pub verdict: Option<Verdict>,
     /// The Pods whose deletion is expected.
@@ -65,7 +66,7 @@ pub struct PodView {
     pub set: Option<usize>,
     /// The Pod's index among the active Pods of the focused ReplicaSet.
     pub index: Option<usize>,
-    /// The Pod's state in the API server, in its next watch event, and in the cache.
+    /// The Pod's state in the three lanes of the picture: the API server, its next watch event, and the cache.
     pub lanes: [PodState; 3],
     /// The delivery times of the Pod's pending watch events.
     pub events: Vec<Time>,
@@ -127,7 +128,7 @@ impl PodState {
         tr!(lang, ex_state, state = self.id())
     }
 
-    pub(crate) fn of(pod: &Object) -> Self {
+    pub(crate) fn from_pod(pod: &Object) -> Self {
         match &pod.facts {
             Facts::Pod(facts) if facts.phase.is_finished() => Self::Finished,
             _ if pod.meta.is_deleting() => Self::Terminating,
@@ -146,12 +147,12 @@ impl RunView {
     pub fn new(run: &Run<Recording>, time: Time) -> Self {
         RunView {
             effects: run.effects().to_vec(),
-            ..RunView::of(run.world(), &run.recorder, run.position(), time)
+            ..RunView::from_world(run.world(), &run.recorder, run.position(), time)
         }
     }
 
     /// Builds a view whose `effects` is empty.
-    pub(crate) fn of(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
+    pub(crate) fn from_world(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
         let informers = [POD, REPLICA_SET].map(|kind| {
             world.informers().get(InformerId {
                 watcher: Watcher::Workloads,
@@ -168,12 +169,12 @@ impl RunView {
             ..RunView::default()
         };
         if let Some(focus) = recording.focused(world) {
-            let other = stored_sets(world)
+            let other = stored_replica_sets(world)
                 .filter(|set| is_related(focus, set))
                 .max_by_key(|set| replicas(set));
             let sets: Vec<&Object> = [focus].into_iter().chain(other).map(AsRef::as_ref).collect();
             view.sets = sets.iter().map(|set| SetView::new(world, set, time)).collect();
-            view.pods = pods(world, recording, &sets, informers[0]);
+            view.pods = pod_views(world, recording, &sets, informers[0]);
             view.quota = world
                 .api()
                 .quotas()
@@ -209,7 +210,7 @@ impl SetView {
             .replica_sets()
             .map(|controller| controller.expectations());
         let tracked = expectations
-            .and_then(|all| all.tracked(key))
+            .and_then(|expectations| expectations.tracked(key))
             .into_iter()
             .flatten();
         let queue = workloads.queue(QueueName::ReplicaSet);
@@ -227,10 +228,10 @@ impl SetView {
             name: names.text(set.meta.name).to_owned(),
             counts: Sample::new(world, set),
             desired_cached: cached.and_then(|set| replicas(set)),
-            expected: expected(world, set),
+            expected: expectation_counters(world, set),
             verdict: expectations
                 .filter(|_| world.config().expectations)
-                .map(|all| all.counters().verdict(key, time)),
+                .map(|expectations| expectations.counters().verdict(key, time)),
             tracked: tracked.map(|pod| names.text(pod.name).to_owned()).collect(),
             retry: retry.map(|retry| (retry.due, retry.failures)),
         }
@@ -246,27 +247,33 @@ pub(super) fn event_type(event: &WatchEvent) -> PodState {
     }
 }
 
-fn owner(object: &Object) -> Option<Name> {
+fn controller_uid(object: &Object) -> Option<Name> {
     controller_of(object).map(|owner| owner.uid)
 }
 
 fn is_related(focus: &Object, other: &Object) -> bool {
-    let (Facts::ReplicaSet(ours), Facts::ReplicaSet(theirs)) = (&focus.facts, &other.facts) else {
+    let (Facts::ReplicaSet(focus_facts), Facts::ReplicaSet(other_facts)) = (&focus.facts, &other.facts)
+    else {
         return false;
     };
-    let overlaps = theirs
+    let overlaps = other_facts
         .spec
         .selector
         .as_ref()
-        .is_some_and(|selector| selector.matches(&ours.spec.template.labels));
+        .is_some_and(|selector| selector.matches(&focus_facts.spec.template.labels));
     focus.meta.uid != other.meta.uid
         && focus.meta.namespace == other.meta.namespace
-        && (overlaps || owner(focus).is_some() && owner(focus) == owner(other))
+        && (overlaps || controller_uid(focus).is_some() && controller_uid(focus) == controller_uid(other))
 }
 
-fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option<&Informer>) -> Vec<PodView> {
+fn pod_views(
+    world: &World,
+    recording: &Recording,
+    sets: &[&Object],
+    informer: Option<&Informer>,
+) -> Vec<PodView> {
     let names = &world.cluster().names;
-    let stored = stored_pods(world).map(|pod| (pod, 0, PodState::of(pod), None));
+    let stored = stored_pods(world).map(|pod| (pod, 0, PodState::from_pod(pod), None));
     let pending = informer
         .into_iter()
         .flat_map(Informer::pending)
@@ -276,7 +283,7 @@ fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option
         .cache()
         .pods
         .iter()
-        .map(|pod| (pod, 2, PodState::of(pod), None));
+        .map(|pod| (pod, 2, PodState::from_pod(pod), None));
     let indexes: Map<Name, usize> = active_pods(world, sets[0])
         .iter()
         .map(|pod| pod.meta.uid)
@@ -285,14 +292,20 @@ fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option
     let mut views = Map::default();
     for (pod, lane, state, due) in stored.chain(pending).chain(cached) {
         let (uid, name) = (pod.meta.uid, names.text(pod.meta.name));
-        let set = sets.iter().position(|set| Some(set.meta.uid) == owner(pod));
-        if pod.meta.namespace != sets[0].meta.namespace || set.is_none() && owner(pod).is_some() {
+        let set = sets
+            .iter()
+            .position(|set| Some(set.meta.uid) == controller_uid(pod));
+        if pod.meta.namespace != sets[0].meta.namespace || set.is_none() && controller_uid(pod).is_some() {
             continue;
         }
         let (_, view) = views.entry(uid).or_insert_with(|| {
-            let age = (recording.created.get(&uid), pod.meta.creation_timestamp, name);
+            let sort_key = (
+                recording.creation_order.get(&uid),
+                pod.meta.creation_timestamp,
+                name,
+            );
             (
-                age,
+                sort_key,
                 PodView {
                     uid,
                     name: name.to_owned(),
@@ -308,6 +321,6 @@ fn pods(world: &World, recording: &Recording, sets: &[&Object], informer: Option
         view.events.extend(due);
     }
     let mut views: Vec<_> = views.values().collect();
-    sort_by_key(&mut views, |(age, _)| *age);
+    sort_by_key(&mut views, |(sort_key, _)| *sort_key);
     views.into_iter().map(|(_, view)| view.clone()).collect()
 }

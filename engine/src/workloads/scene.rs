@@ -8,7 +8,7 @@ use kubeloupe_core::controllers::kinds::POD;
 use kubeloupe_core::informer::{EventLoss, Informer};
 use kubeloupe_core::object::{Duration, Name, Object, Time};
 use kubeloupe_core::sim::{InformerId, Watcher, World};
-use kubeloupe_core::workloads::{Expected, Verdict, controller_of};
+use kubeloupe_core::workloads::{ControlleeExpectations, Verdict, controller_of};
 use std::collections::BTreeSet;
 
 /// How long a sync stays highlighted and its requests stay drawn, measured from the sync's start.
@@ -33,7 +33,7 @@ pub struct Scene {
     /// events in order of arrival.
     pub(crate) events: Vec<PodEvent>,
     /// How many of the next events will be dropped, whatever their type.
-    pub(crate) drops: u32,
+    pub(crate) events_to_drop: u32,
     /// The namespace of the ReplicaSets and Pods.
     pub(crate) namespace: String,
     pub(crate) counters: Counters,
@@ -65,7 +65,7 @@ pub(crate) struct PodEvent {
     pub uid: String,
     pub version: u64,
     pub kind: PodState,
-    pub sent: Time,
+    pub sent_at: Time,
     /// `None` if the event was lost.
     pub due: Option<Time>,
 }
@@ -74,7 +74,7 @@ pub(crate) struct PodEvent {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Counters {
     pub name: String,
-    pub expected: Option<Expected>,
+    pub expected: Option<ControlleeExpectations>,
     /// `None` if the controller ignores expectations.
     pub verdict: Option<Verdict>,
     pub retry: Option<Time>,
@@ -88,7 +88,7 @@ pub(crate) struct SyncSummary {
     /// `None` if the sync did not check its expectations.
     pub verdict: Option<Verdict>,
     /// The numbers of cached active Pods and of desired Pods.
-    pub counted: Option<(u32, i32)>,
+    pub pod_counts: Option<(u32, i32)>,
     pub decision: Decision,
 }
 
@@ -105,29 +105,29 @@ pub(crate) enum Decision {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(crate) struct Requests {
     /// The position at which the sync started.
-    pub sync: usize,
+    pub sync_start: usize,
     /// The number of Pods to create.
-    pub planned: usize,
+    pub planned_creations: usize,
     pub batches: Vec<Batch>,
     pub deleted: usize,
     /// The latest group of requests, while it is drawn: the sync's total number of requests so far, and the size of the
     /// group.
-    pub latest: Option<(usize, usize)>,
+    pub latest_group: Option<(usize, usize)>,
 }
 
 impl Scene {
     /// `time` is the time on the timeline that compared runs share. An idle run's own clock can be behind it.
     pub fn new(run: &Run<Recording>, time: Time) -> Self {
-        Scene::of(run.world(), &run.recorder, run.position(), time)
+        Scene::from_world(run.world(), &run.recorder, run.position(), time)
     }
 
-    pub(crate) fn of(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
-        let view = RunView::of(world, recording, position, time);
+    pub(crate) fn from_world(world: &World, recording: &Recording, position: usize, time: Time) -> Self {
+        let view = RunView::from_world(world, recording, position, time);
         let mut scene = Scene {
             time,
-            pods: pods(world, &view),
-            events: events(world, recording, &view),
-            drops: pod_informer(world).map_or(0, Informer::events_to_drop),
+            pods: scene_pods(world, &view),
+            events: pod_events(world, recording, &view),
+            events_to_drop: pod_informer(world).map_or(0, Informer::events_to_drop),
             lags: view.lags,
             quota: view.quota,
             ..Scene::default()
@@ -135,18 +135,23 @@ impl Scene {
         if let Some(set) = recording.focused(world) {
             scene.namespace = world.cluster().names.text(set.meta.namespace).to_owned();
         }
-        let handled = recording
+        let past_effects = recording
             .effects
             .iter()
             .rev()
             .filter(|effect| effect.0 <= position);
-        let current = handled
+        let current = past_effects
             .filter_map(|(.., effect)| view.sets.iter().find(|set| set.key == effect.key))
             .chain(&view.sets)
             .next();
         if let Some(set) = current {
-            let is_own = |sync: &&SyncRecord| sync.key == set.key && sync.start <= position;
-            let mut syncs = recording.syncs.iter().rev().filter(is_own).peekable();
+            let is_past_sync_of_set = |sync: &&SyncRecord| sync.key == set.key && sync.start <= position;
+            let mut syncs = recording
+                .syncs
+                .iter()
+                .rev()
+                .filter(is_past_sync_of_set)
+                .peekable();
             scene.counters = Counters {
                 name: set.name.clone(),
                 expected: set.verdict.and(set.expected),
@@ -154,7 +159,7 @@ impl Scene {
                 retry: set.retry.map(|retry| retry.0),
             };
             scene.sync = syncs.peek().map(|sync| SyncSummary::new(sync, set));
-            if let Some(sync) = syncs.find(|sync| sync.scales()) {
+            if let Some(sync) = syncs.find(|sync| sync.changes_pod_count()) {
                 let is_last = scene.sync.is_some_and(|last| last.start == sync.start);
                 let is_recent = time - sync.time < SYNC_HIGHLIGHT_TIME || !sync.has_ended(position);
                 scene.requests = Requests::new(sync, position, is_last && is_recent);
@@ -210,7 +215,7 @@ impl SyncSummary {
             start: sync.start,
             time: sync.time,
             verdict,
-            counted: sync.counted,
+            pod_counts: sync.counted,
             decision,
         }
     }
@@ -219,38 +224,38 @@ impl SyncSummary {
 impl Requests {
     fn new(sync: &SyncRecord, position: usize, is_current: bool) -> Self {
         let mut requests = Requests {
-            sync: sync.start,
-            planned: sync.creations,
+            sync_start: sync.start,
+            planned_creations: sync.creations,
             batches: sync.batches_at(position),
             deleted: sync.results(RequestKind::Delete, position).count(),
-            latest: None,
+            latest_group: None,
         };
-        let mut sizes = requests.batches.iter().map(|batch| batch.sent());
+        let mut sizes = requests.batches.iter().map(|batch| batch.sent_count());
         let count = sizes.rfind(|&sent| sent > 0).unwrap_or(requests.deleted);
         if count > 0 && is_current {
-            requests.latest = Some((requests.sent(), count));
+            requests.latest_group = Some((requests.sent_count(), count));
         }
         requests
     }
 
-    pub(crate) fn sent(&self) -> usize {
-        self.deleted + self.batches.iter().map(|batch| batch.sent()).sum::<usize>()
+    pub(crate) fn sent_count(&self) -> usize {
+        self.deleted + self.batches.iter().map(|batch| batch.sent_count()).sum::<usize>()
     }
 
-    pub(crate) fn rejected(&self) -> usize {
+    pub(crate) fn rejected_count(&self) -> usize {
         self.batches.iter().map(|batch| batch.rejected).sum()
     }
 }
 
-fn pods(world: &World, view: &RunView) -> Vec<ScenePod> {
+fn scene_pods(world: &World, view: &RunView) -> Vec<ScenePod> {
     let names = &world.cluster().names;
-    let set_of = |pod: &Object| {
+    let owner_index = |pod: &Object| {
         let owner = names.text(controller_of(pod)?.name);
         view.sets.iter().position(|set| set.name == owner)
     };
     let cache = world.workloads().cache().pods.iter();
-    let cached: Map<Name, usize> = cache
-        .filter_map(|pod| Some((pod.meta.uid, set_of(pod)?)))
+    let cached_owner_indexes: Map<Name, usize> = cache
+        .filter_map(|pod| Some((pod.meta.uid, owner_index(pod)?)))
         .collect();
     let copy = |state, set| (state != PodState::Absent).then_some(PodCopy { state, set });
     let pods = view.pods.iter().map(|pod| ScenePod {
@@ -259,7 +264,7 @@ fn pods(world: &World, view: &RunView) -> Vec<ScenePod> {
         uid: names.text(pod.uid).to_owned(),
         copies: [
             copy(pod.lanes[0], pod.set),
-            copy(pod.lanes[2], cached.get(&pod.uid).copied()),
+            copy(pod.lanes[2], cached_owner_indexes.get(&pod.uid).copied()),
         ],
     });
     pods.collect()
@@ -270,35 +275,37 @@ fn pod_informer(world: &World) -> Option<&Informer> {
     world.informers().get(InformerId { watcher, kind })
 }
 
-fn events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent> {
+fn pod_events(world: &World, recording: &Recording, view: &RunView) -> Vec<PodEvent> {
     let names = &world.cluster().names;
-    let shown: BTreeSet<Name> = view.pods.iter().map(|pod| pod.uid).collect();
+    let visible_uids: BTreeSet<Name> = view.pods.iter().map(|pod| pod.uid).collect();
     let cache = world.workloads().cache().pods.iter();
-    let cached: Map<Name, u64> = cache
+    let cached_versions: Map<Name, u64> = cache
         .map(|pod| (pod.meta.uid, pod.meta.resource_version))
         .collect();
     let lost = view.pods.iter().filter_map(|pod| {
-        let mut losses = recording.lost.iter();
+        let mut losses = recording.lost_events.iter();
         let &(_, _, version) = losses.rfind(|loss| loss.0 <= view.position && loss.1 == pod.uid)?;
-        let is_missed = cached
+        let is_missed = cached_versions
             .get(&pod.uid)
-            .map_or(pod.lanes[0] != PodState::Absent, |&known| known < version);
+            .map_or(pod.lanes[0] != PodState::Absent, |&cached_version| {
+                cached_version < version
+            });
         is_missed.then(|| PodEvent {
             uid: names.text(pod.uid).to_owned(),
             version,
             kind: PodState::Absent,
-            sent: Time::START,
+            sent_at: Time::START,
             due: None,
         })
     });
     let pending = pod_informer(world).into_iter().flat_map(Informer::pending);
     let pending = pending
-        .filter(|(_, event)| shown.contains(&event.object.meta.uid))
+        .filter(|(_, event)| visible_uids.contains(&event.object.meta.uid))
         .map(|(due, event)| PodEvent {
             uid: names.text(event.object.meta.uid).to_owned(),
             version: event.object.meta.resource_version,
             kind: event_type(event),
-            sent: event.at,
+            sent_at: event.at,
             due: Some(due),
         });
     lost.chain(pending).collect()

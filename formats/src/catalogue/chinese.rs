@@ -34,7 +34,7 @@ pub fn is_available() -> bool {
 }
 
 /// The content of the file `path` within the text that was passed to [`supply`].
-pub(super) fn supplied(path: &str) -> Option<&'static str> {
+pub(super) fn supplied_file(path: &str) -> Option<&'static str> {
     let mut files = SUPPLIED.get()?.split(HEADING);
     files.find_map(|file| file.strip_prefix(path))
 }

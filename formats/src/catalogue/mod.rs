@@ -9,6 +9,8 @@ mod lang;
 
 pub use lang::Lang;
 
+pub use crate::compat::renamed::catalogue::*;
+
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use std::borrow::Cow;
@@ -121,7 +123,7 @@ pub struct Catalogue {
     bundles: [OnceLock<FluentBundle<FluentResource>>; 2],
     /// Some messages without variables, such as those that span several lines, cannot be borrowed from the file's text.
     /// They are kept here, so that each is allocated only once.
-    assembled: Mutex<Vec<&'static str>>,
+    owned_messages: Mutex<Vec<&'static str>>,
 }
 
 impl Catalogue {
@@ -141,7 +143,7 @@ impl Catalogue {
             sources,
             chinese,
             bundles: [OnceLock::new(), OnceLock::new()],
-            assembled: Mutex::new(Vec::new()),
+            owned_messages: Mutex::new(Vec::new()),
         }
     }
 
@@ -150,14 +152,14 @@ impl Catalogue {
         match self.resolve(lang, id, None) {
             Cow::Borrowed(text) => text,
             Cow::Owned(text) => {
-                let mut assembled = self.assembled.lock().unwrap_or_else(PoisonError::into_inner);
-                assembled
+                let mut owned_messages = self.owned_messages.lock().unwrap_or_else(PoisonError::into_inner);
+                owned_messages
                     .iter()
                     .copied()
-                    .find(|known| *known == text)
+                    .find(|message| *message == text)
                     .unwrap_or_else(|| {
                         let text: &str = text.leak();
-                        assembled.push(text);
+                        owned_messages.push(text);
                         text
                     })
             }
@@ -211,8 +213,8 @@ impl Catalogue {
 
     fn source(&self, lang: Lang) -> &'static str {
         match (lang, self.chinese) {
-            (Lang::Zh, Some((path, linked))) => linked()
-                .or_else(|| chinese::supplied(path))
+            (Lang::Zh, Some((path, linked_source))) => linked_source()
+                .or_else(|| chinese::supplied_file(path))
                 .unwrap_or(self.sources[0]),
             _ => self.sources[lang as usize],
         }
@@ -234,19 +236,20 @@ fn parse(lang: Lang, source: &str) -> FluentBundle<FluentResource> {
     // Turn off Fluent's Unicode direction marks, which would end up in commands that users paste.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
-        FluentValue::Number(number) if number.value >= 0.0 => Some(grouped(number.value as u64)),
+        FluentValue::Number(number) if number.value >= 0.0 => Some(format_thousands(number.value as u64)),
         _ => None,
     }));
-    bundle
-        .add_resource_overriding(FluentResource::try_new(source.to_owned()).unwrap_or_else(|(rest, _)| rest));
+    bundle.add_resource_overriding(
+        FluentResource::try_new(source.to_owned()).unwrap_or_else(|(partial_resource, _)| partial_resource),
+    );
     bundle
 }
 
 /// Formats a count with thousands separators: `4,999`.
-pub fn grouped(number: u64) -> String {
+pub fn format_thousands(number: u64) -> String {
     match number {
         0..1000 => number.to_string(),
-        _ => format!("{},{:03}", grouped(number / 1000), number % 1000),
+        _ => format!("{},{:03}", format_thousands(number / 1000), number % 1000),
     }
 }
 
@@ -260,7 +263,7 @@ mod tests {
     ]);
 
     #[test]
-    fn counts_select_plurals_and_values_stay_text() {
+    fn counts_select_plural_forms_and_values_are_not_expanded() {
         let pods = |lang, count| {
             FILE.format(
                 lang,

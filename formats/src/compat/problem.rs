@@ -64,12 +64,12 @@ impl Problem {
             Problem::File { name, reason } => {
                 decode_issue(name, reason).map_or(ProblemKind::Basic, ProblemKind::Issue)
             }
-            Problem::UnknownWord { word, known, .. } if known.contains(&"ReplicaSet") => {
-                ProblemKind::NotScalable {
-                    kind: word,
-                    scalable: known,
-                }
-            }
+            Problem::UnknownWord {
+                word, known: allowed, ..
+            } if allowed.contains(&"ReplicaSet") => ProblemKind::NotScalable {
+                kind: word,
+                scalable: allowed,
+            },
             _ => ProblemKind::Basic,
         }
     }
@@ -105,7 +105,7 @@ impl Note {
 mod tests {
     use super::*;
 
-    fn file(name: &str, reason: &str) -> Problem {
+    fn file_problem(name: &str, reason: &str) -> Problem {
         Problem::File {
             name: name.into(),
             reason: reason.into(),
@@ -115,10 +115,16 @@ mod tests {
     #[test]
     fn issues_keep_their_released_encoding() {
         for (issue, encoded) in [
-            (Issue::Table, file("<table>", "")),
-            (Issue::RepeatedKey("name".into()), file("<repeated-key>", "name")),
-            (Issue::DocumentTooLarge(128), file("<piece-too-large>", "128")),
-            (Issue::PagesMissing(0), file("<pages-missing>", "0")),
+            (Issue::Table, file_problem("<table>", "")),
+            (
+                Issue::RepeatedKey("name".into()),
+                file_problem("<repeated-key>", "name"),
+            ),
+            (
+                Issue::DocumentTooLarge(128),
+                file_problem("<piece-too-large>", "128"),
+            ),
+            (Issue::PagesMissing(0), file_problem("<pages-missing>", "0")),
         ] {
             assert_eq!(Problem::from(issue.clone()), encoded);
             assert_eq!(encoded.kind(), ProblemKind::Issue(issue));
@@ -127,7 +133,7 @@ mod tests {
 
     #[test]
     fn unreadable_file_is_not_an_issue() {
-        assert_eq!(file("table", "not found").kind(), ProblemKind::Basic);
+        assert_eq!(file_problem("table", "not found").kind(), ProblemKind::Basic);
     }
 
     #[test]

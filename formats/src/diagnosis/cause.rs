@@ -43,7 +43,8 @@ pub(super) struct RootCause {
     pub(super) finalizers: Vec<Name>,
     /// Indexes of findings, those nearest to the cause first.
     pub(super) findings: Vec<usize>,
-    pub(super) confirm: Message,
+    /// The instruction of the `confirm` step.
+    pub(super) confirm_instruction: Message,
     /// The read-only commands that confirm the cause.
     pub(super) checks: Vec<String>,
     /// In the order in which to try them.
@@ -53,7 +54,12 @@ pub(super) struct RootCause {
 }
 
 impl RootCause {
-    pub(super) fn stuck(id: &'static str, title: Message, confirm: Message, checks: Vec<String>) -> Self {
+    pub(super) fn stuck(
+        id: &'static str,
+        title: Message,
+        confirm_instruction: Message,
+        checks: Vec<String>,
+    ) -> Self {
         RootCause {
             id,
             outcome: Outcome::Stuck,
@@ -61,7 +67,7 @@ impl RootCause {
             evidence: Vec::new(),
             finalizers: Vec::new(),
             findings: Vec::new(),
-            confirm,
+            confirm_instruction,
             checks,
             remedies: Vec::new(),
             resolution: Vec::new(),
@@ -75,12 +81,12 @@ impl RootCause {
 
     /// Appends a remedy. Its edits also become the `resolution` if its goal is to let deletions finish and it either is
     /// the first remedy or has a `simulated_only_deletion`.
-    pub(super) fn then(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
+    pub(super) fn with_remedy(mut self, remedy: impl Into<Option<Remedy>>) -> Self {
         if let Some(remedy) = remedy.into() {
-            if remedy.aim == FixGoal::Frees
+            if remedy.goal == FixGoal::Frees
                 && (self.remedies.is_empty() || remedy.simulated_only_deletion.is_some())
             {
-                self.resolution = remedy.fix().edits;
+                self.resolution = remedy.to_fix().edits;
             }
             self.remedies.push(remedy);
         }
@@ -93,17 +99,17 @@ impl RootCause {
 pub(super) struct Remedy {
     pub(super) instruction: Message,
     /// Whether the remedy bypasses the cause instead of repairing it.
-    pub(super) forces: bool,
+    pub(super) is_forced: bool,
     pub(super) risk: Option<Message>,
-    pub(super) aim: FixGoal,
+    pub(super) goal: FixGoal,
     /// Edits that represent a manual repair or an earlier step. They are simulated, but not printed.
-    pub(super) assumed: Vec<Edit>,
+    pub(super) assumed_edits: Vec<Edit>,
     /// Edits that are printed as commands.
     pub(super) edits: Vec<Edit>,
     /// The remedy is withheld unless the simulation removes this object.
-    pub(super) must_free: Option<ObjectKey>,
-    /// An object that `assumed` deletes only to simulate a repair, such as a webhook configuration. The real repair
-    /// keeps it.
+    pub(super) must_remove: Option<ObjectKey>,
+    /// An object that `assumed_edits` deletes only to simulate a repair, such as a webhook configuration. The real
+    /// repair keeps it.
     pub(super) simulated_only_deletion: Option<ObjectKey>,
     /// The result of simulating the remedy. `None` if it has not been simulated.
     pub(super) trial: Option<TrialResult>,
@@ -111,15 +117,15 @@ pub(super) struct Remedy {
 
 impl Remedy {
     /// A repair that no kubectl command performs.
-    pub(super) fn manual(instruction: Message, assumed: Vec<Edit>) -> Self {
+    pub(super) fn manual(instruction: Message, assumed_edits: Vec<Edit>) -> Self {
         Remedy {
             instruction,
-            forces: false,
+            is_forced: false,
             risk: None,
-            aim: FixGoal::Frees,
-            assumed,
+            goal: FixGoal::Frees,
+            assumed_edits,
             edits: Vec::new(),
-            must_free: None,
+            must_remove: None,
             simulated_only_deletion: None,
             trial: None,
         }
@@ -137,15 +143,15 @@ impl Remedy {
     /// Like [`Self::commands`], for edits that bypass the cause instead of repairing it.
     pub(super) fn force(instruction: Message, risk: Message, edits: Vec<Edit>) -> Option<Self> {
         Some(Remedy {
-            forces: true,
+            is_forced: true,
             ..Remedy::commands(instruction, risk, edits)?
         })
     }
 
-    pub(super) fn fix(&self) -> Fix {
+    pub(super) fn to_fix(&self) -> Fix {
         Fix {
-            aim: self.aim,
-            edits: [&self.assumed[..], &self.edits].concat(),
+            aim: self.goal,
+            edits: [&self.assumed_edits[..], &self.edits].concat(),
         }
     }
 }

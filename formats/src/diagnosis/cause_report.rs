@@ -1,7 +1,7 @@
 //! Root causes and their steps, as sentences and commands.
 
 use super::cause::{Remedy, RootCause};
-use super::command::command;
+use super::command::edit_command;
 use super::ids::outcome_id;
 use super::{Findings, known_finalizer};
 use crate::reference::reference;
@@ -13,7 +13,7 @@ use serde::Serialize;
 use std::sync::Arc;
 
 /// The maximum number of objects that a sentence names. For any further objects, it gives only a count.
-const MAX_NAMED: usize = 12;
+const MAX_LISTED_OBJECTS: usize = 12;
 
 /// The root cause of one or more findings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -108,21 +108,26 @@ impl Findings {
             .iter()
             .map(|finalizer| self.cluster.names.text(*finalizer))
             .collect();
-        let known = finalizers.into_iter().filter_map(|name| {
-            let known = known_finalizer(name)?;
-            let sentences = [known.by(lang), known.when(lang), known.obstacle(lang)].join(" ");
+        let finalizer_descriptions = finalizers.into_iter().filter_map(|name| {
+            let entry = known_finalizer(name)?;
+            let sentences = [
+                entry.removed_by(lang),
+                entry.removal_condition(lang),
+                entry.obstacle(lang),
+            ]
+            .join(" ");
             Some(tr!(
                 lang,
                 advice_evidence_known_finalizer,
                 finalizer = name,
-                owner = known.owner,
+                owner = entry.owner,
                 description = sentences.trim_end(),
-                source = known.source
+                source = entry.source
             ))
         });
         let mut confirm = StepReport {
             step: "confirm",
-            what: cause.confirm.text(lang),
+            what: cause.confirm_instruction.text(lang),
             commands: cause.checks.clone(),
             risk: None,
             effects: None,
@@ -139,7 +144,7 @@ impl Findings {
             matches!(finding.outcome, Outcome::WillBeDeleted | Outcome::Slow)
                 || finding.outcome == Outcome::Stuck && cause.remedies.is_empty()
         });
-        self.warn(
+        self.add_data_loss_warnings(
             &mut confirm,
             &pending.map(|finding| &finding.object).collect::<Vec<_>>(),
             &[],
@@ -153,7 +158,7 @@ impl Findings {
                 .evidence
                 .iter()
                 .map(|message| message.text(lang))
-                .chain(known)
+                .chain(finalizer_descriptions)
                 .collect(),
             findings: cause.findings.clone(),
             steps: [confirm]
@@ -165,12 +170,12 @@ impl Findings {
 
     fn step_report(&self, remedy: &Remedy, lang: Lang) -> StepReport {
         let mut step = StepReport {
-            step: if remedy.forces { "force" } else { "fix" },
+            step: if remedy.is_forced { "force" } else { "fix" },
             what: remedy.instruction.text(lang),
             commands: remedy
                 .edits
                 .iter()
-                .filter_map(|edit| command(&self.cluster, edit))
+                .filter_map(|edit| edit_command(&self.cluster, edit))
                 .collect(),
             risk: remedy.risk.as_ref().map(|risk| risk.text(lang)),
             effects: None,
@@ -193,35 +198,39 @@ impl Findings {
 
     /// Adds data loss warnings for the `deleted` objects and the `destroyed` volumes to `step`. Returns the volumes and
     /// claims that the warnings name.
-    fn warn(
+    fn add_data_loss_warnings(
         &self,
         step: &mut StepReport,
         deleted: &[&Arc<Object>],
         destroyed: &[Arc<Object>],
         lang: Lang,
     ) -> Vec<String> {
-        let distinct = |names: Set<String>| Vec::from_iter(names);
+        let into_vec = |names: Set<String>| Vec::from_iter(names);
         let volumes = deleted
             .iter()
-            .filter_map(|object| self.at_risk.volumes.get(&object.key()))
+            .filter_map(|object| self.data_at_risk.volumes.get(&object.key()))
             .cloned();
-        let volumes = distinct(
+        let volumes = into_vec(
             volumes
                 .chain(destroyed.iter().map(|volume| reference(&self.cluster, volume)))
                 .collect(),
         );
-        let claims = distinct(
+        let claims = into_vec(
             deleted
                 .iter()
-                .filter_map(|object| self.at_risk.claims.get(&object.key()))
+                .filter_map(|object| self.data_at_risk.claims.get(&object.key()))
                 .flatten()
                 .cloned()
                 .collect(),
         );
-        step.warnings
-            .extend(list(&volumes, lang).map(|list| tr!(lang, diagnosis_effect_destroys, objects = list)));
-        step.warnings
-            .extend(list(&claims, lang).map(|list| tr!(lang, diagnosis_effect_may_destroy, objects = list)));
+        step.warnings.extend(
+            format_object_list(&volumes, lang)
+                .map(|list| tr!(lang, diagnosis_effect_destroys, objects = list)),
+        );
+        step.warnings.extend(
+            format_object_list(&claims, lang)
+                .map(|list| tr!(lang, diagnosis_effect_may_destroy, objects = list)),
+        );
         [volumes, claims].concat()
     }
 
@@ -237,30 +246,32 @@ impl Findings {
                 finding.outcome == Outcome::Stuck || finding.problem == Problem::Terminating
             });
         let stuck: Set<_> = stuck.map(|finding| finding.object.key()).collect();
-        let immediate = || trial.removed.values().chain(trial.terminating.values());
-        let deleted: Vec<_> = immediate().chain(trial.later.values()).collect();
-        let data_loss = self.warn(step, &deleted, &trial.destroyed, lang);
+        let immediate_deletions = || trial.removed.values().chain(trial.terminating.values());
+        let deleted: Vec<_> = immediate_deletions().chain(trial.later.values()).collect();
+        let data_loss = self.add_data_loss_warnings(step, &deleted, &trial.destroyed, lang);
         let effects = EffectsReport {
-            frees: names(&mut immediate().filter(|object| stuck.contains(&object.key()))),
-            deletes: names(&mut immediate().filter(|object| !stuck.contains(&object.key()))),
+            frees: names(&mut immediate_deletions().filter(|object| stuck.contains(&object.key()))),
+            deletes: names(&mut immediate_deletions().filter(|object| !stuck.contains(&object.key()))),
             deletes_later: names(&mut trial.later.values()),
             data_loss,
         };
 
-        step.notes
-            .extend(list(&effects.frees, lang).map(|list| tr!(lang, diagnosis_effect_frees, objects = list)));
+        step.notes.extend(
+            format_object_list(&effects.frees, lang)
+                .map(|list| tr!(lang, diagnosis_effect_frees, objects = list)),
+        );
         let no_deletions = if effects.frees.is_empty() {
             tr!(lang, diagnosis_effect_nothing)
         } else {
             tr!(lang, diagnosis_effect_nothing_else)
         };
         step.notes.push(
-            list(&effects.deletes, lang)
+            format_object_list(&effects.deletes, lang)
                 .map(|list| tr!(lang, diagnosis_effect_deletes, objects = list))
                 .unwrap_or_else(|| no_deletions.to_owned()),
         );
         step.notes.extend(
-            list(
+            format_object_list(
                 &names(
                     &mut trial
                         .later
@@ -276,14 +287,14 @@ impl Findings {
 }
 
 /// Formats a list of objects. Returns `None` if it is empty.
-fn list(objects: &[String], lang: Lang) -> Option<String> {
-    let mut list = objects[..objects.len().min(MAX_NAMED)].join(lang.comma());
-    if objects.len() > MAX_NAMED {
+fn format_object_list(objects: &[String], lang: Lang) -> Option<String> {
+    let mut list = objects[..objects.len().min(MAX_LISTED_OBJECTS)].join(lang.comma());
+    if objects.len() > MAX_LISTED_OBJECTS {
         list = tr!(
             lang,
             common_and_more,
             names = list,
-            count = (objects.len() - MAX_NAMED).to_string()
+            count = (objects.len() - MAX_LISTED_OBJECTS).to_string()
         );
     }
     (!objects.is_empty()).then_some(list)

@@ -2,7 +2,7 @@
 
 use crate::forecast::sanitize;
 use crate::json::to_json;
-use crate::reference::{qualified, resource};
+use crate::reference::{kubectl_resource_name, qualified};
 use kubeloupe_core::analyse::diagnosis::{Edit, Finding, Missing, ReferenceChange};
 use kubeloupe_core::apiserver::{Cluster, Policy};
 use kubeloupe_core::object::{Facts, Name, Object, ObjectKey, OwnerReference};
@@ -10,19 +10,22 @@ use serde_json::{Value, json};
 
 /// Returns the command that applies an edit, if there is one. A patch tests the object's UID and the values that it
 /// changes, so it fails if the object was replaced or modified. `kubectl delete` has no such precondition.
-pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
+pub(super) fn edit_command(cluster: &Cluster, edit: &Edit) -> Option<String> {
     Some(match edit {
-        Edit::RemoveFinalizers { object, finalizers } => patch(
+        Edit::RemoveFinalizers { object, finalizers } => patch_command(
             cluster,
             object,
             &remove_finalizer_operations(cluster, object, finalizers),
         ),
-        Edit::References { object, changes } => patch(
+        Edit::References { object, changes } => patch_command(
             cluster,
             object,
             &change_reference_operations(cluster, object, changes),
         ),
-        Edit::Finalize { namespace, token } => {
+        Edit::Finalize {
+            namespace,
+            token: removed_finalizer,
+        } => {
             let Facts::Namespace(facts) = &namespace.facts else {
                 return None;
             };
@@ -31,10 +34,10 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
                 facts
                     .spec_finalizers
                     .iter()
-                    .position(|finalizer| finalizer == token)?
+                    .position(|finalizer| finalizer == removed_finalizer)?
             );
             let removal = [
-                json!({"op": "test", "path": path, "value": text(cluster, *token)}),
+                json!({"op": "test", "path": path, "value": sanitized_name(cluster, *removed_finalizer)}),
                 json!({"op": "remove", "path": path}),
             ];
             // The finalize subresource accepts only PUT.
@@ -42,9 +45,9 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
                 "kubectl get {} -o json | kubectl patch --local -f - {} -o json | kubectl replace --raw {} -f -",
                 object_args(cluster, namespace.key()),
                 patch_flags(cluster, namespace, &removal),
-                quoted(&format!(
+                shell_quote(&format!(
                     "/api/v1/namespaces/{}/finalize",
-                    text(cluster, namespace.meta.name)
+                    sanitized_name(cluster, namespace.meta.name)
                 ))
             )
         }
@@ -69,7 +72,7 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
                 "kubectl delete {}",
                 shell_word(&format!(
                     "apiservice/{}",
-                    api_service(cluster.names.text(failure.group_version))
+                    api_service_name(cluster.names.text(failure.group_version))
                 ))
             )
         }
@@ -79,13 +82,13 @@ pub(super) fn command(cluster: &Cluster, edit: &Edit) -> Option<String> {
 }
 
 /// Returns the read-only command that fetches the input needed to verify a finding.
-pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<String> {
+pub(super) fn missing_input_command(cluster: &Cluster, finding: &Finding) -> Option<String> {
     let arguments = match finding.missing.as_ref()? {
-        Missing::Kind(kind) => format!("{} -A", shell_word(&resource(cluster, *kind))),
+        Missing::Kind(kind) => format!("{} -A", shell_word(&kubectl_resource_name(cluster, *kind))),
         Missing::Definitions => "crd,apiservice".to_owned(),
         Missing::GroupVersion(version) => shell_word(&format!(
             "apiservice/{}",
-            api_service(cluster.names.text(*version))
+            api_service_name(cluster.names.text(*version))
         )),
         Missing::Content(resources) => {
             let resources: Vec<String> = resources
@@ -103,7 +106,7 @@ pub(super) fn missing_command(cluster: &Cluster, finding: &Finding) -> Option<St
     Some(format!("kubectl get {arguments}"))
 }
 
-fn patch(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
+fn patch_command(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
     format!(
         "kubectl patch {} {}",
         object_args(cluster, object.key()),
@@ -112,15 +115,16 @@ fn patch(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
 }
 
 fn patch_flags(cluster: &Cluster, object: &Object, operations: &[Value]) -> String {
-    let test = json!({"op": "test", "path": "/metadata/uid", "value": text(cluster, object.meta.uid)});
+    let test =
+        json!({"op": "test", "path": "/metadata/uid", "value": sanitized_name(cluster, object.meta.uid)});
     format!(
         "--type=json -p {}",
-        quoted(&to_json(&[&[test], operations].concat()))
+        shell_quote(&to_json(&[&[test], operations].concat()))
     )
 }
 
 /// The name of the APIService of a group version.
-pub(super) fn api_service(group_version: &str) -> String {
+pub(super) fn api_service_name(group_version: &str) -> String {
     let (group, version) = group_version.split_once('/').unwrap_or(("", group_version));
     format!("{version}.{group}")
 }
@@ -129,8 +133,8 @@ pub(super) fn api_service(group_version: &str) -> String {
 pub(super) fn object_args(cluster: &Cluster, key: ObjectKey) -> String {
     let target = shell_word(&format!(
         "{}/{}",
-        resource(cluster, key.kind),
-        text(cluster, key.name)
+        kubectl_resource_name(cluster, key.kind),
+        sanitized_name(cluster, key.name)
     ));
     match key.namespace {
         Name::EMPTY => target,
@@ -145,7 +149,8 @@ fn remove_finalizer_operations(cluster: &Cluster, object: &Object, finalizers: &
     for (index, finalizer) in object.meta.finalizers.iter().enumerate().rev() {
         if finalizers.contains(finalizer) {
             let path = format!("/metadata/finalizers/{index}");
-            operations.push(json!({"op": "test", "path": path, "value": text(cluster, *finalizer)}));
+            operations
+                .push(json!({"op": "test", "path": path, "value": sanitized_name(cluster, *finalizer)}));
             operations.push(json!({"op": "remove", "path": path}));
         }
     }
@@ -167,8 +172,9 @@ fn change_reference_operations(
             Name::EMPTY => ("name", reference.name),
             uid => ("uid", uid),
         };
-        operations
-            .push(json!({"op": "test", "path": format!("{path}/{field}"), "value": text(cluster, value)}));
+        operations.push(
+            json!({"op": "test", "path": format!("{path}/{field}"), "value": sanitized_name(cluster, value)}),
+        );
         operations.push(match change {
             ReferenceChange::Remove => json!({"op": "remove", "path": path}),
             ReferenceChange::Unblock => {
@@ -187,10 +193,10 @@ fn change_reference_operations(
 
 fn owner_reference_json(cluster: &Cluster, reference: &OwnerReference) -> Value {
     let mut fields = json!({
-        "apiVersion": text(cluster, reference.api_version),
-        "kind": text(cluster, reference.kind),
-        "name": text(cluster, reference.name),
-        "uid": text(cluster, reference.uid),
+        "apiVersion": sanitized_name(cluster, reference.api_version),
+        "kind": sanitized_name(cluster, reference.kind),
+        "name": sanitized_name(cluster, reference.name),
+        "uid": sanitized_name(cluster, reference.uid),
     });
     for (field, value) in [
         ("controller", reference.controller),
@@ -203,14 +209,14 @@ fn owner_reference_json(cluster: &Cluster, reference: &OwnerReference) -> Value 
     fields
 }
 
-fn text(cluster: &Cluster, name: Name) -> String {
+fn sanitized_name(cluster: &Cluster, name: Name) -> String {
     sanitize(cluster.names.text(name))
 }
 
 /// Quotes untrusted text as one shell argument. A leading hyphen is replaced, because kubectl would read it as a flag
 /// and no valid name has one.
 pub fn shell_word(text: &str) -> String {
-    quoted(&sanitize(
+    shell_quote(&sanitize(
         &text
             .strip_prefix('-')
             .map_or_else(|| text.to_owned(), |rest| format!("\u{fffd}{rest}")),
@@ -218,7 +224,7 @@ pub fn shell_word(text: &str) -> String {
 }
 
 /// Quotes `text` for a POSIX shell unless it has only safe characters.
-fn quoted(text: &str) -> String {
+fn shell_quote(text: &str) -> String {
     let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c);
     if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_safe) {
         return text.to_owned();
@@ -232,11 +238,11 @@ mod tests {
 
     #[test]
     fn shell_metacharacters_are_quoted() {
-        assert_eq!(quoted("pods/web-1"), "pods/web-1");
-        assert_eq!(quoted("a b"), "'a b'");
-        assert_eq!(quoted("x';rm -rf ~;'"), "'x'\\'';rm -rf ~;'\\'''");
-        assert_eq!(quoted("$(id)"), "'$(id)'");
-        assert_eq!(quoted("--all"), "'--all'");
-        assert_eq!(quoted(""), "''");
+        assert_eq!(shell_quote("pods/web-1"), "pods/web-1");
+        assert_eq!(shell_quote("a b"), "'a b'");
+        assert_eq!(shell_quote("x';rm -rf ~;'"), "'x'\\'';rm -rf ~;'\\'''");
+        assert_eq!(shell_quote("$(id)"), "'$(id)'");
+        assert_eq!(shell_quote("--all"), "'--all'");
+        assert_eq!(shell_quote(""), "''");
     }
 }

@@ -24,9 +24,9 @@ impl DataAtRisk {
         for claim in view.list(CLAIM) {
             pace.spend(2 * FIELD_PARSING_COST).await;
             let fields = view.fields(claim);
-            let volume = view.named(VOLUME, "", string(&fields["spec"]["volumeName"]));
-            let spec = volume.map(|volume| view.fields(volume)).unwrap_or_default();
-            match volume.zip(spec["spec"]["persistentVolumeReclaimPolicy"].as_str()) {
+            let volume = view.get_by_name(VOLUME, "", string(&fields["spec"]["volumeName"]));
+            let volume_fields = volume.map(|volume| view.fields(volume)).unwrap_or_default();
+            match volume.zip(volume_fields["spec"]["persistentVolumeReclaimPolicy"].as_str()) {
                 Some((_, "Retain")) => {}
                 Some((volume, _)) => drop(
                     at_risk
@@ -41,23 +41,24 @@ impl DataAtRisk {
                 ),
             }
         }
-        let terminating: Set<_> = view
+        let terminating_namespaces: Set<_> = view
             .list(NAMESPACE)
             .filter(|namespace| namespace.meta.is_deleting())
             .map(|namespace| namespace.meta.name)
             .collect();
         for pod in view
             .list(POD)
-            .filter(|pod| terminating.contains(&pod.meta.namespace))
+            .filter(|pod| terminating_namespaces.contains(&pod.meta.namespace))
         {
             let (namespace, fields) = (view.text(pod.meta.namespace), view.fields(pod));
-            let mounted = items(&fields["spec"]["volumes"])
+            let mounted_claims = items(&fields["spec"]["volumes"])
                 .iter()
                 .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str());
-            let missing = mounted.filter(|name| view.named(CLAIM, namespace, name).is_none());
+            let missing_claims =
+                mounted_claims.filter(|name| view.get_by_name(CLAIM, namespace, name).is_none());
             at_risk.claims.insert(
                 pod.key(),
-                missing
+                missing_claims
                     .map(|name| format!("{} {namespace}/{name}", CLAIM.1))
                     .collect(),
             );

@@ -28,16 +28,17 @@ pub struct KnownFinalizer {
 
 impl KnownFinalizer {
     /// The component that removes the finalizer.
-    pub fn by(&self, lang: Lang) -> &str {
+    pub fn removed_by(&self, lang: Lang) -> &str {
         in_language(&self.by, lang)
     }
 
     /// The condition for removal.
-    pub fn when(&self, lang: Lang) -> &str {
+    pub fn removal_condition(&self, lang: Lang) -> &str {
         in_language(&self.when, lang)
     }
 
-    /// What can prevent removal. Empty if the project's code shows no obstacle other than the condition in `when`.
+    /// What can prevent removal. Empty if the project's code shows no obstacle other than the
+    /// [removal condition](Self::removal_condition).
     pub fn obstacle(&self, lang: Lang) -> &str {
         in_language(&self.obstacle, lang)
     }
@@ -60,13 +61,13 @@ fn in_language(texts: &[String; 2], lang: Lang) -> &str {
 
 /// All entries of the table.
 pub fn known_finalizers() -> &'static [KnownFinalizer] {
-    static KNOWN: OnceLock<Vec<KnownFinalizer>> = OnceLock::new();
-    KNOWN.get_or_init(|| serde_json::from_str(DATA).expect("data/finalizers.json is valid"))
+    static ENTRIES: OnceLock<Vec<KnownFinalizer>> = OnceLock::new();
+    ENTRIES.get_or_init(|| serde_json::from_str(DATA).expect("data/finalizers.json is valid"))
 }
 
 /// Returns the first entry that matches `finalizer`.
 pub fn known_finalizer(finalizer: &str) -> Option<&'static KnownFinalizer> {
-    known_finalizers().iter().find(|known| known.matches(finalizer))
+    known_finalizers().iter().find(|entry| entry.matches(finalizer))
 }
 
 #[cfg(test)]
@@ -76,16 +77,16 @@ mod tests {
 
     #[test]
     fn every_entry_consists_of_complete_sentences() {
-        let known = known_finalizers();
-        let patterns: BTreeSet<&str> = known.iter().map(|entry| entry.pattern.as_str()).collect();
-        assert_eq!(patterns.len(), known.len());
-        assert!(known.len() >= 76, "{}", known.len());
-        for entry in known {
+        let entries = known_finalizers();
+        let patterns: BTreeSet<&str> = entries.iter().map(|entry| entry.pattern.as_str()).collect();
+        assert_eq!(patterns.len(), entries.len());
+        assert!(entries.len() >= 76, "{}", entries.len());
+        for entry in entries {
             let KnownFinalizer {
                 pattern,
                 owner,
-                by,
-                when,
+                by: removed_by,
+                when: removal_condition,
                 obstacle,
                 source,
             } = entry;
@@ -95,7 +96,10 @@ mod tests {
                 "{pattern}"
             );
             let has_obstacle = obstacle.iter().any(|text| !text.is_empty());
-            for [en, zh] in [by, when].into_iter().chain(has_obstacle.then_some(obstacle)) {
+            for [en, zh] in [removed_by, removal_condition]
+                .into_iter()
+                .chain(has_obstacle.then_some(obstacle))
+            {
                 assert!(
                     en.is_ascii() && en.starts_with(char::is_uppercase),
                     "{pattern}: {en}"
@@ -132,12 +136,12 @@ mod tests {
 
     #[test]
     fn finished_pods_block_pvc_protection() {
-        let known = known_finalizer("kubernetes.io/pvc-protection").unwrap();
+        let entry = known_finalizer("kubernetes.io/pvc-protection").unwrap();
         assert_eq!(
-            known.when(Lang::En),
+            entry.removal_condition(Lang::En),
             "It is removed when no scheduled pod uses the claim, including pods that have finished."
         );
-        assert!(known.when(Lang::Zh).contains("包括已结束的 Pod"));
+        assert!(entry.removal_condition(Lang::Zh).contains("包括已结束的 Pod"));
     }
 
     #[test]
@@ -169,15 +173,18 @@ mod tests {
                 "CephCluster is deleted",
             ),
         ] {
-            let known = known_finalizer(finalizer).expect(finalizer);
-            assert_eq!(known.owner, owner, "{finalizer}");
-            assert!(known.when(Lang::En).contains(condition), "{finalizer}");
+            let entry = known_finalizer(finalizer).expect(finalizer);
+            assert_eq!(entry.owner, owner, "{finalizer}");
+            assert!(
+                entry.removal_condition(Lang::En).contains(condition),
+                "{finalizer}"
+            );
         }
     }
 
     #[test]
     fn patterns_match_finalizer_families() {
-        let owner = |finalizer| known_finalizer(finalizer).map(|known| known.owner.as_str());
+        let owner = |finalizer| known_finalizer(finalizer).map(|entry| entry.owner.as_str());
         for (finalizer, expected) in [
             ("kubernetes.io/pvc-protection", "Kubernetes"),
             ("external-attacher/disk-csi-azure-com", "Kubernetes CSI"),

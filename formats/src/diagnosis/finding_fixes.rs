@@ -10,105 +10,109 @@ use kubeloupe_core::{Map, Set};
 pub(super) type Origins = Vec<(usize, usize)>;
 
 /// Replaces the fixes of every finding, and returns their origins.
-pub(super) fn assign(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
+pub(super) fn assign_fixes(findings: &mut [Finding], causes: &[RootCause]) -> Vec<Vec<Origins>> {
     // Group the edits by cause index, remedy index and the UID of the edited object. Edits of a webhook configuration
     // or an APIService use the empty UID, because these objects are in no chain of blockers.
     let mut edits: Map<((usize, usize), Name), Vec<&Edit>> = Map::default();
-    let mut causes_of = vec![Vec::new(); findings.len()];
+    let mut causes_by_finding = vec![Vec::new(); findings.len()];
     for (cause_index, cause) in causes.iter().enumerate() {
-        for (step, remedy) in cause.remedies.iter().enumerate() {
+        for (remedy_index, remedy) in cause.remedies.iter().enumerate() {
             for edit in &remedy.edits {
                 let uid = edit
                     .object()
                     .filter(|_| cause.id != "webhook")
                     .map(|object| object.meta.uid);
                 edits
-                    .entry(((cause_index, step), uid.unwrap_or_default()))
+                    .entry(((cause_index, remedy_index), uid.unwrap_or_default()))
                     .or_default()
                     .push(edit);
             }
         }
         for &index in &cause.findings {
-            causes_of[index].push(cause_index);
+            causes_by_finding[index].push(cause_index);
         }
     }
-    let origins = findings.iter_mut().zip(causes_of).map(|(finding, own_causes)| {
-        let (key, uid) = (finding.object.key(), finding.object.meta.uid);
-        let targets = finding
-            .chain
-            .iter()
-            .filter_map(|link| Some(link.blocker.target()?.uid));
-        let involved: Set<Name> = [Name::EMPTY, uid].into_iter().chain(targets).collect();
-        let mut fixes: Vec<(Fix, Origins)> = Vec::new();
-        // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
-        // object in the simulation.
-        let mut combined = (
-            Fix {
-                aim: FixGoal::Frees,
-                edits: Vec::new(),
-            },
-            Origins::new(),
-        );
-        let mut is_complete = finding.more_links == 0;
-        for cause_index in own_causes {
-            let mut remedies = causes[cause_index].remedies.iter().enumerate();
-            if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[cause_index].id) {
-                fixes.extend(remedies.filter_map(|(step, remedy)| {
-                    let edits = edits
-                        .get(&((cause_index, step), uid))?
-                        .iter()
-                        .map(|&edit| edit.clone())
-                        .collect();
-                    Some((
-                        Fix {
-                            aim: remedy.aim,
-                            edits,
-                        },
-                        vec![(cause_index, step)],
-                    ))
-                }));
-                continue;
-            }
-            let chosen = remedies.find_map(|(step, remedy)| {
-                let trial = remedy.trial.as_ref()?;
-                let own_edits: Vec<_> = involved
-                    .iter()
-                    .filter_map(|uid| edits.get(&((cause_index, step), *uid)))
-                    .flatten()
-                    .collect();
-                (!own_edits.is_empty()
-                    && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
-                .then_some((step, own_edits))
-            });
-            is_complete &= chosen.is_some();
-            if let Some((step, own_edits)) = chosen {
-                own_edits
-                    .into_iter()
-                    .for_each(|edit| merge_edit(&mut combined.0.edits, edit));
-                combined.1.push((cause_index, step));
-            }
-        }
-        if is_complete && !combined.1.is_empty() {
-            // Delete an object only after patching it, because the deletion changes the finalizers that the patch
-            // tests.
-            let patched: Set<_> = combined
-                .0
-                .edits
+    let origins = findings
+        .iter_mut()
+        .zip(causes_by_finding)
+        .map(|(finding, own_causes)| {
+            let (key, uid) = (finding.object.key(), finding.object.meta.uid);
+            let targets = finding
+                .chain
                 .iter()
-                .filter(|edit| !matches!(edit, Edit::Delete { .. }))
-                .filter_map(Edit::object)
-                .map(|object| object.key())
-                .collect();
-            sort_by_key(
-                &mut combined.0.edits,
-                |edit| matches!(edit, Edit::Delete { object, .. } if patched.contains(&object.key())),
+                .filter_map(|link| Some(link.blocker.target()?.uid));
+            let involved_uids: Set<Name> = [Name::EMPTY, uid].into_iter().chain(targets).collect();
+            let mut fixes: Vec<(Fix, Origins)> = Vec::new();
+            // One fix combines a remedy of each cause. It is offered only if every cause has a remedy that removes the
+            // object in the simulation.
+            let mut combined = (
+                Fix {
+                    aim: FixGoal::Frees,
+                    edits: Vec::new(),
+                },
+                Origins::new(),
             );
-            fixes.insert(0, combined);
-        }
-        let origins;
-        (finding.fixes, origins) = fixes.into_iter().unzip();
-        origins
-    });
+            let mut is_complete = finding.more_links == 0;
+            for cause_index in own_causes {
+                let mut remedies = causes[cause_index].remedies.iter().enumerate();
+                if ["invalid-reference", "ownership-cycle", "owner-absent"].contains(&causes[cause_index].id)
+                {
+                    fixes.extend(remedies.filter_map(|(remedy_index, remedy)| {
+                        let edits = edits
+                            .get(&((cause_index, remedy_index), uid))?
+                            .iter()
+                            .map(|&edit| edit.clone())
+                            .collect();
+                        Some((
+                            Fix {
+                                aim: remedy.goal,
+                                edits,
+                            },
+                            vec![(cause_index, remedy_index)],
+                        ))
+                    }));
+                    continue;
+                }
+                let selected_remedy = remedies.find_map(|(remedy_index, remedy)| {
+                    let trial = remedy.trial.as_ref()?;
+                    let own_edits: Vec<_> = involved_uids
+                        .iter()
+                        .filter_map(|uid| edits.get(&((cause_index, remedy_index), *uid)))
+                        .flatten()
+                        .collect();
+                    (!own_edits.is_empty()
+                        && (trial.removed.contains_key(&key) || trial.later.contains_key(&key)))
+                    .then_some((remedy_index, own_edits))
+                });
+                is_complete &= selected_remedy.is_some();
+                if let Some((remedy_index, own_edits)) = selected_remedy {
+                    own_edits
+                        .into_iter()
+                        .for_each(|edit| merge_edit(&mut combined.0.edits, edit));
+                    combined.1.push((cause_index, remedy_index));
+                }
+            }
+            if is_complete && !combined.1.is_empty() {
+                // Delete an object only after patching it, because the deletion changes the finalizers that the patch
+                // tests.
+                let patched: Set<_> = combined
+                    .0
+                    .edits
+                    .iter()
+                    .filter(|edit| !matches!(edit, Edit::Delete { .. }))
+                    .filter_map(Edit::object)
+                    .map(|object| object.key())
+                    .collect();
+                sort_by_key(
+                    &mut combined.0.edits,
+                    |edit| matches!(edit, Edit::Delete { object, .. } if patched.contains(&object.key())),
+                );
+                fixes.insert(0, combined);
+            }
+            let origins;
+            (finding.fixes, origins) = fixes.into_iter().unzip();
+            origins
+        });
     origins.collect()
 }
 
@@ -119,12 +123,12 @@ fn merge_edit(edits: &mut Vec<Edit>, edit: &Edit) {
             Edit::RemoveFinalizers { object, finalizers },
             Edit::RemoveFinalizers {
                 object: other,
-                finalizers: more,
+                finalizers: other_finalizers,
             },
         ) = (existing, edit)
             && object.key() == other.key()
         {
-            return finalizers.extend(more);
+            return finalizers.extend(other_finalizers);
         }
     }
     edits.push(edit.clone());

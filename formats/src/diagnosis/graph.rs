@@ -10,7 +10,7 @@ pub(super) struct WaitGraph<'a> {
     incoming: Map<ObjectKey, Vec<(ObjectKey, &'a Wait)>>,
 }
 
-/// The terminating object that this wait leads to.
+/// The terminating object that `wait` points to in the graph, if any.
 pub(super) fn successor(wait: &Wait) -> Option<ObjectKey> {
     match wait.blocker {
         Blocker::Deadlock(_) => Some(wait.object.key()),
@@ -53,7 +53,7 @@ impl<'a> WaitGraph<'a> {
 
     /// One blocking owner reference from each cycle, found by depth-first search.
     pub(super) fn cycles(&self) -> Vec<&'a Wait> {
-        let is_reference = |wait: &&Wait| {
+        let is_blocking_reference = |wait: &&Wait| {
             let mut owners = wait
                 .target
                 .as_ref()
@@ -77,7 +77,7 @@ impl<'a> WaitGraph<'a> {
                 path.push((from, next_edge + 1));
                 // Ignore a wait for a pod in its grace period: an ephemeral claim waits for its pod only until the
                 // kubelet has stopped the pod.
-                if !is_reference(&wait)
+                if !is_blocking_reference(&wait)
                     && wait
                         .target
                         .as_ref()
@@ -92,7 +92,7 @@ impl<'a> WaitGraph<'a> {
                             .iter()
                             .rev()
                             .map(|(key, next_edge)| self.outgoing[key][next_edge - 1].1)
-                            .find(is_reference),
+                            .find(is_blocking_reference),
                     ),
                     Some(None) => {}
                 }

@@ -1,14 +1,14 @@
 //! Assigns every finding to its root causes, and corrects the finding's outcome where the causes contradict it.
 
-use super::advice::eviction::{Stranded, stranded};
+use super::advice::eviction::{StrandedPod, find_stranded_pods};
 use super::advice::{Context, finalizers, references};
 use super::cause::{Message, RootCause};
-use super::command::missing_command;
+use super::command::missing_input_command;
 use super::graph::WaitGraph;
 use super::ids::problem_id;
 use super::roots;
 use crate::dump::is_redacted;
-use crate::snapshot::obstacles::{OVERDUE, ObstacleKind, age, conditions};
+use crate::snapshot::obstacles::{ObstacleKind, STUCK_THRESHOLD, deletion_age, true_conditions};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Finding, Link, Missing, Outcome, Problem};
 use kubeloupe_core::analyse::{Assumption, Reason};
 use kubeloupe_core::controllers::kinds::NAMESPACE;
@@ -28,43 +28,50 @@ pub(super) struct Grouping {
     pub(super) causes: Vec<RootCause>,
     /// For each pod that remains on a failed node, why it has not been evicted.
     pub(super) stranded: Map<ObjectKey, Message>,
-    /// The number of findings outside the selected namespace.
-    pub(super) hidden: usize,
+    /// The number of findings that are omitted because they are outside the selected namespace.
+    pub(super) hidden_count: usize,
 }
 
-pub(super) async fn group(cx: &Context<'_>, findings: &mut Vec<Finding>, pace: &mut Pace) -> Grouping {
-    let (mut waits, mut stranded) = (cx.run.waits(pace).await, stranded(cx, pace).await);
+pub(super) async fn group_findings(
+    cx: &Context<'_>,
+    findings: &mut Vec<Finding>,
+    pace: &mut Pace,
+) -> Grouping {
+    let (mut waits, mut stranded) = (cx.run.waits(pace).await, find_stranded_pods(cx, pace).await);
     pace.spend(cx.run.world().api().len()).await;
     findings.extend(stranded.values().flatten().map(stranded_finding));
     let total = findings.len();
     if let Some(namespace) = &cx.options.namespace {
-        let is_inside = |object: &Object| is_in(cx.view.cluster, object, namespace);
-        let inside = findings
+        let is_selected = |object: &Object| is_in_namespace(cx.view.cluster, object, namespace);
+        let selected_objects = findings
             .iter()
             .map(|finding| &finding.object)
-            .filter(|object| is_inside(object));
-        let scope = WaitGraph::new(&waits).blocking(inside.map(|object| object.key()));
+            .filter(|object| is_selected(object));
+        let scope = WaitGraph::new(&waits).blocking(selected_objects.map(|object| object.key()));
         findings.retain(|finding| scope.contains(&finding.object.key()));
         waits.retain(|wait| scope.contains(&wait.object.key()));
         stranded
             .values_mut()
-            .for_each(|pods| pods.retain(|stranded| is_inside(&stranded.pod)));
+            .for_each(|pods| pods.retain(|stranded| is_selected(&stranded.pod)));
     }
-    let blocking = roots::causes(cx, &waits, &stranded);
-    correct_outcomes(cx, findings, &blocking);
+    let blocking_causes = roots::find_causes(cx, &waits, &stranded);
+    correct_outcomes(cx, findings, &blocking_causes);
     add_conditions(cx, findings);
     sort_by_key(findings, |finding| finding.outcome);
 
-    let mut blocked: Map<ObjectKey, Vec<usize>> = Map::default();
+    let mut findings_by_object: Map<ObjectKey, Vec<usize>> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
         if finding.problem == STRANDED || !finding.chain.is_empty() {
-            blocked.entry(finding.object.key()).or_default().push(index);
+            findings_by_object
+                .entry(finding.object.key())
+                .or_default()
+                .push(index);
         }
     }
-    let causes = blocking.into_iter().map(|(cause, objects)| RootCause {
+    let causes = blocking_causes.into_iter().map(|(cause, objects)| RootCause {
         findings: objects
             .iter()
-            .filter_map(|key| blocked.get(key))
+            .filter_map(|key| findings_by_object.get(key))
             .flatten()
             .copied()
             .collect(),
@@ -81,14 +88,18 @@ pub(super) async fn group(cx: &Context<'_>, findings: &mut Vec<Finding>, pace: &
         stranded: stranded
             .into_values()
             .flatten()
-            .map(|stranded| (stranded.pod.key(), stranded.why))
+            .map(|stranded| (stranded.pod.key(), stranded.reason))
             .collect(),
-        hidden: total - findings.len(),
+        hidden_count: total - findings.len(),
     }
 }
 
 /// Whether the object is the namespace, or is in it.
-pub(super) fn is_in(cluster: &kubeloupe_core::apiserver::Cluster, object: &Object, namespace: &str) -> bool {
+pub(super) fn is_in_namespace(
+    cluster: &kubeloupe_core::apiserver::Cluster,
+    object: &Object,
+    namespace: &str,
+) -> bool {
     namespace
         == cluster.names.text(if cluster.is_kind(object.kind, NAMESPACE) {
             object.meta.name
@@ -107,7 +118,7 @@ fn urgency(cause: &RootCause) -> u8 {
     }
 }
 
-fn stranded_finding(stranded: &Stranded) -> Finding {
+fn stranded_finding(stranded: &StrandedPod) -> Finding {
     Finding {
         object: stranded.pod.clone(),
         problem: STRANDED,
@@ -128,20 +139,20 @@ fn stranded_finding(stranded: &Stranded) -> Finding {
 /// simulated namespace controller overwrites any condition that reports a problem that is not simulated, such as a
 /// failing webhook.
 fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
-    let holds = cx.active_obstacles().flat_map(|(_, obstacle)| {
+    let blocked_namespaces = cx.active_obstacles().flat_map(|(_, obstacle)| {
         obstacle
-            .holds
+            .blocked_requests
             .iter()
             .map(move |(object, _)| (object.key(), (object, &obstacle.kind)))
     });
-    let holds: Map<_, _> = holds
-        .filter(|(_, (object, _))| conditions(object).next().is_some())
+    let blocked_namespaces: Map<_, _> = blocked_namespaces
+        .filter(|(_, (object, _))| true_conditions(object).next().is_some())
         .collect();
     for finding in findings
         .iter_mut()
         .filter(|finding| finding.problem == Problem::Terminating)
     {
-        let Some((namespace, kind)) = holds.get(&finding.object.key()) else {
+        let Some((namespace, kind)) = blocked_namespaces.get(&finding.object.key()) else {
             continue;
         };
         finding.chain.retain(|link| {
@@ -150,16 +161,16 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
                 Blocker::Controller(Name::KUBERNETES) | Blocker::Condition(_)
             )
         });
-        let of = Identity::of(namespace, Name::V1, Name::NAMESPACE);
-        let links = conditions(namespace).map(|condition| Link {
-            of,
+        let namespace_identity = Identity::of(namespace, Name::V1, Name::NAMESPACE);
+        let links = true_conditions(namespace).map(|condition| Link {
+            of: namespace_identity,
             depth: 0,
             blocker: Blocker::Condition(condition.clone()),
             is_cause: true,
             at: None,
         });
         finding.chain.splice(..0, links);
-        if let ObstacleKind::UnseenContent(resources) = kind {
+        if let ObstacleKind::UndumpedContent(resources) = kind {
             finding.missing = Some(Missing::Content(
                 resources
                     .iter()
@@ -172,15 +183,19 @@ fn add_conditions(cx: &Context<'_>, findings: &mut [Finding]) {
 
 /// Corrects the simulated outcomes. An object is stuck only if one of its causes has the outcome `Stuck`, and a finding
 /// that depends on a redacted UID cannot be verified.
-fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(RootCause, Set<ObjectKey>)]) {
+fn correct_outcomes(
+    cx: &Context<'_>,
+    findings: &mut [Finding],
+    blocking_causes: &[(RootCause, Set<ObjectKey>)],
+) {
     let mut most_severe: Map<ObjectKey, Outcome> = Map::default();
-    for (cause, objects) in blocking {
+    for (cause, objects) in blocking_causes {
         for key in objects {
             let outcome = most_severe.entry(*key).or_insert(cause.outcome);
             *outcome = cause.outcome.min(*outcome);
         }
     }
-    let redacted = |uid| is_redacted(&cx.view.cluster.names, uid);
+    let is_redacted_uid = |uid| is_redacted(&cx.view.cluster.names, uid);
     for finding in findings {
         if let Some(&outcome) = most_severe
             .get(&finding.object.key())
@@ -193,13 +208,13 @@ fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(Roo
                 .retain(|assumption| !matches!(assumption, Assumption::FinalizerStays(_)));
         }
         // The real controllers have had minutes to do what the simulated ones do in seconds, so the object is stuck.
-        let in_grace = finding
+        let in_grace_period = finding
             .chain
             .iter()
             .any(|link| matches!(link.blocker, Blocker::Grace { .. }));
         if cx.is_snapshot()
-            && !in_grace
-            && age(&finding.object) >= OVERDUE
+            && !in_grace_period
+            && deletion_age(&finding.object) >= STUCK_THRESHOLD
             && finding.at.is_some_and(|at| at <= Time::from_secs(15))
         {
             (finding.outcome, finding.at) = (Outcome::Stuck, None);
@@ -207,9 +222,11 @@ fn correct_outcomes(cx: &Context<'_>, findings: &mut [Finding], blocking: &[(Roo
         let depends_on_uids = match &finding.problem {
             Problem::SharedUid => true,
             Problem::Reference { reference, .. } => {
-                redacted(reference.uid) || redacted(finding.object.meta.uid)
+                is_redacted_uid(reference.uid) || is_redacted_uid(finding.object.meta.uid)
             }
-            Problem::Follows(Reason::OwnersAbsent) => finding.others.iter().any(|owner| redacted(owner.uid)),
+            Problem::Follows(Reason::OwnersAbsent) => {
+                finding.others.iter().any(|owner| is_redacted_uid(owner.uid))
+            }
             _ => false,
         };
         if depends_on_uids {
@@ -232,7 +249,7 @@ enum Group {
 
 /// The causes that are not in the wait graph. `assigned` has the indexes of the findings that already have a cause.
 fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize>) -> Vec<RootCause> {
-    let reference = |finding: &Finding| {
+    let reference_group = |finding: &Finding| {
         let kind = match &finding.problem {
             Problem::Terminating | Problem::Follows(_) => return None,
             Problem::Reference { reference, .. } | Problem::UidNamedTwice(reference) => reference.kind,
@@ -242,41 +259,44 @@ fn remaining_causes(cx: &Context<'_>, findings: &[Finding], assigned: &Set<usize
             .then(|| Group::Reference(problem_id(&finding.problem), finding.outcome, kind))
     };
     let mut groups: Map<Group, Vec<usize>> = Map::default();
-    let mut invalid: Map<Name, Group> = Map::default();
+    let mut invalid_reference_groups: Map<Name, Group> = Map::default();
     for (index, finding) in findings.iter().enumerate() {
-        if let Some(group) = reference(finding) {
-            invalid.insert(finding.object.meta.uid, group.clone());
+        if let Some(group) = reference_group(finding) {
+            invalid_reference_groups.insert(finding.object.meta.uid, group.clone());
             groups.entry(group).or_default().push(index);
         }
     }
     for (index, finding) in findings
         .iter()
         .enumerate()
-        .filter(|(index, finding)| !assigned.contains(index) && reference(finding).is_none())
+        .filter(|(index, finding)| !assigned.contains(index) && reference_group(finding).is_none())
     {
         let mut related = finding
             .why
             .iter()
-            .flat_map(|because| because.of.iter().chain(&because.refs));
-        let ancestor = related.find_map(|identity| invalid.get(&identity.uid));
+            .flat_map(|explanation| explanation.of.iter().chain(&explanation.refs));
+        let ancestor_group = related.find_map(|identity| invalid_reference_groups.get(&identity.uid));
         let group = match finding.outcome {
-            Outcome::CannotVerify => Group::Unverified(missing_command(cx.view.cluster, finding)),
+            Outcome::CannotVerify => Group::Unverified(missing_input_command(cx.view.cluster, finding)),
             Outcome::Stuck => Group::Unexplained,
-            _ => ancestor.cloned().unwrap_or(Group::InProgress),
+            _ => ancestor_group.cloned().unwrap_or(Group::InProgress),
         };
         groups.entry(group).or_default().push(index);
     }
     let causes = groups.into_iter().map(|(group, indexes)| {
-        let mut grouped: Vec<&Finding> = indexes.iter().map(|index| &findings[*index]).collect();
-        let objects: Vec<_> = grouped.iter().map(|finding| finding.object.clone()).collect();
+        let mut grouped_findings: Vec<&Finding> = indexes.iter().map(|index| &findings[*index]).collect();
+        let objects: Vec<_> = grouped_findings
+            .iter()
+            .map(|finding| finding.object.clone())
+            .collect();
         let cause = match group {
             Group::Reference(..) => {
-                grouped.retain(|finding| reference(finding).is_some());
-                references::invalid(cx, &grouped)
+                grouped_findings.retain(|finding| reference_group(finding).is_some());
+                references::invalid_references(cx, &grouped_findings)
             }
-            Group::Unverified(_) => references::unverified(cx, &grouped),
-            Group::Unexplained => finalizers::unexplained(cx, &objects),
-            Group::InProgress => finalizers::in_progress(cx, &objects),
+            Group::Unverified(_) => references::unverified_findings(cx, &grouped_findings),
+            Group::Unexplained => finalizers::unexplained_deletion(cx, &objects),
+            Group::InProgress => finalizers::deletion_in_progress(cx, &objects),
         };
         RootCause {
             findings: indexes,

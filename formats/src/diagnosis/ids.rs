@@ -61,7 +61,7 @@ pub(super) const OUTCOMES: [Outcome; 7] = [
 ];
 
 /// The symbol for an outcome. Symbols differ in shape, so that they work without colour.
-pub(super) fn outcome_mark(outcome: Outcome) -> &'static str {
+pub(super) fn outcome_symbol(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Stuck => "■",
         Outcome::WillBeDeleted => "✕",
@@ -96,8 +96,8 @@ pub(super) fn blocker_id(blocker: &Blocker) -> &'static str {
     }
 }
 
-pub(super) fn aim_id(aim: FixGoal) -> &'static str {
-    match aim {
+pub(super) fn fix_goal_id(goal: FixGoal) -> &'static str {
+    match goal {
         FixGoal::Frees => "frees",
         FixGoal::Keeps => "keeps",
         FixGoal::Repairs => "repairs",

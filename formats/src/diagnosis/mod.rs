@@ -30,7 +30,7 @@ use crate::forecast::Forecaster;
 use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, Edit, Finding, Fix};
-use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, Question};
+use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::World;
@@ -42,8 +42,8 @@ pub struct Findings {
     diagnosis: Diagnosis,
     grouping: grouping::Grouping,
     /// For each fix of each finding, the remedies that it is made of.
-    origins: Vec<Vec<finding_fixes::Origins>>,
-    at_risk: data_loss::DataAtRisk,
+    fix_origins: Vec<Vec<finding_fixes::Origins>>,
+    data_at_risk: data_loss::DataAtRisk,
     /// Whether the input has timestamps after the time of the snapshot.
     has_future_timestamps: bool,
     /// Blockers that the input reveals but no simulated controller models, such as a failing webhook.
@@ -55,7 +55,7 @@ impl Findings {
     /// Diagnoses a dump.
     pub fn new(forecaster: &Forecaster) -> Self {
         DiagnosisRun::new(
-            forecaster.settled(),
+            forecaster.start_baseline(),
             DiagnosisOptions::new(Coverage::Dump, Some(forecaster.epoch())),
         )
         .finish()
@@ -63,7 +63,7 @@ impl Findings {
 
     /// Diagnoses the current state of a simulated cluster.
     pub fn of_world(world: &World) -> Self {
-        let no_deletion = Question {
+        let no_deletion = ForecastQuery {
             delete: Vec::new(),
             cascade: Cascade::ApiDefault,
         };
@@ -103,23 +103,23 @@ impl Findings {
 
     /// Describes a finding's problem in one sentence.
     pub fn describe(&self, finding: &Finding, lang: Lang) -> String {
-        let stranded = self
+        let stranded_reason = self
             .grouping
             .stranded
             .get(&finding.object.key())
             .filter(|_| finding.problem == grouping::STRANDED);
-        stranded.map_or_else(
+        stranded_reason.map_or_else(
             || crate::text::problem(finding, &self.cluster, lang),
-            |why| why.text(lang),
+            |reason| reason.text(lang),
         )
     }
 
     /// The index of the most urgent cause of a finding.
-    pub fn cause_of(&self, finding: usize) -> Option<usize> {
+    pub fn cause_of(&self, finding_index: usize) -> Option<usize> {
         self.grouping
             .causes
             .iter()
-            .position(|cause| cause.findings.contains(&finding))
+            .position(|cause| cause.findings.contains(&finding_index))
     }
 
     /// The edits that simulate a step of a cause. Returns `None` if the step cannot be simulated, as is the case for
@@ -131,11 +131,11 @@ impl Findings {
             .get(cause)?
             .remedies
             .get(step.checked_sub(1)?)?;
-        (remedy.trial.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.fix())
+        (remedy.trial.is_some() && remedy.simulated_only_deletion.is_none()).then(|| remedy.to_fix())
     }
 
     /// The time of the snapshot in RFC 3339 format, if it is known.
-    fn now(&self) -> Option<String> {
+    fn snapshot_timestamp(&self) -> Option<String> {
         Some(self.options.epoch?.timestamp(Time::START))
     }
 

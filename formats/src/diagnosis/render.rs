@@ -1,8 +1,8 @@
 //! Renders a diagnosis as plain text or Markdown.
 
 use super::cause::short_duration;
-use super::ids::{OUTCOMES, outcome_mark};
-use super::report::{awaited_resources, deleted_for_s};
+use super::ids::{OUTCOMES, outcome_symbol};
+use super::report::{awaited_resources, seconds_since_deletion};
 use super::{CauseReport, Findings};
 use crate::forecast::sanitize;
 use crate::reference::reference;
@@ -25,9 +25,13 @@ struct ReportWriter {
 }
 
 impl ReportWriter {
-    fn line(&mut self, (plain, markdown): (&str, &str), line: &str) {
-        self.text.push_str(if self.markdown { markdown } else { plain });
-        for c in sanitize(line).chars() {
+    fn write_line(&mut self, (text_prefix, markdown_prefix): (&str, &str), content: &str) {
+        self.text.push_str(if self.markdown {
+            markdown_prefix
+        } else {
+            text_prefix
+        });
+        for c in sanitize(content).chars() {
             if self.markdown && "\\`*_{}[]<>#|~!&".contains(c) {
                 self.text.push('\\');
             }
@@ -37,31 +41,31 @@ impl ReportWriter {
     }
 
     /// Adds a line that counts the entries that are not shown, if there are any.
-    fn omitted(&mut self, style: (&str, &str), total: usize, shown: usize) {
-        if total > shown {
-            self.line(
-                style,
+    fn write_omitted_count(&mut self, prefixes: (&str, &str), total: usize, limit: usize) {
+        if total > limit {
+            self.write_line(
+                prefixes,
                 &tr!(
                     self.lang,
                     diagnosis_more_in_json,
-                    count = (total - shown).to_string()
+                    count = (total - limit).to_string()
                 ),
             );
         }
     }
 
-    fn commands(&mut self, commands: &[String]) {
-        let shown = &commands[..commands.len().min(MAX_COMMANDS)];
+    fn write_commands(&mut self, command_lines: &[String]) {
+        let printed_commands = &command_lines[..command_lines.len().min(MAX_COMMANDS)];
         if !self.markdown {
-            shown
+            printed_commands
                 .iter()
-                .for_each(|command| self.line(("       ", ""), command));
-        } else if !shown.is_empty() {
+                .for_each(|command| self.write_line(("       ", ""), command));
+        } else if !printed_commands.is_empty() {
             // Every line starts with `kubectl`, so none can close the fence.
             self.text
-                .push_str(&format!("\n```sh\n{}\n```\n", shown.join("\n")));
+                .push_str(&format!("\n```sh\n{}\n```\n", printed_commands.join("\n")));
         }
-        self.omitted(DETAIL, commands.len(), MAX_COMMANDS);
+        self.write_omitted_count(DETAIL, command_lines.len(), MAX_COMMANDS);
     }
 }
 
@@ -82,7 +86,7 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
     };
     let [minor, objects, deleting] =
         [cluster.minor as usize, diagnosis.objects, diagnosis.deleting].map(|number| number.to_string());
-    writer.line(
+    writer.write_line(
         TITLE,
         &tr!(
             lang,
@@ -93,54 +97,60 @@ pub(super) fn render(findings: &Findings, markdown: bool, lang: Lang) -> String 
         ),
     );
     for line in findings.summary(lang) {
-        writer.line(PARAGRAPH, &line);
+        writer.write_line(PARAGRAPH, &line);
     }
-    let counts = OUTCOMES.into_iter().filter_map(|counted| {
+    let counts = OUTCOMES.into_iter().filter_map(|counted_outcome| {
         let count = diagnosis
             .findings
             .iter()
-            .filter(|finding| finding.outcome == counted)
+            .filter(|finding| finding.outcome == counted_outcome)
             .count();
-        (count > 0).then(|| format!("{} {} {count}", outcome_mark(counted), outcome(counted, lang)))
+        (count > 0).then(|| {
+            format!(
+                "{} {} {count}",
+                outcome_symbol(counted_outcome),
+                outcome(counted_outcome, lang)
+            )
+        })
     });
     if !diagnosis.findings.is_empty() {
-        writer.line(PARAGRAPH, &counts.collect::<Vec<_>>().join("  "));
+        writer.write_line(PARAGRAPH, &counts.collect::<Vec<_>>().join("  "));
     }
     for (index, cause) in findings.causes(lang).enumerate().take(MAX_CAUSES) {
-        writer.line(SECTION, &format!("{}. {}", index + 1, cause.what));
+        writer.write_line(SECTION, &format!("{}. {}", index + 1, cause.what));
         add_cause(&mut writer, findings, &cause);
     }
-    writer.omitted(PARAGRAPH, findings.grouping.causes.len(), MAX_CAUSES);
+    writer.write_omitted_count(PARAGRAPH, findings.grouping.causes.len(), MAX_CAUSES);
 
-    let time = findings
-        .now()
+    let time_assumption = findings
+        .snapshot_timestamp()
         .filter(|_| !diagnosis.findings.is_empty())
         .map(|now| tr!(lang, diagnosis_assumes_time, time = now));
-    let assumed: Set<_> = diagnosis
+    let assumptions: Set<_> = diagnosis
         .findings
         .iter()
         .flat_map(|finding| &finding.assumes)
         .collect();
-    let lines = assumed
+    let lines = assumptions
         .iter()
         .take(MAX_ASSUMPTIONS)
-        .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, lang));
-    for (index, line) in time.into_iter().chain(lines).enumerate() {
+        .map(|item| assumption(item, &cluster.names, &cluster.kinds, lang));
+    for (index, line) in time_assumption.into_iter().chain(lines).enumerate() {
         if index == 0 {
-            writer.line(SECTION, tr!(lang, common_assumptions));
+            writer.write_line(SECTION, tr!(lang, common_assumptions));
         }
-        writer.line(("   ", "- "), &line);
+        writer.write_line(("   ", "- "), &line);
     }
-    writer.omitted(STEP, assumed.len(), MAX_ASSUMPTIONS);
+    writer.write_omitted_count(STEP, assumptions.len(), MAX_ASSUMPTIONS);
     writer.text
 }
 
 fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport) {
     let lang = writer.lang;
     for line in &cause.evidence {
-        writer.line(STEP, line);
+        writer.write_line(STEP, line);
     }
-    writer.line(
+    writer.write_line(
         STEP,
         &tr!(lang, diagnosis_affected, count = cause.findings.len().to_string()),
     );
@@ -151,8 +161,8 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
         .map(|index| &findings.diagnosis.findings[*index])
     {
         let mut details = vec![outcome(finding.outcome, lang).to_owned()];
-        let since = deleted_for_s(&finding.object).filter(|seconds| *seconds > 0);
-        details.extend(since.map(|seconds| {
+        let terminating_seconds = seconds_since_deletion(&finding.object).filter(|seconds| *seconds > 0);
+        details.extend(terminating_seconds.map(|seconds| {
             tr!(
                 lang,
                 diagnosis_terminating_for,
@@ -170,30 +180,30 @@ fn add_cause(writer: &mut ReportWriter, findings: &Findings, cause: &CauseReport
                 duration = short_duration(at + Duration::from_millis(999) - Time::START)
             )
         }));
-        let (object, what) = (
+        let (object, description) = (
             reference(&findings.cluster, &finding.object),
             findings.describe(finding, lang),
         );
-        writer.line(
+        writer.write_line(
             ITEM,
             &format!(
-                "{} {object} ({}): {what}",
-                outcome_mark(finding.outcome),
+                "{} {object} ({}): {description}",
+                outcome_symbol(finding.outcome),
                 details.join(lang.comma())
             ),
         );
     }
-    writer.omitted(ITEM, cause.findings.len(), MAX_FINDINGS);
+    writer.write_omitted_count(ITEM, cause.findings.len(), MAX_FINDINGS);
     for step in &cause.steps {
-        writer.line(
+        writer.write_line(
             STEP,
             &tr!(lang, common_labelled, label = step.label(lang), text = step.what),
         );
         // Warnings come before the commands, so that they are read first.
         for line in step.cautions(lang).chain(step.notes.iter().cloned()) {
-            writer.line(ITEM, &line);
+            writer.write_line(ITEM, &line);
         }
-        writer.commands(&step.commands);
+        writer.write_commands(&step.commands);
     }
 }
 
@@ -223,13 +233,13 @@ impl Findings {
             .options
             .namespace
             .as_ref()
-            .filter(|_| self.grouping.hidden > 0)
+            .filter(|_| self.grouping.hidden_count > 0)
         {
             lines.push(tr!(
                 lang,
                 diagnosis_findings_elsewhere,
                 namespace = namespace,
-                count = self.grouping.hidden.to_string()
+                count = self.grouping.hidden_count.to_string()
             ));
         }
         if !self.options.time_is_known && causes.iter().any(|cause| cause.outcome == Outcome::Slow) {

@@ -1,10 +1,10 @@
 //! The JSON report of a diagnosis.
 
-use super::command::{command, missing_command};
+use super::command::{edit_command, missing_input_command};
 use super::finalizer::{KnownFinalizer, known_finalizer};
-use super::ids::{aim_id, blocker_id, edit_id, outcome_id, problem_id};
+use super::ids::{blocker_id, edit_id, fix_goal_id, outcome_id, problem_id};
 use super::{CauseReport, Findings};
-use crate::forecast::{WhyReport, why_report};
+use crate::forecast::{ExplanationStepReport, explanation_step_report};
 use crate::json::in_order;
 use crate::json::to_json;
 use crate::reference::qualified;
@@ -83,7 +83,7 @@ pub struct FindingReport<F = FixReport> {
     pub waits_for_more: usize,
     /// The chain of causes, from the object up through its owners.
     #[cfg_attr(test, ts(type = "Array<ReasonGiven>"))]
-    pub why: Vec<WhyReport>,
+    pub why: Vec<ExplanationStepReport>,
     /// Commands for this object, taken from the steps of its causes. Try the manual repairs in those steps first.
     pub fixes: Vec<F>,
     /// The assumptions behind the finding.
@@ -209,13 +209,13 @@ impl FullReport {
 impl Findings {
     /// The findings without their root causes.
     pub fn report(&self, lang: Lang) -> Report {
-        report(self, lang, |fix, _| fix)
+        build_report(self, lang, |fix, _| fix)
     }
 
     /// The findings and their root causes. `left_out` is empty; the caller fills it in.
     pub fn full_report(&self, lang: Lang) -> FullReport {
         let causes: Vec<CauseReport> = self.causes(lang).collect();
-        let report = report(self, lang, |fix, origins| {
+        let report = build_report(self, lang, |fix, origins| {
             let steps = origins
                 .iter()
                 .map(|&(cause, remedy)| &causes[cause].steps[remedy + 1]);
@@ -234,7 +234,7 @@ impl Findings {
         });
         FullReport {
             report,
-            now: self.now(),
+            now: self.snapshot_timestamp(),
             summary: self.summary(lang),
             causes,
             left_out: Vec::new(),
@@ -260,11 +260,11 @@ impl Report {
     }
 }
 
-/// Builds the report. `extend` receives each fix with the indexes of the causes and remedies that it comes from.
-fn report<F>(
+/// Builds the report. `wrap_fix` receives each fix with the indexes of the causes and remedies that it comes from.
+fn build_report<F>(
     findings: &Findings,
     lang: Lang,
-    extend: impl Fn(FixReport, &[(usize, usize)]) -> F,
+    wrap_fix: impl Fn(FixReport, &[(usize, usize)]) -> F,
 ) -> Report<F> {
     let (cluster, diagnosis) = (&findings.cluster, &findings.diagnosis);
     let mut counts = SortedMap::new();
@@ -274,13 +274,13 @@ fn report<F>(
     let reports = diagnosis
         .findings
         .iter()
-        .zip(&findings.origins)
+        .zip(&findings.fix_origins)
         .map(|(finding, origins)| {
             let fixes = finding
                 .fixes
                 .iter()
                 .zip(origins)
-                .map(|(fix, origins)| extend(fix_report(cluster, fix, lang), origins));
+                .map(|(fix, origins)| wrap_fix(fix_report(cluster, fix, lang), origins));
             finding_report(findings, finding, fixes.collect(), lang)
         });
     Report {
@@ -294,24 +294,24 @@ fn report<F>(
         collector_waits_for: awaited_resources(cluster, diagnosis),
         counts,
         findings: reports.collect(),
-        finalizers: finalizers(findings)
-            .map(|(finalizer, known)| (finalizer.to_owned(), finalizer_report(known, lang)))
+        finalizers: mentioned_finalizers(findings)
+            .map(|(finalizer, entry)| (finalizer.to_owned(), finalizer_report(entry, lang)))
             .collect(),
     }
 }
 
 /// The well-known finalizers that the findings mention.
-fn finalizers(findings: &Findings) -> impl Iterator<Item = (&str, &'static KnownFinalizer)> {
+fn mentioned_finalizers(findings: &Findings) -> impl Iterator<Item = (&str, &'static KnownFinalizer)> {
     let links = findings
         .diagnosis
         .findings
         .iter()
         .flat_map(|finding| &finding.chain);
-    let linked = links.filter_map(|link| match &link.blocker {
+    let blocking_finalizers = links.filter_map(|link| match &link.blocker {
         Blocker::Finalizer(finalizer) => Some(finalizer),
         _ => None,
     });
-    let named: kubeloupe_core::Set<_> = linked
+    let distinct_finalizers: kubeloupe_core::Set<_> = blocking_finalizers
         .chain(
             findings
                 .grouping
@@ -320,19 +320,19 @@ fn finalizers(findings: &Findings) -> impl Iterator<Item = (&str, &'static Known
                 .flat_map(|cause| &cause.finalizers),
         )
         .collect();
-    let named = named
+    let finalizer_names = distinct_finalizers
         .into_iter()
         .map(|finalizer| findings.cluster.names.text(*finalizer));
-    named.filter_map(|finalizer| Some((finalizer, known_finalizer(finalizer)?)))
+    finalizer_names.filter_map(|finalizer| Some((finalizer, known_finalizer(finalizer)?)))
 }
 
-fn finalizer_report(known: &KnownFinalizer, lang: Lang) -> FinalizerReport {
+fn finalizer_report(entry: &KnownFinalizer, lang: Lang) -> FinalizerReport {
     FinalizerReport {
-        owner: known.owner.clone(),
-        by: known.by(lang).to_owned(),
-        when: known.when(lang).to_owned(),
-        obstacle: known.obstacle(lang).to_owned(),
-        source: known.source.clone(),
+        owner: entry.owner.clone(),
+        by: entry.removed_by(lang).to_owned(),
+        when: entry.removal_condition(lang).to_owned(),
+        obstacle: entry.obstacle(lang).to_owned(),
+        source: entry.source.clone(),
     }
 }
 
@@ -346,7 +346,7 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         uid: names.text(finding.object.meta.uid).to_owned(),
         rule: finding.rule.0,
         what: findings.describe(finding, lang),
-        deleted_for: deleted_for_s(&finding.object).map(|seconds| format!("{seconds}s")),
+        deleted_for: seconds_since_deletion(&finding.object).map(|seconds| format!("{seconds}s")),
         at: finding.at.map(|at| at.to_string()),
         others: finding
             .others
@@ -368,25 +368,25 @@ fn finding_report<F>(findings: &Findings, finding: &Finding, fixes: Vec<F>, lang
         why: finding
             .why
             .iter()
-            .map(|because| why_report(cluster, because, lang))
+            .map(|explanation| explanation_step_report(cluster, explanation, lang))
             .collect(),
         fixes,
         assumes: finding
             .assumes
             .iter()
-            .map(|assumed| assumption(assumed, names, &cluster.kinds, lang))
+            .map(|item| assumption(item, names, &cluster.kinds, lang))
             .collect(),
-        missing: missing_command(cluster, finding)
+        missing: missing_input_command(cluster, finding)
             .map(|command| tr!(lang, finding_missing_command, command = command)),
     }
 }
 
 /// Seconds since the object's deletion was requested. A pod's deletionTimestamp is the end of its grace period.
-pub(super) fn deleted_for_s(object: &Object) -> Option<i64> {
-    let at = object.meta.deletion_timestamp?;
+pub(super) fn seconds_since_deletion(object: &Object) -> Option<i64> {
+    let deletion_timestamp = object.meta.deletion_timestamp?;
     let grace_s = object.meta.deletion_grace_period_s.unwrap_or(0);
-    let ago_s = at.0.saturating_neg() / 1_000_000_000;
-    Some(ago_s.saturating_add(grace_s).max(0))
+    let elapsed_s = deletion_timestamp.0.saturating_neg() / 1_000_000_000;
+    Some(elapsed_s.saturating_add(grace_s).max(0))
 }
 
 fn owner_report(cluster: &Cluster, reference: &OwnerReference) -> OwnerReport {
@@ -421,7 +421,7 @@ fn link_report(cluster: &Cluster, link: &Link, lang: Lang) -> LinkReport {
 
 fn fix_report(cluster: &Cluster, fix: &Fix, lang: Lang) -> FixReport {
     FixReport {
-        aim: aim_id(fix.aim),
+        aim: fix_goal_id(fix.aim),
         edits: fix
             .edits
             .iter()
@@ -440,5 +440,6 @@ fn edit_report(cluster: &Cluster, edit: &Edit, lang: Lang) -> EditReport {
 
 /// The command that applies an edit, or instructions if there is no such command.
 pub(super) fn command_or_instructions(cluster: &Cluster, edit: &Edit, lang: Lang) -> String {
-    command(cluster, edit).unwrap_or_else(|| edit_without_command(edit, lang).unwrap_or_default().to_owned())
+    edit_command(cluster, edit)
+        .unwrap_or_else(|| edit_without_command(edit, lang).unwrap_or_default().to_owned())
 }

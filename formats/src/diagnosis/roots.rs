@@ -1,19 +1,19 @@
 //! Finds the root causes of stuck deletions by classifying the leaves and cycles of the [`WaitGraph`].
 
-use super::advice::eviction::Stranded;
+use super::advice::eviction::StrandedPod;
 use super::advice::storage::{CLAIM_FINALIZER, VOLUME_FINALIZER};
 use super::advice::{Context, backends, finalizers, jobs, namespaces, nodes, operators, references, storage};
 use super::cause::RootCause;
 use super::graph::{WaitGraph, successor};
-use crate::snapshot::obstacles::{JOB_FINALIZER, OVERDUE, ObstacleKind, age, retrying_job};
+use crate::snapshot::obstacles::{JOB_FINALIZER, ObstacleKind, STUCK_THRESHOLD, deletion_age, retrying_job};
 use kubeloupe_core::analyse::diagnosis::{Blocker, Wait};
-use kubeloupe_core::apiserver::HeldRequest;
+use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::controllers::kinds::{CLAIM, POD, VOLUME};
 use kubeloupe_core::object::{GroupFailure, KindSource, Name, ObjectKey};
 use kubeloupe_core::{Map, Set};
 
-/// What a chain of [`Wait`]s ends at. Waits with the same root share one [`RootCause`].
+/// The end of a chain of [`Wait`]s. Waits with the same root share one [`RootCause`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Root {
     /// A blocker that no simulated controller models, such as a failing webhook, by its index in `Context::obstacles`.
@@ -52,39 +52,44 @@ enum Root {
 
 /// The causes of `waits` and of the pods that remain on failed nodes (`stranded`, by node name). Each cause comes with
 /// the objects that it blocks.
-pub(super) fn causes(
+pub(super) fn find_causes(
     cx: &Context<'_>,
     waits: &[Wait],
-    stranded: &Map<Name, Vec<Stranded>>,
+    stranded: &Map<Name, Vec<StrandedPod>>,
 ) -> Vec<(RootCause, Set<ObjectKey>)> {
     let graph = WaitGraph::new(waits);
-    let mut holds: Map<ObjectKey, Vec<(usize, HeldRequest)>> = Map::default();
+    let mut blocked_requests: Map<ObjectKey, Vec<(usize, FailingRequest)>> = Map::default();
     for (index, obstacle) in cx.active_obstacles() {
         // Do not treat a stalled controller's missing updates as a cause. The finalizer that the controller leaves in
         // place is reported as the cause instead.
-        for (object, held) in obstacle
-            .holds
+        for (object, request) in obstacle
+            .blocked_requests
             .iter()
-            .filter(|(_, held)| *held != HeldRequest::ControllerUpdate)
+            .filter(|(_, request)| *request != FailingRequest::ControllerUpdate)
         {
-            holds.entry(object.key()).or_default().push((index, *held));
+            blocked_requests
+                .entry(object.key())
+                .or_default()
+                .push((index, *request));
         }
     }
     let mut roots: Map<Root, Vec<&Wait>> = Map::default();
     for object_waits in waits.chunk_by(|wait, next| wait.object.key() == next.object.key()) {
-        let holds = holds
+        let object_requests = blocked_requests
             .get(&object_waits[0].object.key())
             .map_or(&[][..], Vec::as_slice);
-        for (index, _) in holds {
+        for (index, _) in object_requests {
             roots
                 .entry(Root::Obstacle(*index))
                 .or_default()
                 .push(&object_waits[0]);
         }
-        for wait in object_waits
-            .iter()
-            .filter(|wait| successor(wait).is_none() && !holds.iter().any(|(_, held)| explains(*held, wait)))
-        {
+        for wait in object_waits.iter().filter(|wait| {
+            successor(wait).is_none()
+                && !object_requests
+                    .iter()
+                    .any(|(_, request)| request_explains_wait(*request, wait))
+        }) {
             if let Some(root) = classify(cx, wait, object_waits) {
                 roots.entry(root).or_default().push(wait);
             }
@@ -107,16 +112,16 @@ pub(super) fn causes(
         };
         let mut blocked = graph.blocked_by(waits.iter().map(|wait| wait.object.key()));
         blocked.extend(stranded.iter().map(|stranded| stranded.pod.key()));
-        (advise(cx, root, &waits, stranded), blocked)
+        (build_cause(cx, root, &waits, stranded), blocked)
     });
     causes.collect()
 }
 
-/// Whether `wait` is only a symptom of the failure of the request `held`.
-fn explains(held: HeldRequest, wait: &Wait) -> bool {
+/// Whether `wait` is only a symptom of the failure of `request`.
+fn request_explains_wait(request: FailingRequest, wait: &Wait) -> bool {
     match wait.blocker {
-        Blocker::Finalizer(_) => held == HeldRequest::Update,
-        Blocker::Grace { .. } => held == HeldRequest::Delete,
+        Blocker::Finalizer(_) => request == FailingRequest::Update,
+        Blocker::Grace { .. } => request == FailingRequest::Delete,
         Blocker::Controller(_) | Blocker::Condition(_) => true,
         _ => false,
     }
@@ -129,7 +134,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
     let mut pods = object_waits
         .iter()
         .filter_map(|wait| wait.target.as_ref())
-        .filter(|target| cx.view.is(target, POD));
+        .filter(|target| cx.view.is_kind(target, POD));
     let is_protected = || {
         object
             .meta
@@ -141,7 +146,7 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         Blocker::Finalizer(finalizer) => match cx.view.text(finalizer) {
             CLAIM_FINALIZER if pods.next().is_some() => return None,
             CLAIM_FINALIZER => Root::ClaimUsersUnknown {
-                overdue: age(object) >= OVERDUE,
+                overdue: deletion_age(object) >= STUCK_THRESHOLD,
             },
             VOLUME_FINALIZER if object_waits.iter().any(|wait| wait.target.is_some()) => return None,
             VOLUME_FINALIZER
@@ -171,10 +176,10 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
         },
         Blocker::SpecFinalizer(finalizer) if cx.is_finalizing(object) => Root::Finalizing(finalizer),
         Blocker::SpecFinalizer(finalizer) => Root::SpecFinalizer(finalizer),
-        Blocker::Dependent(_) if cx.view.is(object, CLAIM) => {
+        Blocker::Dependent(_) if cx.view.is_kind(object, CLAIM) => {
             Root::ClaimInUse(pods.find(|pod| !pod.meta.is_deleting())?.key())
         }
-        Blocker::Dependent(_) if cx.view.is(object, VOLUME) => Root::VolumeBound,
+        Blocker::Dependent(_) if cx.view.is_kind(object, VOLUME) => Root::VolumeBound,
         Blocker::SilentNode(node) | Blocker::Unconfirmed(node) => Root::Node(node),
         Blocker::Discovery(failure) => Root::Api(failure),
         Blocker::WholeDiscovery(error) => Root::Discovery(error),
@@ -200,26 +205,28 @@ fn classify(cx: &Context<'_>, wait: &Wait, object_waits: &[Wait]) -> Option<Root
     })
 }
 
-fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) -> RootCause {
+fn build_cause(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[StrandedPod]) -> RootCause {
     let mut objects: Vec<_> = waits.iter().map(|wait| wait.object.clone()).collect();
     objects.dedup_by_key(|object| object.key());
     match root {
         Root::Obstacle(index) => {
             let obstacle = &cx.obstacles[index];
-            let (original, _) = &obstacle.holds[0];
+            let (input_object, _) = &obstacle.blocked_requests[0];
             match &obstacle.kind {
-                ObstacleKind::Webhook(webhook) => backends::webhook(cx, obstacle, webhook, &objects),
-                ObstacleKind::ContentError => namespaces::content_error(cx, original),
-                ObstacleKind::UnseenContent(resources) => namespaces::unseen_content(cx, original, resources),
-                ObstacleKind::StalledController => finalizers::unexplained(cx, &objects),
+                ObstacleKind::Webhook(webhook) => backends::webhook_cause(cx, obstacle, webhook, &objects),
+                ObstacleKind::ContentError => namespaces::content_error(cx, input_object),
+                ObstacleKind::UndumpedContent(resources) => {
+                    namespaces::unseen_content(cx, input_object, resources)
+                }
+                ObstacleKind::StalledController => finalizers::unexplained_deletion(cx, &objects),
             }
         }
-        Root::Finalizer(finalizer) => finalizers::abandoned(cx, finalizer, &objects),
-        Root::Finalizing(finalizer) => finalizers::finalizing(cx, finalizer, &objects),
+        Root::Finalizer(finalizer) => finalizers::abandoned_finalizer(cx, finalizer, &objects),
+        Root::Finalizing(finalizer) => finalizers::pending_finalizer(cx, finalizer, &objects),
         Root::SnapshotNotReady(finalizer) => operators::snapshot_not_ready(cx, finalizer, &objects),
         Root::ArgoCdWaits(finalizer, _) => operators::argo_cd_waits(cx, finalizer, &objects),
         Root::SpecFinalizer(finalizer) => namespaces::spec_finalizer(cx, finalizer, &objects),
-        Root::Node(node) => nodes::failed(cx, node, &objects, stranded),
+        Root::Node(node) => nodes::failed_node(cx, node, &objects, stranded),
         Root::JobRetry(job) => {
             jobs::awaiting_retry(cx, cx.view.get(job).expect("the Job is in the input"), &objects)
         }
@@ -228,13 +235,13 @@ fn advise(cx: &Context<'_>, root: Root, waits: &[&Wait], stranded: &[Stranded]) 
             cx.run.world().api().get(&pod).expect("a wait's target is stored"),
             waits,
         ),
-        Root::ClaimUsersUnknown { .. } => storage::users_unknown(cx, &objects),
+        Root::ClaimUsersUnknown { .. } => storage::claim_users_unknown(cx, &objects),
         Root::VolumeBound => storage::volume_bound(cx, &objects),
-        Root::Api(failure) => backends::api(cx, failure, &objects),
-        Root::Discovery(error) => backends::discovery(cx, error),
+        Root::Api(failure) => backends::unavailable_api_cause(cx, failure, &objects),
+        Root::Discovery(error) => backends::discovery_cause(cx, error),
         Root::Cycle(_) => references::deadlock(cx, waits[0]),
         Root::InvalidDependent(_) => references::invalid_dependent(cx, waits),
-        Root::Interrupted => finalizers::interrupted(cx, &objects),
-        Root::Unexplained => finalizers::unexplained(cx, &objects),
+        Root::Interrupted => finalizers::interrupted_deletion(cx, &objects),
+        Root::Unexplained => finalizers::unexplained_deletion(cx, &objects),
     }
 }

@@ -13,7 +13,7 @@ use crate::text::Lang;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::ForecastRun;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Edit, Finding, trial};
-use kubeloupe_core::job::{Job, Pace, Repeatable, SLICE_STEPS};
+use kubeloupe_core::job::{Job, Pace, RestartableJob, SLICE_STEPS};
 use kubeloupe_core::object::{Duration, Time};
 
 /// What is known about the input of a diagnosis.
@@ -44,7 +44,7 @@ impl DiagnosisOptions {
     }
 
     /// The time from a timestamp field to the snapshot.
-    pub(super) fn since(&self, timestamp: &serde_json::Value) -> Option<Duration> {
+    pub(super) fn elapsed_since(&self, timestamp: &serde_json::Value) -> Option<Duration> {
         Some(Time::START - self.epoch?.time(parse_timestamp(timestamp.as_str()?).ok()??))
     }
 
@@ -56,7 +56,7 @@ impl DiagnosisOptions {
         let namespace = self.namespace.as_ref()?;
         let is_known = input
             .objects()
-            .any(|object| grouping::is_in(input.cluster(), object, namespace));
+            .any(|object| grouping::is_in_namespace(input.cluster(), object, namespace));
         (!is_known).then(|| tr!(lang, diagnosis_no_such_namespace, namespace = namespace))
     }
 }
@@ -67,7 +67,7 @@ pub struct DiagnosisRun {
     baseline: ForecastRun,
     options: DiagnosisOptions,
     obstacles: Option<Vec<Obstacle>>,
-    analysis: Repeatable<Findings>,
+    analysis: RestartableJob<Findings>,
 }
 
 impl DiagnosisRun {
@@ -77,14 +77,14 @@ impl DiagnosisRun {
             baseline,
             options,
             obstacles: None,
-            analysis: Repeatable::default(),
+            analysis: RestartableJob::default(),
         }
     }
 
     /// Diagnoses a later state of the simulation that `earlier` diagnosed. Blockers that only the original input
     /// reveals, such as a failing webhook, are taken from `earlier`, because the simulated controllers overwrite the
     /// conditions that report them.
-    pub fn after(baseline: ForecastRun, earlier: &Findings) -> Self {
+    pub fn from_earlier_findings(baseline: ForecastRun, earlier: &Findings) -> Self {
         DiagnosisRun {
             obstacles: Some(earlier.obstacles.clone()),
             ..Self::new(baseline, earlier.options.clone())
@@ -129,32 +129,32 @@ impl DiagnosisRun {
 /// Simulates every remedy, and removes the commands that do not work.
 async fn simulate_remedies(baseline: &ForecastRun, findings: &mut Findings, pace: &mut Pace) {
     let (causes, api) = (&mut findings.grouping.causes, baseline.world().api());
-    let is_untried = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.fix().edits.is_empty();
+    let is_untried = |remedy: &&Remedy| remedy.trial.is_none() && !remedy.to_fix().edits.is_empty();
     for cause_index in 0..causes.len() {
         while let Some(fix) = causes[cause_index]
             .remedies
             .iter()
             .find(is_untried)
-            .map(Remedy::fix)
+            .map(Remedy::to_fix)
         {
-            let related = related(causes, cause_index, &findings.diagnosis.findings);
-            let result = trial(baseline, &fix, &related, pace).await;
+            let related_edits = related_cause_edits(causes, cause_index, &findings.diagnosis.findings);
+            let result = trial(baseline, &fix, &related_edits, pace).await;
             // Reuse the result for all remedies with the same edits. Removing a finalizer by hand, for example, is the
             // same edit as the one that simulates a repair of its controller.
             for remedy in causes[cause_index]
                 .remedies
                 .iter_mut()
-                .filter(|remedy| remedy.fix() == fix)
+                .filter(|remedy| remedy.to_fix() == fix)
             {
                 remedy.trial = Some(result.clone());
             }
-            vetting::after_trial(&mut causes[cause_index], |key| {
+            vetting::vet_after_trial(&mut causes[cause_index], |key| {
                 api.get(&key).is_some_and(|object| !object.meta.is_deleting())
             });
             pace.end_slice().await;
         }
     }
-    findings.origins = finding_fixes::assign(&mut findings.diagnosis.findings, causes);
+    findings.fix_origins = finding_fixes::assign_fixes(&mut findings.diagnosis.findings, causes);
 }
 
 /// Finds the problems of a finished run and their causes. `obstacles` are the blockers that no simulated controller
@@ -166,19 +166,19 @@ async fn analyse(
     pace: &mut Pace,
 ) -> Findings {
     let cluster = run.initial_cluster();
-    let count = run.world().api().len();
-    let listed = run
+    let object_count = run.world().api().len();
+    let listed_kinds = run
         .world()
         .gaps()
         .map(|gaps| gaps.listed.clone())
         .unwrap_or_default();
-    let view = View::new(&cluster, run.objects(), &listed);
-    pace.spend(count).await;
+    let view = View::new(&cluster, run.objects(), &listed_kinds);
+    pace.spend(object_count).await;
     // A recently renewed Lease confirms the time of the snapshot, because kubelets and leaders renew theirs every few
     // seconds. An older Lease is abandoned and confirms nothing.
     options.time_is_known |= view
         .list(LEASE)
-        .filter_map(|lease| options.since(&view.fields(lease)["spec"]["renewTime"]))
+        .filter_map(|lease| options.elapsed_since(&view.fields(lease)["spec"]["renewTime"]))
         .any(|age| age <= Duration::from_secs(20));
     // In a scenario that is not a snapshot, the simulated clock gives the time.
     options.time_is_known |= !run.world().config().is_snapshot();
@@ -188,9 +188,9 @@ async fn analyse(
     } else {
         obstacles.unwrap_or_default()
     };
-    pace.spend(count).await;
+    pace.spend(object_count).await;
     let mut diagnosis = run.diagnosis_in_slices(options.coverage, pace).await;
-    pace.spend(count).await;
+    pace.spend(object_count).await;
     let cx = Context {
         view,
         run,
@@ -199,10 +199,10 @@ async fn analyse(
         inventories: Default::default(),
         operator_blockers: Default::default(),
     };
-    let mut grouping = grouping::group(&cx, &mut diagnosis.findings, pace).await;
-    pace.spend(count).await;
+    let mut grouping = grouping::group_findings(&cx, &mut diagnosis.findings, pace).await;
+    pace.spend(object_count).await;
     let view = &cx.view;
-    vetting::before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
+    vetting::vet_before_trials(view, &diagnosis.findings, &mut grouping.causes, cx.is_snapshot());
     let at_risk = DataAtRisk::new(view, pace).await;
     let has_future_timestamps = is_original_snapshot
         && view.objects().any(|object| {
@@ -217,8 +217,8 @@ async fn analyse(
         cluster: cluster.clone(),
         diagnosis,
         grouping,
-        origins: Vec::new(),
-        at_risk,
+        fix_origins: Vec::new(),
+        data_at_risk: at_risk,
         has_future_timestamps,
         obstacles,
         options,
@@ -227,23 +227,23 @@ async fn analyse(
 
 /// The edits that resolve every other cause that blocks any of the same objects as the cause at `cause_index`. They
 /// include removing the finalizers of operators that are still working.
-fn related(causes: &[RootCause], cause_index: usize, findings: &[Finding]) -> Vec<Edit> {
-    let shared: Set<_> = causes[cause_index]
+fn related_cause_edits(causes: &[RootCause], cause_index: usize, findings: &[Finding]) -> Vec<Edit> {
+    let blocked_objects: Set<_> = causes[cause_index]
         .findings
         .iter()
         .map(|index| findings[*index].object.key())
         .collect();
-    let related = causes.iter().filter(|cause| {
+    let related_causes = causes.iter().filter(|cause| {
         cause
             .findings
             .iter()
-            .any(|index| shared.contains(&findings[*index].object.key()))
+            .any(|index| blocked_objects.contains(&findings[*index].object.key()))
     });
-    let mut related: Vec<&RootCause> = related.collect();
+    let mut related_causes: Vec<&RootCause> = related_causes.collect();
     // Webhooks come first, because they would reject the other edits.
-    kubeloupe_core::sorted::sort_by_key(&mut related, |cause| cause.id != "webhook");
+    kubeloupe_core::sorted::sort_by_key(&mut related_causes, |cause| cause.id != "webhook");
     let is_own = |cause: &RootCause| std::ptr::eq(cause, &causes[cause_index]) && cause.id != "webhook";
-    related
+    related_causes
         .into_iter()
         .filter(|cause| !is_own(cause))
         .flat_map(|cause| cause.resolution.iter().cloned())

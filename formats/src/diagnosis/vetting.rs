@@ -14,7 +14,7 @@ const MAX_SIMULATED: usize = 50;
 
 /// Removes the remedies that the input does not justify, before any is simulated. Also replaces the object in each edit
 /// with that object's state in the input, because the commands are built from that state.
-pub(super) fn before_trials(
+pub(super) fn vet_before_trials(
     view: &View<'_>,
     findings: &[Finding],
     causes: &mut [RootCause],
@@ -24,10 +24,11 @@ pub(super) fn before_trials(
         .iter()
         .filter(|finding| finding.outcome == Outcome::CannotVerify);
     let unverified: Set<ObjectKey> = unverified.map(|finding| finding.object.key()).collect();
-    let mut simulated = 0;
+    let mut simulated_count = 0;
     for cause in causes {
-        let redacted = |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
-        let is_verified = !cause.findings.iter().any(redacted);
+        let has_redacted_uid =
+            |index: &usize| is_redacted(&view.cluster.names, findings[*index].object.meta.uid);
+        let is_verified = !cause.findings.iter().any(has_redacted_uid);
         retain_edits(cause, message!(advice_withheld_unverified), |_, edit| {
             let changes_owners = matches!(edit, Edit::References { .. });
             let (Edit::RemoveFinalizers { object, .. }
@@ -39,37 +40,42 @@ pub(super) fn before_trials(
             else {
                 return is_verified;
             };
-            let found = view
+            let input_object = view
                 .get(object.key())
-                .filter(|found| found.meta.uid == object.meta.uid);
-            found.is_some_and(|found| {
-                object.clone_from(found);
-                is_verified && !(changes_owners && unverified.contains(&found.key()))
+                .filter(|input_object| input_object.meta.uid == object.meta.uid);
+            input_object.is_some_and(|input_object| {
+                object.clone_from(input_object);
+                is_verified && !(changes_owners && unverified.contains(&input_object.key()))
             })
         });
         // Offer no command to finish a deletion that has not started in the snapshot. Such a deletion may be an
         // artefact of incomplete input.
-        let has_started = |key| !is_snapshot || view.get(key).is_some_and(|found| found.meta.is_deleting());
+        let has_started = |key| {
+            !is_snapshot
+                || view
+                    .get(key)
+                    .is_some_and(|input_object| input_object.meta.is_deleting())
+        };
         let mut affected = cause.findings.iter().map(|index| &findings[*index]);
-        let (is_real, is_webhook) = (
+        let (affects_input, is_webhook) = (
             affected.any(|finding| finding.problem == STRANDED || has_started(finding.object.key())),
             cause.id == "webhook",
         );
         retain_edits(cause, message!(advice_withheld_not_started), |remedy, edit| {
-            let forced = edit
+            let forced_key = edit
                 .object()
-                .filter(|_| remedy.forces && !is_webhook)
+                .filter(|_| remedy.is_forced && !is_webhook)
                 .map(|object| object.key());
-            remedy.aim != FixGoal::Frees
-                || is_real && forced.into_iter().chain(remedy.must_free).all(has_started)
+            remedy.goal != FixGoal::Frees
+                || affects_input && forced_key.into_iter().chain(remedy.must_remove).all(has_started)
         });
         if cause
             .remedies
             .iter()
-            .any(|remedy| !remedy.edits.is_empty() || !remedy.assumed.is_empty())
+            .any(|remedy| !remedy.edits.is_empty() || !remedy.assumed_edits.is_empty())
         {
-            simulated += 1;
-            if simulated > MAX_SIMULATED {
+            simulated_count += 1;
+            if simulated_count > MAX_SIMULATED {
                 cause.remedies.clear();
                 cause
                     .evidence
@@ -81,7 +87,7 @@ pub(super) fn before_trials(
 
 /// Removes the commands that failed in the simulation. The rest of their remedy must then be simulated again.
 /// `survives` returns whether an object is kept even without a remedy.
-pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
+pub(super) fn vet_after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) -> bool) {
     retain_edits(cause, message!(advice_withheld_failed), |remedy, edit| {
         let Some(trial) = &remedy.trial else { return true };
         let is_removed = |key| trial.removed.contains_key(&key) || trial.later.contains_key(&key);
@@ -90,9 +96,9 @@ pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) ->
                 && !trial.removed.contains_key(&key)
                 && !trial.terminating.contains_key(&key)
         };
-        let works = |key| !trial.refused.contains(&key) && (remedy.aim != FixGoal::Keeps || is_kept(key));
+        let works = |key| !trial.refused.contains(&key) && (remedy.goal != FixGoal::Keeps || is_kept(key));
         trial.complete
-            && remedy.must_free.is_none_or(is_removed)
+            && remedy.must_remove.is_none_or(is_removed)
             && edit.object().is_none_or(|object| works(object.key()))
     });
 }
@@ -100,16 +106,16 @@ pub(super) fn after_trial(cause: &mut RootCause, survives: impl Fn(ObjectKey) ->
 /// Removes the edits that `keep` rejects, and the remedies that lose all their edits. If any edit is removed, `reason`
 /// is added to the evidence.
 fn retain_edits(cause: &mut RootCause, reason: Message, keep: impl Fn(&Remedy, &mut Edit) -> bool) {
-    let mut withheld = false;
+    let mut any_withheld = false;
     cause.remedies.retain_mut(|remedy| {
         let mut edits = std::mem::take(&mut remedy.edits);
-        let before = edits.len();
+        let original_len = edits.len();
         edits.retain_mut(|edit| keep(remedy, edit));
-        withheld |= edits.len() < before;
-        remedy.trial.take_if(|_| edits.len() < before);
+        any_withheld |= edits.len() < original_len;
+        remedy.trial.take_if(|_| edits.len() < original_len);
         remedy.edits = edits;
-        before == 0 || !remedy.edits.is_empty()
+        original_len == 0 || !remedy.edits.is_empty()
     });
-    cause.evidence.extend(withheld.then_some(reason));
+    cause.evidence.extend(any_withheld.then_some(reason));
     cause.evidence.dedup();
 }

@@ -99,7 +99,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     let uids: SortedSet<&String> = real.vertices.keys().chain(simulated.vertices.keys()).collect();
     for uid in uids {
         match (real.vertices.get(uid), simulated.vertices.get(uid)) {
-            (Some(found), Some(expected)) => compare(uid, found, expected, &mut differences),
+            (Some(found), Some(expected)) => compare_vertices(uid, found, expected, &mut differences),
             (Some(found), None) => differences.push(Difference::ExtraNode {
                 uid: uid.clone(),
                 reference: found.reference(),
@@ -111,13 +111,13 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             (None, None) => {}
         }
     }
-    let ends = |graph: &DotGraph| -> SortedSet<(String, String)> {
+    let edge_endpoints = |graph: &DotGraph| -> SortedSet<(String, String)> {
         let edges = graph.edges.iter();
         edges
             .map(|edge| (edge.dependent.clone(), edge.owner.clone()))
             .collect()
     };
-    let (found, expected) = (ends(real), ends(simulated));
+    let (found, expected) = (edge_endpoints(real), edge_endpoints(simulated));
     let mut unmatched: SortedSet<&(String, String)> = expected.difference(&found).collect();
     // Index the dependents of each missing owner. Because of the upstream bug described at `DotEdge::is_doubtful`, an
     // edge to such an owner may really lead to any of those dependents, including the edge's own source.
@@ -126,7 +126,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     for edge in real.edges.iter().filter(|edge| is_missing(&edge.owner)) {
         dependents.entry(&edge.owner).or_default().push(&edge.dependent);
     }
-    let mut corrected = 0;
+    let mut corrected_count = 0;
     for edge in &real.edges {
         let pair = (edge.dependent.clone(), edge.owner.clone());
         if let Some(candidates) = dependents.get(edge.owner.as_str()) {
@@ -135,7 +135,7 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
             unmatched.retain(|(dependent, owner)| {
                 *dependent != edge.dependent || !candidates.contains(&owner.as_str())
             });
-            corrected += before - unmatched.len();
+            corrected_count += before - unmatched.len();
             if unmatched.len() < before {
                 continue;
             }
@@ -155,20 +155,20 @@ pub fn diff(real: &DotGraph, simulated: &DotGraph) -> GraphDiff {
     );
     GraphDiff {
         differences,
-        edges_put_right: corrected,
+        edges_put_right: corrected_count,
         nodes: real.vertices.len(),
         edges: real.edges.len(),
     }
 }
 
-fn compare(uid: &str, real: &DotVertex, simulated: &DotVertex, differences: &mut Vec<Difference>) {
+fn compare_vertices(uid: &str, real: &DotVertex, simulated: &DotVertex, differences: &mut Vec<Difference>) {
     // The dump omits the namespace of a missing owner, so that namespace cannot be compared.
     let namespaces_known = !real.is_missing && !simulated.is_missing;
-    let same = real.api_version == simulated.api_version
+    let is_same = real.api_version == simulated.api_version
         && real.kind == simulated.kind
         && real.name == simulated.name
         && (!namespaces_known || real.namespace == simulated.namespace);
-    if !same {
+    if !is_same {
         differences.push(Difference::Coordinates {
             uid: uid.to_owned(),
             real: format!("{} {}", real.api_version, real.reference()),

@@ -47,7 +47,7 @@ pub struct DotEdge {
 
 impl DotGraph {
     /// Builds the graph that a dump of `nodes` shows, without upstream's misdirected edges.
-    pub fn of(names: &Names, nodes: &[DotNode]) -> Self {
+    pub fn from_nodes(names: &Names, nodes: &[DotNode]) -> Self {
         let mut graph = DotGraph::default();
         // A missing owner takes its kind and name from the reference of its first dependent.
         let mut nodes: Vec<&DotNode> = nodes.iter().collect();
@@ -100,20 +100,20 @@ impl DotGraph {
     pub(super) fn normalize_edges(&mut self) {
         sort(&mut self.edges);
         dedup(&mut self.edges);
-        let mut dependents: SortedMap<&str, u32> = SortedMap::new();
+        let mut dependent_counts: SortedMap<&str, u32> = SortedMap::new();
         for edge in &self.edges {
-            *dependents.entry(&edge.owner).or_default() += 1;
+            *dependent_counts.entry(&edge.owner).or_default() += 1;
         }
-        let doubtful: Vec<bool> = self
+        let doubtful_flags: Vec<bool> = self
             .edges
             .iter()
             .map(|edge| {
                 let owner = self.vertices.get(&edge.owner);
-                owner.is_none_or(|owner| owner.is_missing) && dependents[edge.owner.as_str()] > 1
+                owner.is_none_or(|owner| owner.is_missing) && dependent_counts[edge.owner.as_str()] > 1
             })
             .collect();
-        for (edge, doubtful) in self.edges.iter_mut().zip(doubtful) {
-            edge.is_doubtful = doubtful;
+        for (edge, is_doubtful) in self.edges.iter_mut().zip(doubtful_flags) {
+            edge.is_doubtful = is_doubtful;
         }
     }
 }

@@ -16,12 +16,12 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
         graph: DotGraph::default(),
         uids: SortedMap::new(),
     };
-    reader.header()?;
-    while reader.statement()? {}
-    if let Some((at, _)) = reader.take()? {
+    reader.read_header()?;
+    while reader.read_statement()? {}
+    if let Some((offset, _)) = reader.next_token()? {
         return Err(reader
             .tokens
-            .syntax_error(at, "unexpected text after the graph".to_owned()));
+            .syntax_error(offset, "unexpected text after the graph".to_owned()));
     }
     let Reader {
         mut graph,
@@ -39,11 +39,11 @@ pub fn read(source: &str, text: &str, limits: &Limits) -> Result<DotGraph, LoadE
     for uid in graph.edges.iter().flat_map(|edge| [&edge.dependent, &edge.owner]) {
         if !graph.vertices.contains_key(uid) {
             // An edge implicitly declares its ends.
-            let unknown = DotVertex {
+            let placeholder = DotVertex {
                 is_missing: true,
                 ..DotVertex::default()
             };
-            graph.vertices.insert(uid.clone(), unknown);
+            graph.vertices.insert(uid.clone(), placeholder);
         }
     }
     graph.normalize_edges();
@@ -68,23 +68,23 @@ struct Reader<'t> {
 }
 
 impl Reader<'_> {
-    fn take(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
+    fn next_token(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
         match self.peeked.take() {
             Some(token) => Ok(Some(token)),
             None => self.tokens.next(),
         }
     }
 
-    fn expect(&mut self) -> Result<(usize, Token), LoadError> {
-        match self.take()? {
+    fn expect_token(&mut self) -> Result<(usize, Token), LoadError> {
+        match self.next_token()? {
             Some(token) => Ok(token),
-            None => Err(self.tokens.truncated()),
+            None => Err(self.tokens.truncated_error()),
         }
     }
 
     /// Consumes the next token if it equals `expected`, and returns whether it did.
     fn consume_if(&mut self, expected: &Token) -> Result<bool, LoadError> {
-        let next = self.take()?;
+        let next = self.next_token()?;
         if next.as_ref().is_some_and(|(_, token)| token == expected) {
             return Ok(true);
         }
@@ -93,51 +93,51 @@ impl Reader<'_> {
     }
 
     /// Reads a header such as `strict digraph full {`.
-    fn header(&mut self) -> Result<(), LoadError> {
+    fn read_header(&mut self) -> Result<(), LoadError> {
         let mut seen_digraph = false;
         loop {
-            match self.expect()? {
+            match self.expect_token()? {
                 (_, Token::Punctuation('{')) if seen_digraph => return Ok(()),
                 (_, Token::Text(word)) if seen_digraph || word == "strict" => {
                     seen_digraph |= word == "digraph";
                 }
                 (_, Token::Text(word)) if word == "digraph" => seen_digraph = true,
-                (at, _) => return Err(self.tokens.syntax_error(at, "expected a digraph".to_owned())),
+                (offset, _) => return Err(self.tokens.syntax_error(offset, "expected a digraph".to_owned())),
             }
         }
     }
 
     /// Reads one statement. Returns `false` at the closing brace.
-    fn statement(&mut self) -> Result<bool, LoadError> {
-        let (at, id) = match self.expect()? {
+    fn read_statement(&mut self) -> Result<bool, LoadError> {
+        let (offset, id) = match self.expect_token()? {
             (_, Token::Punctuation('}')) => return Ok(false),
             (_, Token::Punctuation(';')) => return Ok(true),
-            (at, Token::Text(id)) => (at, id),
-            (at, _) => return Err(self.tokens.syntax_error(at, "expected a node".to_owned())),
+            (offset, Token::Text(id)) => (offset, id),
+            (offset, _) => return Err(self.tokens.syntax_error(offset, "expected a node".to_owned())),
         };
         if id == "subgraph" {
             return Err(self
                 .tokens
-                .syntax_error(at, "subgraphs are not supported".to_owned()));
+                .syntax_error(offset, "subgraphs are not supported".to_owned()));
         }
         if self.consume_if(&Token::Punctuation('='))? {
-            self.text()?;
+            self.read_text()?;
             return Ok(true);
         }
-        let mut ends = vec![id];
+        let mut node_ids = vec![id];
         while self.consume_if(&Token::Arrow)? {
-            ends.push(self.text()?);
+            node_ids.push(self.read_text()?);
         }
-        let attributes = self.attributes()?;
-        if let [id] = ends.as_slice() {
+        let attributes = self.read_attributes()?;
+        if let [id] = node_ids.as_slice() {
             if !matches!(id.as_str(), "graph" | "node" | "edge") || attributes.contains_key("uid") {
-                self.vertex(at, id.clone(), &attributes)?;
+                self.add_vertex(offset, id.clone(), &attributes)?;
             }
             return Ok(true);
         }
-        for pair in ends.windows(2) {
+        for pair in node_ids.windows(2) {
             if self.graph.edges.len() as u64 >= self.max_edges {
-                return Err(self.tokens.limit_error(at, Limit::Objects, self.max_edges));
+                return Err(self.tokens.limit_error(offset, Limit::Objects, self.max_edges));
             }
             self.graph.edges.push(DotEdge {
                 dependent: pair[0].clone(),
@@ -148,40 +148,44 @@ impl Reader<'_> {
         Ok(true)
     }
 
-    fn text(&mut self) -> Result<String, LoadError> {
-        match self.expect()? {
+    fn read_text(&mut self) -> Result<String, LoadError> {
+        match self.expect_token()? {
             (_, Token::Text(text)) => Ok(text),
-            (at, _) => Err(self.tokens.syntax_error(at, "expected a name".to_owned())),
+            (offset, _) => Err(self.tokens.syntax_error(offset, "expected a name".to_owned())),
         }
     }
 
     /// Reads any number of `[key=value …]` lists, with optional commas or semicolons between attributes.
-    fn attributes(&mut self) -> Result<SortedMap<String, String>, LoadError> {
+    fn read_attributes(&mut self) -> Result<SortedMap<String, String>, LoadError> {
         let mut attributes = SortedMap::new();
         while self.consume_if(&Token::Punctuation('['))? {
             loop {
-                match self.expect()? {
+                match self.expect_token()? {
                     (_, Token::Punctuation(']')) => break,
                     (_, Token::Punctuation(',' | ';')) => {}
-                    (at, Token::Text(key)) => {
-                        if self.expect()?.1 != Token::Punctuation('=') {
+                    (offset, Token::Text(key)) => {
+                        if self.expect_token()?.1 != Token::Punctuation('=') {
                             return Err(self
                                 .tokens
-                                .syntax_error(at, format!("attribute {key} has no value")));
+                                .syntax_error(offset, format!("attribute {key} has no value")));
                         }
-                        let value = self.text()?;
+                        let value = self.read_text()?;
                         attributes.insert(key, value);
                     }
-                    (at, _) => return Err(self.tokens.syntax_error(at, "expected an attribute".to_owned())),
+                    (offset, _) => {
+                        return Err(self
+                            .tokens
+                            .syntax_error(offset, "expected an attribute".to_owned()));
+                    }
                 }
             }
         }
         Ok(attributes)
     }
 
-    fn vertex(
+    fn add_vertex(
         &mut self,
-        at: usize,
+        offset: usize,
         id: String,
         attributes: &SortedMap<String, String>,
     ) -> Result<(), LoadError> {
@@ -217,7 +221,7 @@ impl Reader<'_> {
                 }
             }
             None if self.graph.vertices.len() as u64 >= self.max_nodes => {
-                return Err(self.tokens.limit_error(at, Limit::Objects, self.max_nodes));
+                return Err(self.tokens.limit_error(offset, Limit::Objects, self.max_nodes));
             }
             None => {
                 self.graph.vertices.insert(uid, vertex);

@@ -15,7 +15,7 @@ pub(super) enum Token {
 pub(super) struct Tokens<'t> {
     source: &'t str,
     text: &'t str,
-    at: usize,
+    offset: usize,
     max_length: u64,
 }
 
@@ -24,27 +24,27 @@ impl<'t> Tokens<'t> {
         Tokens {
             source,
             text,
-            at: 0,
+            offset: 0,
             max_length: limits.get(Limit::MessageBytes),
         }
     }
 
     /// The next token and its byte offset, or `None` at the end.
     pub(super) fn next(&mut self) -> Result<Option<(usize, Token)>, LoadError> {
-        self.skip();
-        let begin = self.at;
+        self.skip_whitespace_and_comments();
+        let begin = self.offset;
         let rest = &self.text[begin..];
         let Some(first) = rest.chars().next() else {
             return Ok(None);
         };
         let token = match first {
             '{' | '}' | '[' | ']' | '=' | ';' | ',' => {
-                self.at += 1;
+                self.offset += 1;
                 Token::Punctuation(first)
             }
-            '"' => Token::Text(self.quoted()?),
+            '"' => Token::Text(self.read_quoted()?),
             '-' if rest.starts_with("->") => {
-                self.at += 2;
+                self.offset += 2;
                 Token::Arrow
             }
             _ if is_identifier_char(first) => {
@@ -53,7 +53,7 @@ impl<'t> Tokens<'t> {
                     .unwrap_or(rest.len());
                 // An identifier may contain dashes, but ends before an arrow.
                 let length = rest[..length].find("->").unwrap_or(length);
-                self.at += length;
+                self.offset += length;
                 self.check_length(begin, length)?;
                 Token::Text(rest[..length].to_owned())
             }
@@ -63,10 +63,10 @@ impl<'t> Tokens<'t> {
     }
 
     /// Skips whitespace and comments.
-    fn skip(&mut self) {
+    fn skip_whitespace_and_comments(&mut self) {
         loop {
-            let rest = self.text[self.at..].trim_start();
-            self.at = self.text.len() - rest.len();
+            let rest = self.text[self.offset..].trim_start();
+            self.offset = self.text.len() - rest.len();
             let end = if rest.starts_with("//") || rest.starts_with('#') {
                 rest.find('\n').unwrap_or(rest.len())
             } else if rest.starts_with("/*") {
@@ -74,22 +74,22 @@ impl<'t> Tokens<'t> {
             } else {
                 return;
             };
-            self.at += end;
+            self.offset += end;
         }
     }
 
     /// Reads a quoted string with Go's escapes. An unknown escape keeps its backslash, as in DOT.
-    fn quoted(&mut self) -> Result<String, LoadError> {
-        let begin = self.at;
+    fn read_quoted(&mut self) -> Result<String, LoadError> {
+        let begin = self.offset;
         let mut text = String::new();
         let mut characters = self.text[begin + 1..].char_indices();
-        while let Some((at, character)) = characters.next() {
+        while let Some((offset, character)) = characters.next() {
             if text.len() as u64 > self.max_length {
                 break;
             }
             let escaped = match character {
                 '"' => {
-                    self.at = begin + 1 + at + 1;
+                    self.offset = begin + 1 + offset + 1;
                     self.check_length(begin, text.len())?;
                     return Ok(text);
                 }
@@ -100,7 +100,7 @@ impl<'t> Tokens<'t> {
                 }
             };
             let Some(escaped) = escaped else { break };
-            let plain = match escaped {
+            let unescaped = match escaped {
                 'n' => Some('\n'),
                 't' => Some('\t'),
                 'r' => Some('\r'),
@@ -117,14 +117,14 @@ impl<'t> Tokens<'t> {
                 'U' => 8,
                 _ => 0,
             };
-            if let Some(plain) = plain {
-                text.push(plain);
+            if let Some(unescaped) = unescaped {
+                text.push(unescaped);
             } else if digits > 0 {
                 let code: String = characters.by_ref().take(digits).map(|(_, digit)| digit).collect();
                 let Ok(number) = u32::from_str_radix(&code, 16) else {
-                    let at = begin + 1 + at;
+                    let offset = begin + 1 + offset;
                     return Err(self.syntax_error(
-                        at,
+                        offset,
                         format!("\\{escaped} must be followed by {digits} hexadecimal digits"),
                     ));
                 };
@@ -138,7 +138,7 @@ impl<'t> Tokens<'t> {
             }
         }
         self.check_length(begin, text.len())?;
-        Err(LoadError::of_document(self.place(begin), Problem::Truncated))
+        Err(LoadError::for_document(self.place_at(begin), Problem::Truncated))
     }
 
     fn check_length(&self, begin: usize, length: usize) -> Result<(), LoadError> {
@@ -149,32 +149,32 @@ impl<'t> Tokens<'t> {
             limit: Limit::MessageBytes,
             value: self.max_length,
         };
-        Err(LoadError::of_document(self.place(begin), problem))
+        Err(LoadError::for_document(self.place_at(begin), problem))
     }
 
-    pub(super) fn truncated(&self) -> LoadError {
-        LoadError::of_document(self.place(self.text.len()), Problem::Truncated)
+    pub(super) fn truncated_error(&self) -> LoadError {
+        LoadError::for_document(self.place_at(self.text.len()), Problem::Truncated)
     }
 
-    pub(super) fn syntax_error(&self, at: usize, message: String) -> LoadError {
-        LoadError::of_document(self.place(at), Problem::Syntax(message))
+    pub(super) fn syntax_error(&self, offset: usize, message: String) -> LoadError {
+        LoadError::for_document(self.place_at(offset), Problem::Syntax(message))
     }
 
-    pub(super) fn limit_error(&self, at: usize, limit: Limit, value: u64) -> LoadError {
-        LoadError::of_document(self.place(at), Problem::Limit { limit, value })
+    pub(super) fn limit_error(&self, offset: usize, limit: Limit, value: u64) -> LoadError {
+        LoadError::for_document(self.place_at(offset), Problem::Limit { limit, value })
     }
 
-    fn place(&self, at: usize) -> Place {
-        let before = &self.text.as_bytes()[..at];
+    fn place_at(&self, offset: usize) -> Place {
+        let before = &self.text.as_bytes()[..offset];
         let line_start = before
             .iter()
             .rposition(|&byte| byte == b'\n')
-            .map_or(0, |at| at + 1);
+            .map_or(0, |offset| offset + 1);
         Place {
             source: self.source.to_owned(),
             document: 1,
             line: 1 + before.iter().filter(|&&byte| byte == b'\n').count() as u64,
-            column: 1 + (at - line_start) as u64,
+            column: 1 + (offset - line_start) as u64,
         }
     }
 }

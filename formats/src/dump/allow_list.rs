@@ -1,7 +1,7 @@
 //! While an object is parsed, copies some of its fields into compact JSON: those that the simulated controllers read.
 //! Everything else is skipped.
 
-use crate::input::{Failed, MapReader, Seed, SeqReader, Token};
+use crate::input::{MapReader, ReadError, Seed, SeqReader, Token};
 use crate::json::write_text;
 use kubeloupe_core::controllers::{annotations_read, fields_read};
 use std::sync::LazyLock;
@@ -29,7 +29,7 @@ pub(super) struct Filter {
     /// The field is one of [`UNREAD_KEYS`] or lies within one. It is omitted unless it contains an allowed value.
     sparse: bool,
     /// The whole value is allowed, even if other paths name parts of it.
-    complete: bool,
+    allows_whole_value: bool,
 }
 
 struct Filters {
@@ -45,11 +45,14 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
     let annotations = || {
         let mut filter = Filter::default();
         for key in annotations_read() {
-            filter.entry("metadata").entry("annotations").entry(key);
+            filter
+                .get_or_insert("metadata")
+                .get_or_insert("annotations")
+                .get_or_insert(key);
         }
         // Allow all of `managedFields`, because `Metadata` has already dropped every entry except those of the field
         // managers that own the annotation `helm.sh/resource-policy`.
-        filter.entry("metadata").entry("managedFields");
+        filter.get_or_insert("metadata").get_or_insert("managedFields");
         filter
     };
     let mut filters = Filters {
@@ -61,7 +64,7 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
         let position = filters
             .kinds
             .iter()
-            .position(|known| (known.0, known.1) == (group, kind))
+            .position(|entry| (entry.0, entry.1) == (group, kind))
             .unwrap_or_else(|| {
                 filters.kinds.push((group, kind, annotations()));
                 filters.kinds.len() - 1
@@ -74,12 +77,12 @@ static FILTERS: LazyLock<Filters> = LazyLock::new(|| {
 });
 
 impl Filter {
-    pub(super) fn of(group: &str, kind: &str) -> &'static Filter {
+    pub(super) fn for_kind(group: &str, kind: &str) -> &'static Filter {
         FILTERS
             .kinds
             .iter()
-            .find(|known| (known.0, known.1) == (group, kind))
-            .map_or(&FILTERS.annotations, |known| &known.2)
+            .find(|entry| (entry.0, entry.1) == (group, kind))
+            .map_or(&FILTERS.annotations, |entry| &entry.2)
     }
 
     /// The filter for an object whose group or kind is not known yet.
@@ -96,7 +99,7 @@ impl Filter {
     pub(super) fn get(&self, key: &str) -> Option<&Filter> {
         self.children
             .iter()
-            .find(|(known, _)| *known == key)
+            .find(|(child_key, _)| *child_key == key)
             .map(|(_, child)| child)
     }
 
@@ -106,22 +109,22 @@ impl Filter {
         let mut node = self;
         for key in path.trim_end_matches(['!', '?']).split('.') {
             let sparse = node.sparse || UNREAD_KEYS.contains(&key);
-            node = node.entry(key);
-            if node.complete {
+            node = node.get_or_insert(key);
+            if node.allows_whole_value {
                 return;
             }
             node.sparse = sparse;
         }
         (node.presence_only, node.incidental) = (path.ends_with('!'), path.ends_with('?'));
-        node.complete = !node.presence_only;
+        node.allows_whole_value = !node.presence_only;
         node.children.clear();
     }
 
-    fn entry(&mut self, key: &'static str) -> &mut Filter {
+    fn get_or_insert(&mut self, key: &'static str) -> &mut Filter {
         let position = self
             .children
             .iter()
-            .position(|(known, _)| *known == key)
+            .position(|(child_key, _)| *child_key == key)
             .unwrap_or_else(|| {
                 self.children.push((key, Filter::default()));
                 self.children.len() - 1
@@ -132,7 +135,7 @@ impl Filter {
     /// The allowed part of a parsed value.
     pub(super) fn apply(&self, value: &serde_json::Value) -> String {
         let mut json = String::new();
-        Copy(self, &mut json)
+        FilteredCopy(self, &mut json)
             .read(value)
             .map_or_else(|_| "null".to_owned(), |_| json)
     }
@@ -149,10 +152,10 @@ impl Captured {
         key: &str,
         filter: &Filter,
         map: &mut impl MapReader<'de>,
-    ) -> Result<&str, Failed> {
+    ) -> Result<&str, ReadError> {
         write_key(&mut self.0, key);
         let start = self.0.len();
-        map.read(Copy(filter, &mut self.0))?;
+        map.read(FilteredCopy(filter, &mut self.0))?;
         Ok(&self.0[start..])
     }
 
@@ -174,7 +177,7 @@ impl Captured {
 }
 
 #[inline]
-fn separate(json: &mut String) {
+fn write_separator(json: &mut String) {
     if !json.is_empty() && !json.ends_with(['{', '[']) {
         json.push(',');
     }
@@ -182,49 +185,53 @@ fn separate(json: &mut String) {
 
 #[inline]
 fn write_key(json: &mut String, key: &str) {
-    separate(json);
+    write_separator(json);
     write_text(json, key);
     json.push(':');
 }
 
 /// Appends the allowed part of a value to a JSON string. Returns whether an enclosing array should keep the value:
 /// `false` if the value has no allowed fields or only `incidental` ones.
-struct Copy<'a>(&'a Filter, &'a mut String);
+struct FilteredCopy<'a>(&'a Filter, &'a mut String);
 
-impl Seed for Copy<'_> {
+impl Seed for FilteredCopy<'_> {
     type Value = bool;
 
-    fn token(self, token: Token<'_>) -> Result<bool, Failed> {
-        let Copy(filter, json) = self;
-        let whole = filter.children.is_empty();
+    fn token(self, token: Token<'_>) -> Result<bool, ReadError> {
+        let FilteredCopy(filter, json) = self;
+        let allows_all = filter.children.is_empty();
         match token {
-            _ if !whole || filter.presence_only => json.push_str("null"),
+            _ if !allows_all || filter.presence_only => json.push_str("null"),
             Token::Text(text) => write_text(json, text),
             Token::Bool(value) => json.push_str(&value.to_string()),
             Token::Signed(value) => json.push_str(&value.to_string()),
             Token::Unsigned(value) => json.push_str(&value.to_string()),
             _ => json.push_str("null"),
         }
-        Ok(whole)
+        Ok(allows_all)
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<bool, Failed> {
-        let Copy(filter, json) = self;
-        let whole = filter.children.is_empty();
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<bool, ReadError> {
+        let FilteredCopy(filter, json) = self;
+        let allows_all = filter.children.is_empty();
         if filter.presence_only {
             json.push_str("{}");
-            return map.skip_rest().map(|()| whole);
+            return map.skip_rest().map(|()| allows_all);
         }
-        let mut keep = whole;
+        let mut keep = allows_all;
         json.push('{');
         while let Some(key) = map.key()? {
-            let Some(child) = (if whole { Some(filter) } else { filter.get(&key) }) else {
+            let Some(child) = (if allows_all {
+                Some(filter)
+            } else {
+                filter.get(&key)
+            }) else {
                 map.ignore()?;
                 continue;
             };
             let start = json.len();
             write_key(json, &key);
-            if map.read(Copy(child, json))? || !child.sparse {
+            if map.read(FilteredCopy(child, json))? || !child.sparse {
                 keep |= !child.incidental;
             } else {
                 json.truncate(start);
@@ -234,25 +241,25 @@ impl Seed for Copy<'_> {
         Ok(keep)
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<bool, Failed> {
-        let Copy(filter, json) = self;
-        let whole = filter.children.is_empty();
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<bool, ReadError> {
+        let FilteredCopy(filter, json) = self;
+        let allows_all = filter.children.is_empty();
         if filter.presence_only {
             json.push_str("[]");
-            return list.skip_rest().map(|()| whole);
+            return list.skip_rest().map(|()| allows_all);
         }
-        let mut keep = whole;
+        let mut keep = allows_all;
         json.push('[');
         loop {
             let start = json.len();
-            separate(json);
-            let element = list.read(Copy(filter, json))?;
-            if element == Some(true) {
+            write_separator(json);
+            let keep_element = list.read(FilteredCopy(filter, json))?;
+            if keep_element == Some(true) {
                 keep |= filter.sparse;
             } else {
                 json.truncate(start);
             }
-            if element.is_none() {
+            if keep_element.is_none() {
                 break;
             }
         }
@@ -266,7 +273,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_inside_the_unread_keys_survive_pruning() {
+    fn allowed_fields_under_unread_keys_are_in_marked_pod_templates() {
         for (_, path) in fields_read() {
             // A key that ends with `!` is only tested for presence.
             let mut keys = path.split('.').map(|key| key.trim_end_matches('?'));

@@ -1,11 +1,11 @@
 //! Support bundles of troubleshoot.sh. Some of their files omit the kind, which is then derived from the file's path.
 
-use super::collector::Collector;
+use super::accumulator::Accumulator;
 use super::draft::DraftFacts;
 use kubeloupe_core::object::{Kinds, Name, Names};
 
 /// The plural of the resource that a file holds: `cluster-resources/RESOURCE.json` or `…/RESOURCE/NAMESPACE.json`.
-pub(crate) fn resource_of(path: &str) -> Option<String> {
+pub(crate) fn resource_from_path(path: &str) -> Option<String> {
     let (_, rest) = path.rsplit_once("cluster-resources")?;
     let name = rest.strip_prefix(['/', '\\'])?.split(['/', '\\', '.']).next()?;
     Some(match name {
@@ -19,31 +19,35 @@ pub(crate) fn resource_of(path: &str) -> Option<String> {
 
 /// Whether a file lists the requests that failed while the bundle was collected.
 pub(super) fn is_error_list(path: &str) -> bool {
-    path.ends_with("-errors.json") && resource_of(path).is_some()
+    path.ends_with("-errors.json") && resource_from_path(path).is_some()
 }
 
 /// Sets the kind of the objects that have none, where the path of their file shows it.
-pub(super) fn complete_kinds(collector: &mut Collector, names: &Names, kinds: &Kinds) {
+pub(super) fn complete_kinds(accumulator: &mut Accumulator, names: &Names, kinds: &Kinds) {
     // The index of the last source, and the kind that its path implies.
-    let mut file = None;
-    for draft in collector
+    let mut cached_source_kind = None;
+    for draft in accumulator
         .drafts
         .iter_mut()
         .filter(|draft| draft.kind == Name::EMPTY)
     {
         let source = draft.origin.source as usize;
-        if file.is_none_or(|(known, _)| known != source) {
-            let resource = collector.sources.get(source).and_then(|path| resource_of(path));
-            let mut all = kinds.ids().map(|id| kinds.get(id));
-            let kind = resource.and_then(|resource| all.find(|kind| names.text(kind.resource) == resource));
-            file = Some((source, kind));
+        if cached_source_kind.is_none_or(|(cached_source, _)| cached_source != source) {
+            let resource = accumulator
+                .sources
+                .get(source)
+                .and_then(|path| resource_from_path(path));
+            let mut all_kinds = kinds.ids().map(|id| kinds.get(id));
+            let kind =
+                resource.and_then(|resource| all_kinds.find(|kind| names.text(kind.resource) == resource));
+            cached_source_kind = Some((source, kind));
         }
-        let Some((_, Some(kind))) = file else {
+        let Some((_, Some(kind))) = cached_source_kind else {
             continue;
         };
         (draft.kind, draft.api_version) = (kind.kind, kind.preferred());
         if let DraftFacts::Undecided(parts) = std::mem::take(&mut draft.facts) {
-            draft.facts = parts.into_facts_of(kind.kind, names);
+            draft.facts = parts.into_facts_for_kind(kind.kind, names);
         }
     }
 }

@@ -10,12 +10,17 @@ use kubeloupe_core::object::{
 use std::sync::Arc;
 
 /// The interned allow-listed fields of a draft of this kind.
-pub(crate) fn fields_of(draft: &Draft, kind: KindId, names: &mut Names, kinds: &Kinds) -> Option<Name> {
+pub(crate) fn intern_draft_fields(
+    draft: &Draft,
+    kind: KindId,
+    names: &mut Names,
+    kinds: &Kinds,
+) -> Option<Name> {
     match draft.fields.as_ref()? {
         DraftFields::Final(name) => Some(*name),
         DraftFields::Provisional(json) => {
             let kind = kinds.get(kind);
-            let filter = Filter::of(names.text(kind.group), names.text(kind.kind));
+            let filter = Filter::for_kind(names.text(kind.group), names.text(kind.kind));
             Some(names.intern(&filter.apply(&serde_json::from_str(json).ok()?)))
         }
     }
@@ -23,14 +28,14 @@ pub(crate) fn fields_of(draft: &Draft, kind: KindId, names: &mut Names, kinds: &
 
 /// The part of a manifest or patch that controllers read, as JSON.
 pub(crate) fn allowed_fields(group: &str, kind: &str, body: &serde_json::Value) -> String {
-    Filter::of(group, kind).apply(body)
+    Filter::for_kind(group, kind).apply(body)
 }
 
-/// Converts a draft whose kind is resolved. For a CustomResourceDefinition, `defined` is the kind that it defines.
-pub(crate) fn object_of(
+/// Converts a draft whose kind is resolved. For a CustomResourceDefinition, `defined_kind` is the kind that it defines.
+pub(crate) fn draft_to_object(
     draft: Draft,
     kind: KindId,
-    defined: Option<KindId>,
+    defined_kind: Option<KindId>,
     epoch: Epoch,
     names: &mut Names,
     kinds: &Kinds,
@@ -39,14 +44,14 @@ pub(crate) fn object_of(
         mut meta,
         facts,
         kind: kind_name,
-        whole,
+        full_json,
         ..
     } = draft;
     let make_relative = |time: &mut Option<Time>| *time = time.map(|time| epoch.time(time.0));
     make_relative(&mut meta.creation_timestamp);
     make_relative(&mut meta.deletion_timestamp);
     let facts = match facts {
-        DraftFacts::Undecided(parts) => parts.into_facts_of(kind_name, names),
+        DraftFacts::Undecided(parts) => parts.into_facts_for_kind(kind_name, names),
         facts => facts,
     };
     // Match on the group too, because another API group may have a kind with the same name.
@@ -56,14 +61,22 @@ pub(crate) fn object_of(
             ..pod
         }),
         ("", DraftFacts::Node(fields)) => Facts::Node(Arc::new(fields.into_node(epoch, names))),
-        ("coordination.k8s.io", DraftFacts::Lease { renewed, kept: true }) => Facts::Lease(LeaseFacts {
-            renew_time: Some(epoch.time(renewed)),
+        (
+            "coordination.k8s.io",
+            DraftFacts::Lease {
+                renew_time,
+                keep_facts: true,
+            },
+        ) => Facts::Lease(LeaseFacts {
+            renew_time: Some(epoch.time(renew_time)),
         }),
         ("", DraftFacts::Namespace(namespace)) => {
             let facts = namespace_facts(*namespace, meta.is_deleting(), epoch, names);
             Facts::Namespace(Arc::new(facts))
         }
-        ("apiextensions.k8s.io", DraftFacts::Definition(_)) => Facts::Crd(CrdFacts { defines: defined }),
+        ("apiextensions.k8s.io", DraftFacts::Definition(_)) => Facts::Crd(CrdFacts {
+            defines: defined_kind,
+        }),
         ("networking.k8s.io", DraftFacts::IpAddress { namespace, name }) => {
             Facts::IpAddress(IpAddressFacts {
                 parent_namespace: namespace,
@@ -72,8 +85,8 @@ pub(crate) fn object_of(
         }
         _ => Facts::None,
     };
-    let facts = match &whole {
-        Some(whole) => crate::wire::workload_facts(names, kinds, kind, epoch, whole).unwrap_or(facts),
+    let facts = match &full_json {
+        Some(full_json) => crate::wire::workload_facts(names, kinds, kind, epoch, full_json).unwrap_or(facts),
         None => facts,
     };
     Object { kind, meta, facts }

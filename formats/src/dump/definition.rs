@@ -38,7 +38,11 @@ impl CustomKind {
 
 /// Registers the kind that a CustomResourceDefinition defines. Returns `None` if its spec is incomplete or names a
 /// built-in kind.
-pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mut Kinds) -> Option<KindId> {
+pub(crate) fn register_crd_kind(
+    definition: &DraftDefinition,
+    names: &mut Names,
+    kinds: &mut Kinds,
+) -> Option<KindId> {
     let DraftDefinition {
         group,
         kind,
@@ -49,16 +53,16 @@ pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mu
     if group == Name::EMPTY || kind == Name::EMPTY || definition.versions.is_empty() {
         return None;
     }
-    if let Some(known) = kinds.find_by_group(group, kind)
-        && kinds.get(known).known_from == KindSource::BuiltIn
+    if let Some(existing_id) = kinds.find_by_group(group, kind)
+        && kinds.get(existing_id).known_from == KindSource::BuiltIn
     {
         return None;
     }
-    let mut sorted = definition.versions.clone();
-    sort_by(&mut sorted, |left, right| {
+    let mut sorted_versions = definition.versions.clone();
+    sort_by(&mut sorted_versions, |left, right| {
         compare_versions(names.text(left.0), names.text(right.0))
     });
-    let versions = sorted
+    let versions = sorted_versions
         .into_iter()
         .map(|(version, served)| ServedVersion {
             api_version: api_version(names, group, version),
@@ -66,7 +70,7 @@ pub(crate) fn define(definition: &DraftDefinition, names: &mut Names, kinds: &mu
         })
         .collect();
     let resource = if plural == Name::EMPTY {
-        plural_of(names, kind)
+        guess_plural(names, kind)
     } else {
         plural
     };
@@ -107,7 +111,7 @@ pub(crate) fn group_of(names: &mut Names, api_version: Name) -> Name {
 }
 
 /// Guesses the resource name of a kind with English plural rules.
-pub(crate) fn plural_of(names: &mut Names, kind: Name) -> Name {
+pub(crate) fn guess_plural(names: &mut Names, kind: Name) -> Name {
     let singular = names.text(kind).to_ascii_lowercase();
     let plural =
         if singular.ends_with(['s', 'x', 'z']) || singular.ends_with("ch") || singular.ends_with("sh") {
@@ -125,7 +129,7 @@ pub(crate) fn plural_of(names: &mut Names, kind: Name) -> Name {
 /// Orders versions as discovery does: stable, beta, then alpha, each newest first. Other strings come last, in
 /// lexical order (upstream: `CompareKubeAwareVersionStrings`).
 pub(crate) fn compare_versions(left: &str, right: &str) -> Ordering {
-    match (rank(left), rank(right)) {
+    match (version_rank(left), version_rank(right)) {
         (Some(left), Some(right)) => right.cmp(&left),
         (Some(_), None) => Ordering::Less,
         (None, Some(_)) => Ordering::Greater,
@@ -134,7 +138,7 @@ pub(crate) fn compare_versions(left: &str, right: &str) -> Ordering {
 }
 
 /// Parses a version such as `v2beta3` into stability, major and minor.
-fn rank(version: &str) -> Option<(u8, u64, u64)> {
+fn version_rank(version: &str) -> Option<(u8, u64, u64)> {
     let rest = version.strip_prefix('v')?;
     let digits = rest
         .find(|letter: char| !letter.is_ascii_digit())
@@ -203,7 +207,7 @@ mod tests {
             ("Switch", "switches"),
         ] {
             let kind = names.intern(kind);
-            let found = plural_of(names, kind);
+            let found = guess_plural(names, kind);
             assert_eq!(names.text(found), plural);
         }
     }

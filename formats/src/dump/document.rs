@@ -1,7 +1,7 @@
 //! Reads each JSON or YAML document as an object, a list of objects or a watch event.
 
+use super::accumulator::{Accumulator, Graph};
 use super::allow_list::{Filter, UNREAD_KEYS};
-use super::collector::{Collector, Graph};
 use super::draft::{Draft, DraftFields};
 use super::metadata::Metadata;
 use super::note::Skipped;
@@ -11,8 +11,8 @@ use crate::error::Issue;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
 use crate::input::{
-    Checkpoint, Context, Documents, Excerpt, Failed, Input, MapReader, Mapping, OneValue, Seed, Segment,
-    SeqReader, SourceDiagnostic, Text, Token,
+    Checkpoint, Context, Documents, Excerpt, Input, MapReader, Mapping, ReadError, Seed, Segment, SeqReader,
+    SingleValueMap, SourceDiagnostic, Text, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::controllers::HELM_POLICY;
@@ -21,12 +21,12 @@ use kubeloupe_core::object::Name;
 /// Passes whole documents to [`Document`], and those that arrive field by field to [`PartialDocument`].
 pub(crate) struct Reader<'c, 'n> {
     context: &'c mut Context<'n>,
-    collector: &'c mut Collector,
+    accumulator: &'c mut Accumulator,
 }
 
 impl<'c, 'n> Reader<'c, 'n> {
-    pub(crate) fn new(context: &'c mut Context<'n>, collector: &'c mut Collector) -> Self {
-        Reader { context, collector }
+    pub(crate) fn new(context: &'c mut Context<'n>, accumulator: &'c mut Accumulator) -> Self {
+        Reader { context, accumulator }
     }
 }
 
@@ -35,115 +35,121 @@ impl<'n> Documents<'n> for Reader<'_, 'n> {
         self.context
     }
 
-    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        self.collector.begin_document(number);
-        Document::new(self.context, self.collector).read(input)
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
+        self.accumulator.begin_document(number);
+        Document::new(self.context, self.accumulator).read(input)
     }
 
     fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
-        self.collector.report(line, diagnostic);
+        self.accumulator.report(line, diagnostic);
     }
 
-    fn unread_keys(&self, item: &str) -> &'static [&'static str] {
+    fn unused_keys(&self, item: &str) -> &'static [&'static str] {
         // Parse the whole item if its pod template may be hashed, or if it mentions the annotation
         // `helm.sh/resource-policy`, whose field manager must be looked up in `managedFields`.
-        let reads_more =
-            self.context.workloads || item.contains(HELM_POLICY) || self.collector.templates.may_sample(item);
-        if reads_more { &[] } else { UNREAD_KEYS }
+        let needs_whole_item = self.context.keep_workloads
+            || item.contains(HELM_POLICY)
+            || self.accumulator.templates.may_sample(item);
+        if needs_whole_item { &[] } else { UNREAD_KEYS }
     }
 
     fn checkpoint(&self) -> Checkpoint {
-        self.collector.checkpoint()
+        self.accumulator.checkpoint()
     }
 
     fn restore(&mut self, checkpoint: &Checkpoint) {
-        self.collector.restore(checkpoint);
+        self.accumulator.restore(checkpoint);
     }
 
     fn begin_source(&mut self, name: &str) {
-        self.collector.begin_source(name);
+        self.accumulator.begin_source(name);
     }
 
     fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
-        self.collector.end_source(start)
+        self.accumulator.end_source(start)
     }
 
     fn end_archive(&mut self, name: &str, start: &Checkpoint) -> Result<(), LoadError> {
-        self.collector.end_archive(name, start)
+        self.accumulator.end_archive(name, start)
     }
 
     fn skip_file(&mut self, error: LoadError) {
-        self.collector.skip_file(error);
+        self.accumulator.skip_file(error);
     }
 
     fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
-        self.collector.note_skipped_file(name, why);
+        self.accumulator.note_skipped_file(name, why);
     }
 
     fn graph(&mut self, text: &[u8]) {
-        let source = self.collector.place(self.collector.origin(0)).source;
+        let source = self.accumulator.place(self.accumulator.origin(0)).source;
         let text = text.to_vec();
-        self.collector.graphs.push(Graph { source, text });
+        self.accumulator.graphs.push(Graph { source, text });
     }
 
-    fn begin(&mut self, number: u32, list: bool) -> bool {
-        self.collector.begin_document(number);
-        self.collector.open = Some(PartialDocument::new(self.collector, KindClass::Any, 0, list));
+    fn begin(&mut self, number: u32, is_array: bool) -> bool {
+        self.accumulator.begin_document(number);
+        self.accumulator.partial_document = Some(PartialDocument::new(
+            self.accumulator,
+            KindClass::Any,
+            0,
+            is_array,
+        ));
         true
     }
 
-    fn field(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
-        let Some(mut open) = self.collector.open.take() else {
+    fn field(&mut self, key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
+        let Some(mut partial) = self.accumulator.partial_document.take() else {
             return map.ignore();
         };
-        let outcome = open.field(self.context, self.collector, key, map);
-        self.collector.open = Some(open);
-        outcome
+        let result = partial.read_field(self.context, self.accumulator, key, map);
+        self.accumulator.partial_document = Some(partial);
+        result
     }
 
     fn begin_items(&mut self) {
-        if let Some(open) = &mut self.collector.open {
-            open.has_items = true;
-            open.assumed_kind = assumed_kind(self.context.names.text(open.kind));
+        if let Some(partial) = &mut self.accumulator.partial_document {
+            partial.has_items = true;
+            partial.assumed_kind = assumed_kind(self.context.names.text(partial.kind));
         }
     }
 
-    fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        let open = self.collector.open.as_ref();
+    fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
+        let partial = self.accumulator.partial_document.as_ref();
         Document {
             item: index.saturating_add(1),
-            assumed_kind: open.map_or(KindClass::Any, |open| open.assumed_kind),
+            assumed_kind: partial.map_or(KindClass::Any, |partial| partial.assumed_kind),
             // The elements of a top-level array are parsed on their own, so they start at depth 0.
-            depth: open.map_or(0, |open| u32::from(!open.list)),
-            ..Document::new(self.context, self.collector)
+            depth: partial.map_or(0, |partial| u32::from(!partial.is_array)),
+            ..Document::new(self.context, self.accumulator)
         }
         .read(input)
     }
 
-    fn end(&mut self) -> Result<(), Failed> {
-        match self.collector.open.take() {
-            Some(open) if open.list => {
-                open.close_list(self.collector, 0);
+    fn end(&mut self) -> Result<(), ReadError> {
+        match self.accumulator.partial_document.take() {
+            Some(partial) if partial.is_array => {
+                partial.close_list(self.accumulator, 0);
                 Ok(())
             }
-            Some(open) => open.close(self.context, self.collector, 0),
+            Some(partial) => partial.close(self.context, self.accumulator, 0),
             None => Ok(()),
         }
     }
 
     fn needs_line(&mut self) -> bool {
-        self.collector.needs_line()
+        self.accumulator.needs_line()
     }
 
     fn set_line(&mut self, line: u64) {
-        self.collector.set_line(line);
+        self.accumulator.set_line(line);
     }
 }
 
-/// Reads an object, or a list of objects, into the collector.
+/// Reads an object, or a list of objects, into the accumulator.
 pub(crate) struct Document<'c, 'n> {
     context: &'c mut Context<'n>,
-    collector: &'c mut Collector,
+    accumulator: &'c mut Accumulator,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
     item: u32,
     /// The kind to assume if the document has none: the element kind of the enclosing typed list.
@@ -153,10 +159,10 @@ pub(crate) struct Document<'c, 'n> {
 }
 
 impl<'c, 'n> Document<'c, 'n> {
-    pub(crate) fn new(context: &'c mut Context<'n>, collector: &'c mut Collector) -> Self {
+    pub(crate) fn new(context: &'c mut Context<'n>, accumulator: &'c mut Accumulator) -> Self {
         Document {
             context,
-            collector,
+            accumulator,
             item: 0,
             assumed_kind: KindClass::Any,
             depth: 0,
@@ -164,10 +170,14 @@ impl<'c, 'n> Document<'c, 'n> {
     }
 
     /// A reader for the list element at position `number`, counted from 1.
-    pub(crate) fn element(context: &'c mut Context<'n>, collector: &'c mut Collector, number: u32) -> Self {
+    pub(crate) fn element(
+        context: &'c mut Context<'n>,
+        accumulator: &'c mut Accumulator,
+        number: u32,
+    ) -> Self {
         Document {
             item: number,
-            ..Document::new(context, collector)
+            ..Document::new(context, accumulator)
         }
     }
 }
@@ -175,49 +185,49 @@ impl<'c, 'n> Document<'c, 'n> {
 impl Seed for Document<'_, '_> {
     type Value = ();
 
-    fn token(self, token: Token<'_>) -> Result<(), Failed> {
+    fn token(self, token: Token<'_>) -> Result<(), ReadError> {
         if !matches!(token, Token::Null) {
-            self.collector
-                .skip(self.collector.origin(self.item), Skipped::Scalar);
+            self.accumulator
+                .skip(self.accumulator.origin(self.item), Skipped::Scalar);
         }
         Ok(())
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
         let Document {
             context,
-            collector,
+            accumulator,
             item,
             assumed_kind,
             depth,
         } = self;
-        let mut open = PartialDocument::new(collector, assumed_kind, depth, false);
+        let mut partial = PartialDocument::new(accumulator, assumed_kind, depth, false);
         while let Some(key) = map.key()? {
-            if let Err(error) = open.field(context, collector, &key, &mut map) {
+            if let Err(error) = partial.read_field(context, accumulator, &key, &mut map) {
                 context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
-        open.close(context, collector, item)
+        partial.close(context, accumulator, item)
     }
 
-    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), Failed> {
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), ReadError> {
         let Document {
             context,
-            collector,
+            accumulator,
             item,
             depth,
             ..
         } = self;
-        let open = PartialDocument::new(collector, KindClass::Any, depth, true);
+        let partial = PartialDocument::new(accumulator, KindClass::Any, depth, true);
         Items {
             context,
-            collector: &mut *collector,
+            accumulator: &mut *accumulator,
             assumed_kind: KindClass::Any,
             depth,
         }
         .list(list)?;
-        open.close_list(collector, item);
+        partial.close_list(accumulator, item);
         Ok(())
     }
 }
@@ -225,7 +235,7 @@ impl Seed for Document<'_, '_> {
 /// A partly read document. Whether it is an object or a list is often known only at its end, because kubectl prints
 /// `items` before `kind`.
 pub(super) struct PartialDocument {
-    /// The indexes in the collector at which this document's drafts and notes begin.
+    /// The indexes in the accumulator at which this document's drafts and notes begin.
     first_draft: usize,
     first_note: usize,
     api_version: Name,
@@ -240,16 +250,16 @@ pub(super) struct PartialDocument {
     message: Option<String>,
     depth: u32,
     /// The document is an array instead of a mapping.
-    list: bool,
+    is_array: bool,
     /// The kind to assume for elements that have none.
     assumed_kind: KindClass,
 }
 
 impl PartialDocument {
-    fn new(collector: &Collector, assumed_kind: KindClass, depth: u32, list: bool) -> Self {
+    fn new(accumulator: &Accumulator, assumed_kind: KindClass, depth: u32, is_array: bool) -> Self {
         PartialDocument {
-            first_draft: collector.drafts.len(),
-            first_note: collector.notes.len(),
+            first_draft: accumulator.drafts.len(),
+            first_note: accumulator.notes.len(),
             api_version: Name::EMPTY,
             kind: Name::EMPTY,
             metadata: Metadata::default(),
@@ -259,36 +269,36 @@ impl PartialDocument {
             has_object: false,
             message: None,
             depth,
-            list,
+            is_array,
             assumed_kind: KindClass::Any,
         }
     }
 
-    fn field<'de>(
+    fn read_field<'de>(
         &mut self,
         context: &mut Context<'_>,
-        collector: &mut Collector,
+        accumulator: &mut Accumulator,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
             "apiVersion" => self.api_version = map.read(Text::new(context))?,
             "kind" => {
                 self.kind = map.read(Text::new(context))?;
-                self.parts.class = KindClass::of_kind(self.kind, context.names);
+                self.parts.class = KindClass::from_kind(self.kind, context.names);
             }
             "metadata" => {
                 self.metadata = Metadata::default();
                 map.read(Mapping::strict(context, &mut self.metadata))?;
             }
-            "type" if self.is_untyped() => self.event = WatchEvent::of_type(&map.read(Excerpt)?),
+            "type" if self.is_untyped() => self.event = WatchEvent::from_type(&map.read(Excerpt)?),
             "object" if self.is_untyped() => {
                 self.has_object = true;
                 let depth = self.depth + 1;
-                context.check(Limit::Depth, depth as usize)?;
+                context.check_limit(Limit::Depth, depth as usize)?;
                 map.read(Document {
                     depth,
-                    ..Document::new(context, collector)
+                    ..Document::new(context, accumulator)
                 })?;
             }
             "message" if context.names.text(self.kind) == "Status" => self.message = Some(map.read(Excerpt)?),
@@ -296,25 +306,25 @@ impl PartialDocument {
                 self.has_items = true;
                 let assumed_kind = assumed_kind(context.names.text(self.kind));
                 let depth = self.depth + 1;
-                context.check(Limit::Depth, depth as usize)?;
+                context.check_limit(Limit::Depth, depth as usize)?;
                 map.read(Items {
                     context,
-                    collector,
+                    accumulator,
                     assumed_kind,
                     depth,
                 })?;
             }
             "spec"
                 if self.parts.class == KindClass::Workload
-                    && collector.repairs_uids
-                    && !context.workloads
-                    && let Some(label) = collector
+                    && accumulator.repairs_uids
+                    && !context.keep_workloads
+                    && let Some(label) = accumulator
                         .templates
                         .label_to_sample(context.names, &self.metadata.meta) =>
             {
-                let spec = map.tree()?;
+                let spec = map.read_json_value()?;
                 self.parts.capture(key, &spec);
-                collector.templates.add(&self.metadata.meta, label, &spec);
+                accumulator.templates.add(&self.metadata.meta, label, &spec);
             }
             "spec" => self.parts.read_spec(context, map)?,
             "status" => self.parts.read_status(context, map)?,
@@ -336,7 +346,7 @@ impl PartialDocument {
                 .text(self.api_version)
                 .split_once('/')
                 .unwrap_or_default();
-            self.parts.filter = Some(Filter::of(group, context.names.text(self.kind)));
+            self.parts.filter = Some(Filter::for_kind(group, context.names.text(self.kind)));
         }
         Ok(())
     }
@@ -347,70 +357,75 @@ impl PartialDocument {
     }
 
     /// Finishes a document that is an array.
-    fn close_list(self, collector: &mut Collector, item: u32) {
-        if collector.drafts.len() == self.first_draft {
-            collector.remove_skipped_notes(self.first_note);
-            collector.skip(collector.origin(item), Skipped::List);
+    fn close_list(self, accumulator: &mut Accumulator, item: u32) {
+        if accumulator.drafts.len() == self.first_draft {
+            accumulator.remove_skipped_notes(self.first_note);
+            accumulator.skip(accumulator.origin(item), Skipped::List);
         }
     }
 
-    fn close(self, context: &mut Context<'_>, collector: &mut Collector, item: u32) -> Result<(), Failed> {
+    fn close(
+        self,
+        context: &mut Context<'_>,
+        accumulator: &mut Accumulator,
+        item: u32,
+    ) -> Result<(), ReadError> {
         let kind = context.names.text(self.kind);
-        let named = self.metadata.meta.name != Name::EMPTY;
-        let objects = collector.drafts.len() - self.first_draft;
+        let has_name = self.metadata.meta.name != Name::EMPTY;
+        let object_count = accumulator.drafts.len() - self.first_draft;
         if let Some(event) = self
             .event
-            .filter(|_| self.has_object && self.is_untyped() && objects <= 1)
+            .filter(|_| self.has_object && self.is_untyped() && object_count <= 1)
         {
             if event == WatchEvent::Other {
-                collector.remove_skipped_notes(self.first_note);
+                accumulator.remove_skipped_notes(self.first_note);
             }
-            collector.watch_event((objects == 1).then_some(self.first_draft), event);
+            accumulator.record_watch_event((object_count == 1).then_some(self.first_draft), event);
             return Ok(());
         }
-        if let Some(message) = self.message.as_ref().filter(|_| !named) {
-            collector.status(message);
+        if let Some(message) = self.message.as_ref().filter(|_| !has_name) {
+            accumulator.record_status(message);
             return Ok(());
         }
-        let is_top_level_list = self.has_items && !named && (self.depth, item) == (0, 0);
+        let is_top_level_list = self.has_items && !has_name && (self.depth, item) == (0, 0);
         if context.yaml && is_top_level_list && is_cut_off(context.names.text(self.api_version), kind) {
             // A cut-off list is an error in a dump, and `repairs_uids` is set only while a dump is read. In a file that
             // a scenario lists, it is only a warning, because a hand-written list may omit its kind.
-            if collector.repairs_uids {
+            if accumulator.repairs_uids {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
-            collector.report(0, SourceDiagnostic::Issue(Issue::ListMayBeCutOff));
+            accumulator.report(0, SourceDiagnostic::Issue(Issue::ListMayBeCutOff));
         }
-        let is_list = !named && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
+        let is_list = !has_name && (kind.ends_with("List") || (kind.is_empty() && self.has_items));
         if is_list {
-            collector.list_seen();
+            accumulator.count_list();
             let Metadata {
                 meta,
-                continues,
-                remaining,
+                has_continue_token,
+                remaining_item_count,
                 ..
             } = self.metadata;
-            collector.page(
+            accumulator.record_page(
                 (kind, meta.resource_version),
-                objects as u64,
-                continues.then_some(remaining),
+                object_count as u64,
+                has_continue_token.then_some(remaining_item_count),
             );
             let element = element_kind(kind).map(str::to_owned);
             if let Some(element) = element {
                 let element = context.names.intern(&element);
-                fill_in_types(collector, self.first_draft, self.api_version, element);
+                fill_in_types(accumulator, self.first_draft, self.api_version, element);
             }
             return Ok(());
         }
         // This is not a list, so its `items` were not objects, even if they looked like objects.
-        collector.drop_drafts(self.first_draft);
+        accumulator.drop_drafts(self.first_draft);
         if self.has_items || self.has_object {
-            collector.remove_skipped_notes(self.first_note);
+            accumulator.remove_skipped_notes(self.first_note);
         }
-        let origin = collector.origin(item);
-        if !named {
+        let origin = accumulator.origin(item);
+        if !has_name {
             let is_untyped = self.kind == Name::EMPTY && self.api_version == Name::EMPTY;
-            collector.skip(
+            accumulator.skip(
                 origin,
                 if is_untyped {
                     Skipped::NoKind
@@ -430,26 +445,28 @@ impl PartialDocument {
             .deletion_grace_period_s
             .unwrap_or(0)
             .saturating_mul(1_000_000_000);
-        let requested_at = meta.deletion_timestamp.map(|at| at.0.saturating_sub(grace_ns));
-        for seen in [
-            meta.creation_timestamp.map(|at| at.0),
-            requested_at,
-            self.parts.renewed,
+        let deletion_requested_at = meta
+            .deletion_timestamp
+            .map(|time| time.0.saturating_sub(grace_ns));
+        for timestamp in [
+            meta.creation_timestamp.map(|time| time.0),
+            deletion_requested_at,
+            self.parts.renew_time,
         ]
         .into_iter()
         .flatten()
         {
-            collector.observe_timestamp(seen);
+            accumulator.observe_timestamp(timestamp);
         }
         let class = self.parts.class;
         let mut parts = self.parts;
-        let allowed =
+        let allowed_annotations =
             (!annotations.is_empty()).then(|| Filter::annotations().apply(&annotations.clone().into()));
-        let owners =
+        let managed_fields_json =
             helm_policy_owners.map_or_else(String::new, |json| format!(r#","managedFields":{json}"#));
         parts.captured.push(
             "metadata",
-            allowed.map(|json| format!(r#"{{"annotations":{json}{owners}}}"#)),
+            allowed_annotations.map(|json| format!(r#"{{"annotations":{json}{managed_fields_json}}}"#)),
         );
         let fields = parts.captured.take().map(|json| match parts.filter {
             Some(_) => DraftFields::Final(context.names.intern(&json)),
@@ -458,43 +475,43 @@ impl PartialDocument {
         let is_deployment = context.names.text(self.kind) == "Deployment"
             && context.names.text(self.api_version) == "apps/v1";
         // The deletion cost of a pod is read from its JSON, even if it has no spec.
-        if class == KindClass::Pod && !annotations.is_empty() && parts.keeps_whole(context) {
-            parts.whole.get_or_insert_default();
+        if class == KindClass::Pod && !annotations.is_empty() && parts.keeps_full_json(context) {
+            parts.full_json.get_or_insert_default();
         }
-        let whole = parts.whole.take().map(|mut whole| {
+        let full_json = parts.full_json.take().map(|mut full_json| {
             if is_deployment {
-                whole["kind"] = "Deployment".into();
+                full_json["kind"] = "Deployment".into();
             }
             if !annotations.is_empty() {
-                whole["metadata"]["annotations"] = annotations.into();
+                full_json["metadata"]["annotations"] = annotations.into();
             }
-            whole
+            full_json
         });
-        if let Some(whole) = &whole
+        if let Some(full_json) = &full_json
             && class != KindClass::Revisioned
         {
-            let checked = crate::wire::check_workload(context.names, class == KindClass::Pod, whole);
-            checked.map_err(|error| context.fail(Problem::Patch(error.to_string())))?;
+            let validation = crate::wire::check_workload(context.names, class == KindClass::Pod, full_json);
+            validation.map_err(|error| context.fail(Problem::Patch(error.to_string())))?;
         }
         if class == KindClass::Node && context.keep_nodes {
-            collector.nodes += 1;
-            context.check(Limit::Nodes, collector.nodes)?;
+            accumulator.node_count += 1;
+            context.check_limit(Limit::Nodes, accumulator.node_count)?;
             parts.keep_node();
         }
         let facts = parts.into_facts(class, context.names);
         let PartialDocument {
             api_version, kind, ..
         } = self;
-        collector.drafts.push(Draft {
+        accumulator.drafts.push(Draft {
             api_version,
             kind,
             meta,
             facts,
             origin,
-            whole,
+            full_json,
             fields,
         });
-        context.check(Limit::Objects, collector.drafts.len())
+        context.check_limit(Limit::Objects, accumulator.drafts.len())
     }
 }
 
@@ -503,14 +520,14 @@ pub(crate) fn is_cut_off(api_version: &str, kind: &str) -> bool {
     !api_version.is_empty() && kind != "List" && "List".starts_with(kind)
 }
 
-/// The kind to assume for the elements of a list of kind `list`.
-fn assumed_kind(list: &str) -> KindClass {
-    element_kind(list).map_or(KindClass::Any, KindClass::of_text)
+/// The kind to assume for the elements of a list of kind `list_kind`.
+fn assumed_kind(list_kind: &str) -> KindClass {
+    element_kind(list_kind).map_or(KindClass::Any, KindClass::from_kind_name)
 }
 
 /// Copies a typed list's apiVersion and element kind to its elements, which omit both.
-fn fill_in_types(collector: &mut Collector, first: usize, api_version: Name, kind: Name) {
-    for draft in &mut collector.drafts[first..] {
+fn fill_in_types(accumulator: &mut Accumulator, first_draft: usize, api_version: Name, kind: Name) {
+    for draft in &mut accumulator.drafts[first_draft..] {
         if draft.kind == Name::EMPTY {
             draft.kind = kind;
         }
@@ -521,14 +538,14 @@ fn fill_in_types(collector: &mut Collector, first: usize, api_version: Name, kin
 }
 
 /// Returns `Pod` for `PodList`, and `None` for `List`, whose elements can be of any kind.
-fn element_kind(list: &str) -> Option<&str> {
-    list.strip_suffix("List").filter(|kind| !kind.is_empty())
+fn element_kind(list_kind: &str) -> Option<&str> {
+    list_kind.strip_suffix("List").filter(|kind| !kind.is_empty())
 }
 
 /// Reads `items`. A value that is not an array is ignored.
 struct Items<'c, 'n> {
     context: &'c mut Context<'n>,
-    collector: &'c mut Collector,
+    accumulator: &'c mut Accumulator,
     assumed_kind: KindClass,
     depth: u32,
 }
@@ -536,14 +553,14 @@ struct Items<'c, 'n> {
 impl Seed for Items<'_, '_> {
     type Value = ();
 
-    fn token(self, _: Token<'_>) -> Result<(), Failed> {
+    fn token(self, _: Token<'_>) -> Result<(), ReadError> {
         Ok(())
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), ReadError> {
         let Items {
             context,
-            collector,
+            accumulator,
             assumed_kind,
             depth,
         } = self;
@@ -552,7 +569,7 @@ impl Seed for Items<'_, '_> {
             item = item.saturating_add(1);
             let element = Document {
                 context,
-                collector,
+                accumulator,
                 item,
                 assumed_kind,
                 depth,

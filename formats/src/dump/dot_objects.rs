@@ -10,7 +10,7 @@ use kubeloupe_core::sorted::SortedMap;
 /// deleted get `now` (nanoseconds since 1970) as their `deletionTimestamp`.
 ///
 /// The graph has no labels, no `blockOwnerDeletion`, and no finalizers other than `foregroundDeletion`.
-pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {
+pub(crate) fn drafts_from_graph(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> Vec<Draft> {
     let mut owners: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for edge in &graph.edges {
         owners.entry(&edge.dependent).or_default().push(&edge.owner);
@@ -56,7 +56,7 @@ pub(crate) fn drafts(graph: &DotGraph, names: &mut Names, now: Option<i64>) -> V
 }
 
 /// The note that explains that objects were derived from a graph.
-pub(crate) fn note(source: &str, graph: &DotGraph) -> Note {
+pub(crate) fn graph_note(source: &str, graph: &DotGraph) -> Note {
     let unobserved = graph.vertices.values();
     let unobserved = unobserved.filter(|vertex| vertex.is_virtual || vertex.is_missing);
     Note::FromGraph {

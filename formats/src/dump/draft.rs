@@ -13,7 +13,7 @@ pub(crate) struct Draft {
     /// The allow-listed fields.
     pub(crate) fields: Option<DraftFields>,
     /// The JSON of a workload, revision or pod, if the workload controllers need it.
-    pub(crate) whole: Option<Box<serde_json::Value>>,
+    pub(crate) full_json: Option<Box<serde_json::Value>>,
 }
 
 /// JSON of the allow-listed fields.
@@ -27,7 +27,7 @@ pub(crate) enum DraftFields {
 /// Where a draft was read, for notes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Origin {
-    /// An index into `Collector::sources`.
+    /// An index into `Accumulator::sources`.
     pub(crate) source: u32,
     pub(crate) document: u32,
     /// The position in the enclosing list, from 1; 0 for a top-level document.
@@ -63,10 +63,10 @@ pub(crate) enum DraftFacts {
     Template(Vec<(Name, Name)>),
     Lease {
         /// `spec.renewTime`.
-        renewed: i64,
+        renew_time: i64,
         /// Whether the node controllers run, in which case the Lease becomes a
         /// [`Facts::Lease`](kubeloupe_core::object::Facts::Lease).
-        kept: bool,
+        keep_facts: bool,
     },
     /// An APIService that is not available.
     UnavailableApiService {

@@ -23,8 +23,8 @@ pub struct InferredVersion {
     pub minor: u32,
 }
 
-const KUBELET: &str = "kubeletVersion";
-const HASH: &str = "pod-template-hash";
+const KUBELET_EVIDENCE: &str = "kubeletVersion";
+const HASH_EVIDENCE: &str = "pod-template-hash";
 
 impl InferredVersion {
     /// Infers the version from the minor of the newest kubelet, and from the pod template and `pod-template-hash` label
@@ -33,33 +33,33 @@ impl InferredVersion {
     /// Both are lower bounds: a kubelet is never newer than the API server, and a ReplicaSet keeps its label across
     /// upgrades. The higher bound wins.
     pub(crate) fn from_evidence<'a>(
-        kubelet: Option<u32>,
+        kubelet_minor: Option<u32>,
         replica_sets: impl Iterator<Item = (Template, &'a str)>,
         supported: RangeInclusive<u32>,
     ) -> Option<Self> {
-        let hashed = replica_sets
+        let hash_minor_ranges = replica_sets
             .take(REPLICA_SETS_EXAMINED)
             .filter_map(|(template, label)| {
                 let sources =
                     find_hash_sources(&template, Form::Stored, label, DEFAULT_MAX_COLLISION_COUNT).ok()?;
                 Some((sources.last()?.minor, sources.first()?.minor))
             });
-        let (minor, from) = match (kubelet, hashed.max()) {
-            (Some(kubelet), Some((oldest, _))) if oldest > kubelet => (oldest, HASH),
-            (Some(kubelet), _) => (kubelet, KUBELET),
-            (None, Some((_, newest))) => (newest, HASH),
+        let (minor, evidence) = match (kubelet_minor, hash_minor_ranges.max()) {
+            (Some(kubelet), Some((oldest, _))) if oldest > kubelet => (oldest, HASH_EVIDENCE),
+            (Some(kubelet), _) => (kubelet, KUBELET_EVIDENCE),
+            (None, Some((_, newest))) => (newest, HASH_EVIDENCE),
             (None, None) => return None,
         };
         Some(InferredVersion {
             kubernetes: format!("1.{minor}"),
-            from,
+            from: evidence,
             minor: minor.clamp(*supported.start(), *supported.end()),
         })
     }
 
     /// States the version and the evidence for it.
     pub fn describe(&self, lang: Lang) -> String {
-        let sentence = if self.from == KUBELET {
+        let sentence = if self.from == KUBELET_EVIDENCE {
             tr!(lang, versions_from_kubelet, version = self.kubernetes)
         } else {
             tr!(lang, versions_from_hash, version = self.kubernetes)

@@ -12,9 +12,9 @@ pub(super) fn helm_policy_owners(managed_fields: &Value) -> Option<String> {
         .as_array()?
         .iter()
         .filter(|entry| entry["fieldsV1"]["f:metadata"]["f:annotations"][&field].is_object());
-    let owned = json!({ "f:metadata": { "f:annotations": { &field: {} } } });
+    let owned_fields = json!({ "f:metadata": { "f:annotations": { &field: {} } } });
     let owners: Vec<Value> = owners
-        .map(|entry| json!({ "manager": entry["manager"], "fieldsV1": owned }))
+        .map(|entry| json!({ "manager": entry["manager"], "fieldsV1": owned_fields }))
         .collect();
     (!owners.is_empty()).then(|| Value::from(owners).to_string())
 }

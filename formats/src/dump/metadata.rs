@@ -1,8 +1,8 @@
 use super::allow_list::Filter;
 use crate::error::Expected;
 use crate::input::{
-    Bool, Context, Element, Elements, Excerpt, Failed, Fields, Integer, LooseInteger, MapReader, Mapping,
-    Seed, Text, Timestamp, Token,
+    Bool, Context, Element, Elements, Excerpt, Fields, Integer, LenientInteger, MapReader, Mapping,
+    ReadError, Seed, Text, Timestamp, Token,
 };
 use crate::limits::Limit;
 use kubeloupe_core::controllers::HELM_POLICY;
@@ -19,8 +19,8 @@ pub(super) struct Metadata {
     /// The entries of `managedFields` whose manager owns the annotation `helm.sh/resource-policy`, as JSON.
     pub(super) helm_policy_owners: Option<String>,
     /// For a list: whether it has a continue token, and its `remainingItemCount`.
-    pub(super) continues: bool,
-    pub(super) remaining: u64,
+    pub(super) has_continue_token: bool,
+    pub(super) remaining_item_count: u64,
 }
 
 /// `metadata.finalizers`.
@@ -41,7 +41,7 @@ impl Fields for Metadata {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let meta = &mut self.meta;
         match key {
             "name" => meta.name = map.read(Text::new(context))?,
@@ -80,15 +80,17 @@ impl Fields for Metadata {
                 meta.labels = labels.0.into();
             }
             "annotations" => {
-                map.read(Mapping::loose(context, &mut Annotations(&mut self.annotations)))?;
+                map.read(Mapping::lenient(context, &mut Annotations(&mut self.annotations)))?;
             }
             // The API server and kubectl both write `annotations` before `managedFields`.
             "managedFields" if self.annotations.contains_key(HELM_POLICY) => {
-                self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.tree()?);
+                self.helm_policy_owners = super::managed_fields::helm_policy_owners(&map.read_json_value()?);
             }
             // The official JavaScript client renames this field.
-            "continue" | "_continue" => self.continues = !map.read(Excerpt)?.is_empty(),
-            "remainingItemCount" => self.remaining = map.read(LooseInteger)?.unwrap_or(0).unsigned_abs(),
+            "continue" | "_continue" => self.has_continue_token = !map.read(Excerpt)?.is_empty(),
+            "remainingItemCount" => {
+                self.remaining_item_count = map.read(LenientInteger)?.unwrap_or(0).unsigned_abs()
+            }
             _ => map.ignore()?,
         }
         Ok(())
@@ -104,11 +106,11 @@ impl Fields for Annotations<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        if context.workloads && crate::wire::is_workload_annotation(key)
+    ) -> Result<(), ReadError> {
+        if context.keep_workloads && crate::wire::is_workload_annotation(key)
             || Filter::annotations().get(key).is_some()
         {
-            self.0.insert(key.to_owned(), map.tree()?);
+            self.0.insert(key.to_owned(), map.read_json_value()?);
             return Ok(());
         }
         map.ignore()
@@ -120,7 +122,7 @@ impl Element for Finalizers {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         self.0.push(Text::new(context).read(input)?);
         Ok(())
     }
@@ -131,23 +133,23 @@ impl Element for OwnerReferences {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
-        let mut reference = Reference(OwnerReference::default());
+    ) -> Result<(), ReadError> {
+        let mut reference = OwnerReferenceFields(OwnerReference::default());
         Mapping::strict(context, &mut reference).read(input)?;
         self.0.push(reference.0);
         Ok(())
     }
 }
 
-struct Reference(OwnerReference);
+struct OwnerReferenceFields(OwnerReference);
 
-impl Fields for Reference {
+impl Fields for OwnerReferenceFields {
     fn field<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
             "apiVersion" => self.0.api_version = map.read(Text::new(context))?,
             "kind" => self.0.kind = map.read(Text::new(context))?,
@@ -167,12 +169,12 @@ impl Fields for Labels {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        context.check(Limit::NameBytes, key.len())?;
+    ) -> Result<(), ReadError> {
+        context.check_limit(Limit::NameBytes, key.len())?;
         let key = context.names.intern(key);
         let value = map.read(Text::new(context))?;
         self.0.push((key, value));
-        context.check(Limit::Labels, self.0.len())
+        context.check_limit(Limit::Labels, self.0.len())
     }
 }
 
@@ -185,15 +187,15 @@ struct ResourceVersion<'c, 'n> {
 impl Seed for ResourceVersion<'_, '_> {
     type Value = u64;
 
-    fn token(self, token: Token<'_>) -> Result<u64, Failed> {
+    fn token(self, token: Token<'_>) -> Result<u64, ReadError> {
         let ResourceVersion { context } = self;
         match token {
             Token::Text(text) => Ok(text.parse().unwrap_or(0)),
             Token::Unsigned(value) => Ok(value),
             Token::Signed(value) => Ok(u64::try_from(value).unwrap_or(0)),
             Token::Null => Ok(0),
-            Token::Float(value) => Err(context.unreadable(Expected::Integer, &value.to_string())),
-            other => Err(context.wrong_type(Expected::Text, other.found())),
+            Token::Float(value) => Err(context.invalid_value(Expected::Integer, &value.to_string())),
+            other => Err(context.wrong_type(Expected::Text, other.value_type())),
         }
     }
 }

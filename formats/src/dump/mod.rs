@@ -3,10 +3,10 @@
 //! Only metadata and the few fields that controllers read are kept. Everything else, such as Secret data, environment
 //! variables and most annotations, is skipped while parsing and never stored.
 
+mod accumulator;
 mod allow_list;
 mod assemble;
 mod bundle;
-mod collector;
 mod convert;
 mod definition;
 mod document;
@@ -30,20 +30,20 @@ mod watch;
 pub use crate::compat::renamed::dump::*;
 pub use crate::epoch::Epoch;
 pub use crate::input::source::FileSkipReason;
-pub use collector::Graph;
+pub use accumulator::Graph;
 pub(crate) use note::NoteKind;
 pub use note::{Note, Skipped};
 pub use reader::{DumpReader, Progress};
 
+pub(crate) use accumulator::Accumulator;
 pub(crate) use assemble::{Assembled, assemble};
-pub(crate) use bundle::resource_of as bundle_resource;
-pub(crate) use collector::Collector;
-pub(crate) use convert::{allowed_fields, fields_of, object_of};
-pub(crate) use definition::{CustomKind, define, group_of, plural_of};
+pub(crate) use bundle::resource_from_path as bundle_resource;
+pub(crate) use convert::{allowed_fields, draft_to_object, intern_draft_fields};
+pub(crate) use definition::{CustomKind, group_of, guess_plural, register_crd_kind};
 pub(crate) use document::{Document, is_cut_off};
 pub(crate) use draft::{Draft, DraftFacts};
 pub(crate) use shared_uids::is_redacted;
-pub(crate) use watch::{WatchEvent, remaining as remaining_after};
+pub(crate) use watch::{WatchEvent, remaining_after};
 
 use crate::error::LoadError;
 use crate::input::{Context, Feed, Source};
@@ -111,8 +111,8 @@ pub fn read_dump(
     for source in sources {
         reader.add(source.name, source.bytes);
     }
-    let (updated, dump) = reader.finish();
-    *cluster = updated;
+    let (updated_cluster, dump) = reader.finish();
+    *cluster = updated_cluster;
     dump
 }
 
@@ -120,12 +120,12 @@ pub fn read_dump(
 pub(crate) fn read_into(
     source: Source<'_>,
     context: &mut Context<'_>,
-    collector: &mut Collector,
+    accumulator: &mut Accumulator,
 ) -> Result<(), LoadError> {
     let mut feed = Feed::default();
     feed.add(source.name.to_owned(), source.bytes.into(), false);
-    feed.finish(&mut document::Reader::new(context, collector))?;
-    collector.replay_watch_events();
-    collector.note_missing_pages();
+    feed.finish(&mut document::Reader::new(context, accumulator))?;
+    accumulator.replay_watch_events();
+    accumulator.note_missing_pages();
     Ok(())
 }

@@ -3,7 +3,8 @@
 
 use crate::epoch::Epoch;
 use crate::input::{
-    Context, Element, Elements, Failed, Fields, LooseBool, LooseInteger, LooseText, MapReader, Mapping, Seed,
+    Context, Element, Elements, Fields, LenientBool, LenientInteger, LenientText, MapReader, Mapping,
+    ReadError, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{
@@ -38,10 +39,10 @@ impl NodeParts {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<bool, Failed> {
+    ) -> Result<bool, ReadError> {
         match key {
             "taints" => {
-                map.read(Elements::loose(
+                map.read(Elements::lenient(
                     context,
                     &mut Taints(&mut self.taints),
                     Limit::Conditions,
@@ -49,9 +50,9 @@ impl NodeParts {
             }
             "tolerations" => {
                 let mut tolerations = Tolerations(&mut self.tolerations);
-                map.read(Elements::loose(context, &mut tolerations, Limit::Conditions))?;
+                map.read(Elements::lenient(context, &mut tolerations, Limit::Conditions))?;
             }
-            "unschedulable" => self.unschedulable = map.read(LooseBool)?.unwrap_or(false),
+            "unschedulable" => self.unschedulable = map.read(LenientBool)?.unwrap_or(false),
             _ => return Ok(false),
         }
         Ok(true)
@@ -62,23 +63,23 @@ impl NodeParts {
         &mut self,
         context: &mut Context<'_>,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut conditions = Conditions(&mut self.conditions);
-        map.read(Elements::loose(context, &mut conditions, Limit::Conditions))
+        map.read(Elements::lenient(context, &mut conditions, Limit::Conditions))
     }
 
     pub(crate) fn into_node(self, epoch: Epoch, names: &Names) -> NodeFacts {
-        let time = |at: i64| epoch.time(at).as_stored();
+        let to_stored_time = |timestamp: i64| epoch.time(timestamp).as_stored();
         let taints = self.taints.into_iter().map(|taint| Taint {
-            time_added: taint.time_added.map(|at| time(at.0)),
+            time_added: taint.time_added.map(|timestamp| to_stored_time(timestamp.0)),
             ..taint
         });
         let conditions = self.conditions.iter().map(|condition| NodeCondition {
             kind: condition.kind,
             status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
-            last_heartbeat: condition.last_heartbeat.map(time),
-            last_transition: condition.last_transition.map(time),
+            last_heartbeat: condition.last_heartbeat.map(to_stored_time),
+            last_transition: condition.last_transition.map(to_stored_time),
         });
         NodeFacts {
             taints: taints.collect(),
@@ -93,7 +94,9 @@ impl NodeParts {
             status: ConditionStatus::parse(names.text(condition.status)),
             reason: condition.reason,
             message: condition.message,
-            last_transition: condition.last_transition.map(|at| epoch.time(at).as_stored()),
+            last_transition: condition
+                .last_transition
+                .map(|timestamp| epoch.time(timestamp).as_stored()),
             observed_generation: 0,
         });
         PodDetail {
@@ -111,14 +114,14 @@ impl Element for Taints<'_> {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut taint = TaintFields(Taint {
             key: Name::EMPTY,
             value: Name::EMPTY,
             effect: Name::EMPTY,
             time_added: None,
         });
-        Mapping::loose(context, &mut taint).read(input)?;
+        Mapping::lenient(context, &mut taint).read(input)?;
         if taint.0.key != Name::EMPTY {
             self.0.push(taint.0);
         }
@@ -134,12 +137,12 @@ impl Fields for TaintFields {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
             "key" => self.0.key = read_name(context, map)?,
             "value" => self.0.value = read_name(context, map)?,
             "effect" => self.0.effect = read_name(context, map)?,
-            "timeAdded" => self.0.time_added = time(context, map)?.map(Time),
+            "timeAdded" => self.0.time_added = read_timestamp(context, map)?.map(Time),
             _ => map.ignore()?,
         }
         Ok(())
@@ -153,7 +156,7 @@ impl Element for Tolerations<'_> {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut toleration = TolerationFields(Toleration {
             key: Name::EMPTY,
             operator: TolerationOperator::Equal,
@@ -161,7 +164,7 @@ impl Element for Tolerations<'_> {
             effect: Name::EMPTY,
             seconds: None,
         });
-        Mapping::loose(context, &mut toleration).read(input)?;
+        Mapping::lenient(context, &mut toleration).read(input)?;
         self.0.push(toleration.0);
         Ok(())
     }
@@ -175,7 +178,7 @@ impl Fields for TolerationFields {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
             "key" => self.0.key = read_name(context, map)?,
             "value" => self.0.value = read_name(context, map)?,
@@ -184,7 +187,7 @@ impl Fields for TolerationFields {
                 let operator = read_name(context, map)?;
                 self.0.operator = TolerationOperator::parse(context.names.text(operator));
             }
-            "tolerationSeconds" => self.0.seconds = map.read(LooseInteger)?,
+            "tolerationSeconds" => self.0.seconds = map.read(LenientInteger)?,
             _ => map.ignore()?,
         }
         Ok(())
@@ -198,9 +201,9 @@ impl Element for Conditions<'_> {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut condition = Condition::default();
-        Mapping::loose(context, &mut condition).read(input)?;
+        Mapping::lenient(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
             self.0.push(condition);
         }
@@ -214,25 +217,28 @@ impl Fields for Condition {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
             "type" => self.kind = read_name(context, map)?,
             "status" => self.status = read_name(context, map)?,
             "reason" => self.reason = read_name(context, map)?,
             "message" => self.message = read_name(context, map)?,
-            "lastHeartbeatTime" => self.last_heartbeat = time(context, map)?,
-            "lastTransitionTime" => self.last_transition = time(context, map)?,
+            "lastHeartbeatTime" => self.last_heartbeat = read_timestamp(context, map)?,
+            "lastTransitionTime" => self.last_transition = read_timestamp(context, map)?,
             _ => map.ignore()?,
         }
         Ok(())
     }
 }
 
-fn read_name<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, Failed> {
-    Ok(map.read(LooseText::new(context))?.unwrap_or_default())
+fn read_name<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Name, ReadError> {
+    Ok(map.read(LenientText::new(context))?.unwrap_or_default())
 }
 
-fn time<'de>(context: &mut Context<'_>, map: &mut impl MapReader<'de>) -> Result<Option<i64>, Failed> {
+fn read_timestamp<'de>(
+    context: &mut Context<'_>,
+    map: &mut impl MapReader<'de>,
+) -> Result<Option<i64>, ReadError> {
     let text = read_name(context, map)?;
     Ok(crate::epoch::parse_timestamp(context.names.text(text))
         .ok()

@@ -1,6 +1,6 @@
 //! What the status of Nodes reveals about a dump: its Kubernetes version and its time.
 
-use super::Collector;
+use super::Accumulator;
 use super::draft::{Draft, DraftFields};
 use crate::dump::inference::InferredVersion;
 use crate::epoch::parse_timestamp;
@@ -9,11 +9,11 @@ use kubeloupe_core::object::Names;
 use kubeloupe_core::versions::SUPPORTED_MINORS;
 use serde_json::Value;
 
-fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
-    let node = names.find("v1").zip(names.find("Node"));
+fn node_statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
+    let node_type = names.find("v1").zip(names.find("Node"));
     let nodes = drafts
         .iter()
-        .filter(move |draft| Some((draft.api_version, draft.kind)) == node);
+        .filter(move |draft| Some((draft.api_version, draft.kind)) == node_type);
     nodes.filter_map(|draft| {
         let json = match draft.fields.as_ref()? {
             DraftFields::Final(name) => names.text(*name),
@@ -29,19 +29,19 @@ fn statuses(names: &Names, drafts: &[Draft]) -> impl Iterator<Item = Value> {
 }
 
 /// Infers the Kubernetes version from the kubelet versions and the sampled ReplicaSets.
-pub(super) fn infer_version(names: &Names, collector: &Collector) -> Option<InferredVersion> {
-    let minors = statuses(names, &collector.drafts)
+pub(super) fn infer_version(names: &Names, accumulator: &Accumulator) -> Option<InferredVersion> {
+    let minors = node_statuses(names, &accumulator.drafts)
         .filter_map(|status| parse_minor(status["nodeInfo"]["kubeletVersion"].as_str()?));
     InferredVersion::from_evidence(
         minors.max(),
-        collector.templates.templates(names),
+        accumulator.templates.templates(names),
         SUPPORTED_MINORS,
     )
 }
 
 /// The newest timestamp in any Node's conditions, in nanoseconds since 1970.
-pub(super) fn newest(names: &Names, drafts: &[Draft]) -> Option<i64> {
-    let newest = |status: Value| {
+pub(super) fn newest_condition_time(names: &Names, drafts: &[Draft]) -> Option<i64> {
+    let newest_in_status = |status: Value| {
         let conditions = status["conditions"].as_array()?.iter();
         let times = conditions
             .flat_map(|condition| [&condition["lastHeartbeatTime"], &condition["lastTransitionTime"]]);
@@ -49,5 +49,5 @@ pub(super) fn newest(names: &Names, drafts: &[Draft]) -> Option<i64> {
             .filter_map(|time| parse_timestamp(time.as_str()?).ok()?)
             .max()
     };
-    statuses(names, drafts).filter_map(newest).max()
+    node_statuses(names, drafts).filter_map(newest_in_status).max()
 }

@@ -36,6 +36,7 @@ pub enum Note {
         place: Place,
         /// The index in the enclosing list, from 0.
         item: Option<u32>,
+        /// The reason why the value was skipped.
         why: Skipped,
     },
     /// This many further values were skipped without a note of their own.
@@ -45,8 +46,9 @@ pub enum Note {
     ///
     /// If [`Note::is_warning`] is true, the file was read, and this is a warning about it.
     FileSkipped(LoadError),
-    /// Files in a folder or an archive were not opened.
+    /// Files in a folder or an archive were skipped without being opened.
     FilesPassedOver {
+        /// The reason why the files were skipped.
         why: FileSkipReason,
         /// The name of the first file.
         first: String,
@@ -80,8 +82,9 @@ pub enum Note {
     },
     /// A resource or a group version could not be read from a live cluster, so its objects are missing.
     NotRead {
-        /// For example `pods`, `databases.db.example.com` or `apps/v1`.
+        /// The resource or group version, for example `pods`, `databases.db.example.com` or `apps/v1`.
         what: String,
+        /// The reason why it could not be read.
         why: NotListed,
     },
     /// Only one namespace of a live cluster was read.
@@ -151,9 +154,9 @@ impl Note {
                 ProblemKind::Issue(issue) => issue.is_missing_input(),
                 _ => !matches!(error.problem, Problem::NothingFound | Problem::NoTemplate),
             },
-            Note::FilesPassedOver { why, .. } => *why == FileSkipReason::Unreadable,
+            Note::FilesPassedOver { why: reason, .. } => *reason == FileSkipReason::Unreadable,
             Note::NotRead { .. } | Note::IncompleteDiscovery { .. } => true,
-            Note::Skipped { why, .. } => *why == Skipped::NoKind,
+            Note::Skipped { why: reason, .. } => *reason == Skipped::NoKind,
             _ => false,
         }
     }
@@ -221,7 +224,7 @@ pub enum NotListed {
 
 impl NotListed {
     /// Classifies the HTTP status of a failed request.
-    pub(crate) fn of_status(status: u16) -> Self {
+    pub(crate) fn from_status(status: u16) -> Self {
         match status {
             401 => NotListed::Unauthorized,
             403 => NotListed::Forbidden,

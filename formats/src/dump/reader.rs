@@ -1,6 +1,6 @@
 use super::assemble::assemble_in_slices;
 use super::document::Reader;
-use super::{Assembled, Collector, Dump, Options, bundle};
+use super::{Accumulator, Assembled, Dump, Options, bundle};
 use crate::dump::inference::InferredVersion;
 use crate::error::{LoadError, Problem};
 use crate::input::source::FileSkipReason;
@@ -18,12 +18,12 @@ use std::sync::Arc;
 ///
 /// ```
 /// use kubeloupe_formats::dump::{DumpReader, Options};
-/// use kubeloupe_formats::forecast::built_in;
+/// use kubeloupe_formats::forecast::built_in_cluster;
 ///
 /// let file = br#"{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}"#;
 /// let mut chunks = file.chunks(16);
 ///
-/// let mut reader = DumpReader::new(built_in(37), Options::default());
+/// let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
 /// reader.add_streamed("dump.json", file.len() as u64, false);
 /// while !reader.advance(1 << 20)?.done {
 ///     if reader.awaited_source().is_some() {
@@ -38,8 +38,8 @@ pub struct DumpReader<'a> {
     cluster: Cluster,
     options: Options,
     feed: Feed<'a>,
-    collector: Collector,
-    failed: Option<LoadError>,
+    accumulator: Accumulator,
+    error: Option<LoadError>,
 }
 
 /// The progress of a [`DumpReader`].
@@ -58,21 +58,21 @@ pub struct Progress {
 impl<'a> DumpReader<'a> {
     /// Creates a reader. `cluster` must already have the built-in kinds of its version.
     pub fn new(cluster: Cluster, options: Options) -> Self {
-        let mut collector = Collector::default();
-        collector.repairs_uids = true;
+        let mut accumulator = Accumulator::default();
+        accumulator.repairs_uids = true;
         DumpReader {
             cluster,
             options,
             feed: Feed::default(),
-            collector,
-            failed: None,
+            accumulator,
+            error: None,
         }
     }
 
     /// Leaves objects that share a uid unchanged, as a scenario does. By default, an object that several API groups
     /// serve is kept once, and uids that were overwritten when the dump was anonymized are replaced.
     pub fn keep_shared_uids(&mut self) {
-        self.collector.repairs_uids = false;
+        self.accumulator.repairs_uids = false;
     }
 
     /// Adds a source: text, compressed text or an archive. Reading fails if it is invalid or has no Kubernetes objects.
@@ -104,42 +104,42 @@ impl<'a> DumpReader<'a> {
     }
 
     /// Records that a file in a folder was not opened.
-    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
-        self.collector.note_skipped_file(name.into(), why);
+    pub fn note_skipped_file(&mut self, name: impl Into<String>, reason: FileSkipReason) {
+        self.accumulator.note_skipped_file(name.into(), reason);
     }
 
     /// Reads about `bytes` more bytes of text.
     ///
     /// An error is final, except for [`Problem::YamlNotBuiltIn`]: reading continues once a parser is installed.
     pub fn advance(&mut self, bytes: usize) -> Result<Progress, LoadError> {
-        let done = self.read(|feed, reader| feed.advance(reader, bytes))?;
+        let done = self.with_reader(|feed, reader| feed.advance(reader, bytes))?;
         let (read, added) = self.feed.progress();
         Ok(Progress {
             read,
             added,
-            objects: self.collector.drafts.len(),
+            objects: self.accumulator.drafts.len(),
             done,
         })
     }
 
-    fn read<T>(
+    fn with_reader<T>(
         &mut self,
-        read: impl FnOnce(&mut Feed<'a>, &mut Reader<'_, '_>) -> Result<T, LoadError>,
+        operation: impl FnOnce(&mut Feed<'a>, &mut Reader<'_, '_>) -> Result<T, LoadError>,
     ) -> Result<T, LoadError> {
-        if let Some(error) = &self.failed {
+        if let Some(error) = &self.error {
             return Err(error.clone());
         }
         let names = Arc::make_mut(&mut self.cluster.names);
         let mut context = Context::new(names, self.options.limits);
         context.keep_nodes = self.options.nodes;
-        context.workloads = self.options.workloads;
-        read(
+        context.keep_workloads = self.options.workloads;
+        operation(
             &mut self.feed,
-            &mut Reader::new(&mut context, &mut self.collector),
+            &mut Reader::new(&mut context, &mut self.accumulator),
         )
         .inspect_err(|error| {
             if error.problem != Problem::YamlNotBuiltIn {
-                self.failed = Some(error.clone());
+                self.error = Some(error.clone());
             }
         })
     }
@@ -147,8 +147,8 @@ impl<'a> DumpReader<'a> {
     /// Infers the Kubernetes version from the Nodes and ReplicaSets. If they indicate a version, the cluster's minor
     /// and kinds become those of that version. Call it when [`Progress::done`] is true, before [`Self::finish`].
     pub fn infer_version(&mut self) -> Option<InferredVersion> {
-        bundle::complete_kinds(&mut self.collector, &self.cluster.names, &self.cluster.kinds);
-        let version = super::node_status::infer_version(&self.cluster.names, &self.collector)?;
+        bundle::complete_kinds(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
+        let version = super::node_status::infer_version(&self.cluster.names, &self.accumulator)?;
         self.cluster.minor = version.minor;
         self.cluster.kinds = Arc::new(builtin_kinds(
             Arc::make_mut(&mut self.cluster.names),
@@ -165,23 +165,26 @@ impl<'a> DumpReader<'a> {
 
     /// [`Self::finish`] for a [`Job`](kubeloupe_core::job::Job). It pauses only after everything is read.
     pub async fn finish_in_slices(mut self, pace: &mut Pace) -> (Cluster, Result<Dump, LoadError>) {
-        let read = self.read(|feed, reader| feed.finish(reader));
-        bundle::complete_kinds(&mut self.collector, &self.cluster.names, &self.cluster.kinds);
-        self.collector.replay_watch_events();
-        self.collector.note_missing_pages();
+        let result = self.with_reader(|feed, reader| feed.finish(reader));
+        bundle::complete_kinds(&mut self.accumulator, &self.cluster.names, &self.cluster.kinds);
+        self.accumulator.replay_watch_events();
+        self.accumulator.note_missing_pages();
         let names = Arc::make_mut(&mut self.cluster.names);
-        let read = read.and_then(|()| self.collector.take_from_graphs(names, &self.options.limits));
-        if let Err(error) = read {
+        let result = result.and_then(|()| {
+            self.accumulator
+                .add_drafts_from_graphs(names, &self.options.limits)
+        });
+        if let Err(error) = result {
             return (self.cluster, Err(error));
         }
-        for drafts in self.collector.drafts.chunks(256) {
-            let newest = super::node_status::newest(names, drafts);
-            self.collector.newest = self.collector.newest.max(newest);
+        for drafts in self.accumulator.drafts.chunks(256) {
+            let newest = super::node_status::newest_condition_time(names, drafts);
+            self.accumulator.newest_timestamp = self.accumulator.newest_timestamp.max(newest);
             // Count a chunk with Nodes as more work towards the next pause, because each Node's status is parsed.
             pace.spend(drafts.len() * if newest.is_some() { 32 } else { 1 })
                 .await;
         }
-        self.collector.add_summary_notes();
+        self.accumulator.add_summary_notes();
         let kinds = Arc::make_mut(&mut self.cluster.kinds);
         let Assembled {
             objects,
@@ -192,7 +195,7 @@ impl<'a> DumpReader<'a> {
             graphs,
             silent_nodes,
             guessed_owners,
-        } = assemble_in_slices(names, kinds, self.collector, self.options.epoch, pace).await;
+        } = assemble_in_slices(names, kinds, self.accumulator, self.options.epoch, pace).await;
         self.cluster.discovery_failure = discovery_failure;
         let dump = Dump {
             objects,

@@ -8,11 +8,11 @@ use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::{KindSource, Kinds, Name, Names, Object};
 use kubeloupe_core::{Map, Set};
 
-const REDACTED: &str = "redacted:";
+const REDACTED_PREFIX: &str = "redacted:";
 
 /// Whether this uid was generated to replace a uid that was overwritten when the dump was anonymized.
 pub(crate) fn is_redacted(names: &Names, uid: Name) -> bool {
-    names.text(uid).starts_with(REDACTED)
+    names.text(uid).starts_with(REDACTED_PREFIX)
 }
 
 /// Keeps one entry of each object, and replaces overwritten uids. `fields` has an element for each object.
@@ -23,37 +23,40 @@ pub(super) async fn repair(
     fields: &mut Vec<Option<Name>>,
     pace: &mut Pace,
 ) -> Vec<Note> {
-    let mut kept: Map<Name, usize> = Map::default();
-    let (mut aliased, mut overwritten): (Set<Name>, Set<Name>) = Default::default();
+    let mut retained_index_by_uid: Map<Name, usize> = Map::default();
+    let (mut aliased_uids, mut overwritten_uids): (Set<Name>, Set<Name>) = Default::default();
     for (index, object) in objects
         .iter()
         .enumerate()
         .filter(|(_, object)| object.meta.uid != Name::EMPTY)
     {
         pace.spend(2).await;
-        let (uid, first) = (object.meta.uid, kept.entry(object.meta.uid).or_insert(index));
-        let other = &objects[*first];
+        let (uid, retained_index) = (
+            object.meta.uid,
+            retained_index_by_uid.entry(object.meta.uid).or_insert(index),
+        );
+        let other = &objects[*retained_index];
         let (kind, other_kind) = (kinds.get(object.kind), kinds.get(other.kind));
         let built_in = [kind, other_kind].map(|kind| kind.known_from == KindSource::BuiltIn);
         let is_alias = (other.meta.namespace, other.meta.name) == (object.meta.namespace, object.meta.name)
             && kind.group != other_kind.group
             && (kind.kind == other_kind.kind || built_in != [true; 2]);
-        if is_placeholder(names.text(uid)) || *first != index && !is_alias {
-            overwritten.insert(uid);
+        if is_placeholder(names.text(uid)) || *retained_index != index && !is_alias {
+            overwritten_uids.insert(uid);
         } else if is_alias {
-            aliased.insert(uid);
+            aliased_uids.insert(uid);
             if other_kind.custom && (!kind.custom || kind.known_from == KindSource::Crd) {
-                *first = index;
+                *retained_index = index;
             }
         }
     }
-    aliased.retain(|uid| !overwritten.contains(uid));
-    if aliased.is_empty() && overwritten.is_empty() {
+    aliased_uids.retain(|uid| !overwritten_uids.contains(uid));
+    if aliased_uids.is_empty() && overwritten_uids.is_empty() {
         return Vec::new();
     }
-    let originals: Map<_, _> = aliased
+    let originals: Map<_, _> = aliased_uids
         .iter()
-        .map(|uid| (*uid, objects[kept[uid]].key()))
+        .map(|uid| (*uid, objects[retained_index_by_uid[uid]].key()))
         .collect();
     let is_alias = |object: &Object| {
         originals
@@ -71,30 +74,30 @@ pub(super) async fn repair(
         .filter(|(object, _)| !is_alias(object))
         .unzip();
 
-    let mut redacted = Vec::new();
+    let mut redacted_keys = Vec::new();
     for object in objects {
         pace.spend(4).await;
         let namespace = object.meta.namespace;
         // Derive the new uid from the group, kind, namespace and name, so that a reference and its owner get the same
         // one.
-        let mut derive = |api_version, kind, name| {
+        let mut derive_uid = |api_version, kind, name| {
             let namespaced = kinds
                 .known(api_version, kind)
                 .is_none_or(|kind| kinds.get(kind).is_namespaced());
             let (group, _) = names.text(api_version).split_once('/').unwrap_or_default();
             let path =
                 [kind, if namespaced { namespace } else { Name::EMPTY }, name].map(|part| names.text(part));
-            names.intern(&format!("{REDACTED}{group}/{}", path.join("/")))
+            names.intern(&format!("{REDACTED_PREFIX}{group}/{}", path.join("/")))
         };
-        if overwritten.contains(&object.meta.uid) {
+        if overwritten_uids.contains(&object.meta.uid) {
             let kind = kinds.get(object.kind);
-            object.meta.uid = derive(kind.preferred(), kind.kind, object.meta.name);
-            redacted.push(object.key());
+            object.meta.uid = derive_uid(kind.preferred(), kind.kind, object.meta.name);
+            redacted_keys.push(object.key());
         }
         let mut owners = object.meta.owner_references.to_vec();
         for owner in &mut owners {
-            if overwritten.contains(&owner.uid) {
-                owner.uid = derive(owner.api_version, owner.kind, owner.name);
+            if overwritten_uids.contains(&owner.uid) {
+                owner.uid = derive_uid(owner.api_version, owner.kind, owner.name);
             } else if aliases.contains(&(owner.uid, kinds.known(owner.api_version, owner.kind))) {
                 let kind = kinds.get(originals[&owner.uid].kind);
                 (owner.api_version, owner.kind) = (kind.preferred(), kind.kind);
@@ -102,10 +105,11 @@ pub(super) async fn repair(
         }
         object.meta.owner_references = owners.into();
     }
-    let merged = (!originals.is_empty()).then(|| Note::Duplicates(originals.into_values().collect()));
-    merged
+    let duplicates_note =
+        (!originals.is_empty()).then(|| Note::Duplicates(originals.into_values().collect()));
+    duplicates_note
         .into_iter()
-        .chain((!redacted.is_empty()).then_some(Note::SharedUid(redacted)))
+        .chain((!redacted_keys.is_empty()).then_some(Note::SharedUid(redacted_keys)))
         .collect()
 }
 

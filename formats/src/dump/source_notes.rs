@@ -1,12 +1,12 @@
 //! Creates notes about the parts of a source that are not objects, and explains a source that has no objects.
 
-use super::collector::Collector;
+use super::accumulator::Accumulator;
 use super::note::{NotListed, Note};
 use super::pages::{self, Page};
 use super::watch::WatchEvent;
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
-use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_of};
+use crate::input::{Checkpoint, KubectlMessage, SourceDiagnostic, excerpt_with_length};
 use kubeloupe_core::sorted::SortedMap;
 
 /// How many of the kubectl error messages in one source get a note of their own. Further errors are only counted,
@@ -16,57 +16,65 @@ const MAX_FAILURE_NOTES: usize = 1_000;
 /// What is known about the current source.
 #[derive(Default)]
 pub(super) struct SourceNotes {
-    /// The indexes of the notes that count the source's kubectl messages and stray lines.
-    messages: Option<usize>,
-    stray_lines: Option<usize>,
+    /// The indexes of the notes that count the source's kubectl messages and unrecognized lines.
+    messages_note: Option<usize>,
+    unrecognized_lines_note: Option<usize>,
     /// The index of the note for each failure. kubectl repeats its messages, and each gets only one note.
-    failures: SortedMap<KubectlMessage, usize>,
+    failure_notes: SortedMap<KubectlMessage, usize>,
     has_duplicate_key: bool,
     /// The index of the note about the source's watch events.
-    watch: Option<usize>,
+    watch_note: Option<usize>,
     /// The problem to report if the source has no objects.
-    unusable: Option<Problem>,
+    no_objects_problem: Option<Problem>,
 }
 
 impl SourceNotes {
-    /// Forgets the notes from index `notes` on, which were removed.
-    pub(super) fn forget_from(&mut self, notes: usize) {
-        self.failures.retain(|_, index| *index < notes);
-        self.watch.take_if(|index| *index >= notes);
+    /// Forgets the notes from index `first_removed` on, which were removed.
+    pub(super) fn forget_from(&mut self, first_removed: usize) {
+        self.failure_notes.retain(|_, index| *index < first_removed);
+        self.watch_note.take_if(|index| *index >= first_removed);
     }
 }
 
-impl Collector {
+impl Accumulator {
     pub(crate) fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
         match diagnostic {
-            SourceDiagnostic::KubectlMessage(kubectl_message) => self.kubectl_message(line, kubectl_message),
-            SourceDiagnostic::Stray => match self.source.stray_lines.and_then(|at| self.notes.get_mut(at)) {
+            SourceDiagnostic::KubectlMessage(kubectl_message) => {
+                self.record_kubectl_message(line, kubectl_message)
+            }
+            SourceDiagnostic::UnrecognizedLine => match self
+                .source_notes
+                .unrecognized_lines_note
+                .and_then(|index| self.notes.get_mut(index))
+            {
                 Some(Note::StrayText { count, .. }) => *count += 1,
                 _ => {
-                    self.source.stray_lines = Some(self.notes.len());
+                    self.source_notes.unrecognized_lines_note = Some(self.notes.len());
                     let place = self.place_at(line);
                     self.notes.push(Note::StrayText { place, count: 1 });
                 }
             },
-            SourceDiagnostic::Unusable(issue) => drop(self.source.unusable.get_or_insert(issue.into())),
-            SourceDiagnostic::Issue(Issue::DuplicateKey(_)) if self.source.has_duplicate_key => {}
+            SourceDiagnostic::Unusable(issue) => {
+                self.source_notes.no_objects_problem.get_or_insert(issue.into());
+            }
+            SourceDiagnostic::Issue(Issue::DuplicateKey(_)) if self.source_notes.has_duplicate_key => {}
             SourceDiagnostic::Issue(issue) => {
-                self.source.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
+                self.source_notes.has_duplicate_key |= matches!(issue, Issue::DuplicateKey(_));
                 self.warn(self.place_at(line), issue.into());
             }
         }
     }
 
     /// Records a `Status` object, which the API server returns for a failed request.
-    pub(crate) fn status(&mut self, message: &str) {
-        self.kubectl_message(0, KubectlMessage::failure(message));
+    pub(crate) fn record_status(&mut self, message: &str) {
+        self.record_kubectl_message(0, KubectlMessage::failure(message));
     }
 
     /// Records a watch event. `index` is the position of its object in `drafts`, or `None` if no object was read.
-    pub(crate) fn watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
-        self.list_seen();
-        if self.source.watch.is_none() {
-            self.source.watch = Some(self.notes.len());
+    pub(crate) fn record_watch_event(&mut self, index: Option<usize>, event: WatchEvent) {
+        self.count_list();
+        if self.source_notes.watch_note.is_none() {
+            self.source_notes.watch_note = Some(self.notes.len());
             let place = Place {
                 document: 0,
                 ..self.place_at(0)
@@ -76,16 +84,21 @@ impl Collector {
         self.watch_events.extend(index.map(|index| (index, event)));
     }
 
-    /// Records a list, which may be a page of a longer one. `list` is its kind and resourceVersion. `remaining` is
-    /// `Some` if it has a continue token.
-    pub(crate) fn page(&mut self, list: (&str, u64), items: u64, remaining: Option<u64>) {
-        if remaining.is_some() || list.1 != 0 {
+    /// Records a list, which may be a page of a longer one. `list_key` is its kind and resourceVersion.
+    /// `remaining_item_count` is `Some` if it has a continue token.
+    pub(crate) fn record_page(
+        &mut self,
+        list_key: (&str, u64),
+        item_count: u64,
+        remaining_item_count: Option<u64>,
+    ) {
+        if remaining_item_count.is_some() || list_key.1 != 0 {
             self.pages.push(Page {
                 place: self.place_at(0),
-                list: (list.0.to_owned(), list.1),
-                items,
-                continues: remaining.is_some(),
-                remaining: remaining.unwrap_or(0),
+                list_key: (list_key.0.to_owned(), list_key.1),
+                item_count,
+                has_continue_token: remaining_item_count.is_some(),
+                remaining_item_count: remaining_item_count.unwrap_or(0),
             });
         }
     }
@@ -93,14 +106,14 @@ impl Collector {
     /// Notes the lists whose pages are missing. Call it after the last source.
     pub(crate) fn note_missing_pages(&mut self) {
         let pages = std::mem::take(&mut self.pages);
-        for (page, missing) in pages::incomplete(&pages) {
-            self.warn(page.place.clone(), Issue::PagesMissing(missing).into());
+        for (page, missing_count) in pages::incomplete_lists(&pages) {
+            self.warn(page.place.clone(), Issue::PagesMissing(missing_count).into());
         }
     }
 
     /// Fails if the current source has no Kubernetes data. The problem describes what it has instead.
     pub(crate) fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
-        if self.found_since(start) {
+        if self.has_read_data_since(start) {
             return Ok(());
         }
         let has_errors = self
@@ -108,7 +121,7 @@ impl Collector {
             .last()
             .is_some_and(|path| super::bundle::is_error_list(path))
             && self.checkpoint().skipped > start.skipped;
-        Err(match self.source.unusable.take() {
+        Err(match self.source_notes.no_objects_problem.take() {
             Some(problem) => problem,
             None if has_errors => Issue::BundleErrors.into(),
             None => Problem::NothingFound,
@@ -117,63 +130,75 @@ impl Collector {
 
     /// Fails if an archive has no Kubernetes data, with the error of its first damaged file if there is one.
     pub(crate) fn end_archive(&self, name: &str, start: &Checkpoint) -> Result<(), LoadError> {
-        if self.found_since(start) {
+        if self.has_read_data_since(start) {
             return Ok(());
         }
         let nothing_found = || crate::input::source_error(name, Problem::NothingFound);
-        Err(self.first_damaged(start.notes).unwrap_or_else(nothing_found))
+        Err(self
+            .first_damaged_file_error(start.notes)
+            .unwrap_or_else(nothing_found))
     }
 
-    /// The error of the first skipped file that may contain objects, starting at note index `from`.
-    pub(crate) fn first_damaged(&self, from: usize) -> Option<LoadError> {
-        self.notes.iter().skip(from).find_map(|note| match note {
+    /// The error of the first skipped file that may contain objects, starting at note index `first_note`.
+    pub(crate) fn first_damaged_file_error(&self, first_note: usize) -> Option<LoadError> {
+        self.notes.iter().skip(first_note).find_map(|note| match note {
             Note::FileSkipped(error) if note.is_missing_input() => Some(error.clone()),
             _ => None,
         })
     }
 
-    fn kubectl_message(&mut self, line: u64, kubectl_message: KubectlMessage) {
+    fn record_kubectl_message(&mut self, line: u64, parsed_message: KubectlMessage) {
         let place = self.place_at(line);
-        let source = &mut self.source;
-        match &kubectl_message {
+        let source = &mut self.source_notes;
+        match &parsed_message {
             KubectlMessage::Failure { message, .. } | KubectlMessage::NotFound(message) => {
                 source
-                    .unusable
+                    .no_objects_problem
                     .take_if(|problem| *problem == Issue::NoResources.into());
                 source
-                    .unusable
-                    .get_or_insert(Issue::ErrorMessage(excerpt_of(message, 200)).into());
+                    .no_objects_problem
+                    .get_or_insert(Issue::ErrorMessage(excerpt_with_length(message, 200)).into());
             }
-            KubectlMessage::NoResources => drop(source.unusable.get_or_insert(Issue::NoResources.into())),
+            KubectlMessage::NoResources => {
+                source.no_objects_problem.get_or_insert(Issue::NoResources.into());
+            }
             KubectlMessage::Other | KubectlMessage::LogsBegin | KubectlMessage::IncompleteDiscovery(_) => {}
         }
-        if kubectl_message.is_failure() && source.failures.len() < MAX_FAILURE_NOTES {
-            if source.failures.contains_key(&kubectl_message) {
+        if parsed_message.is_failure() && source.failure_notes.len() < MAX_FAILURE_NOTES {
+            if source.failure_notes.contains_key(&parsed_message) {
                 return;
             }
-            source.failures.insert(kubectl_message.clone(), self.notes.len());
-            match kubectl_message {
+            source
+                .failure_notes
+                .insert(parsed_message.clone(), self.notes.len());
+            match parsed_message {
                 KubectlMessage::IncompleteDiscovery(groups) => {
                     self.notes.push(Note::IncompleteDiscovery { place, groups });
                 }
                 KubectlMessage::Failure {
-                    forbidden: Some(what),
+                    forbidden: Some(resource),
                     ..
                 } => {
-                    let why = NotListed::Forbidden;
-                    self.notes.push(Note::NotRead { what, why });
+                    let reason = NotListed::Forbidden;
+                    self.notes.push(Note::NotRead {
+                        what: resource,
+                        why: reason,
+                    });
                 }
                 KubectlMessage::Failure { message, .. } => {
-                    self.warn(place, Issue::RequestFailed(excerpt_of(&message, 200)).into());
+                    self.warn(
+                        place,
+                        Issue::RequestFailed(excerpt_with_length(&message, 200)).into(),
+                    );
                 }
                 _ => {}
             }
             return;
         }
-        match source.messages.and_then(|at| self.notes.get_mut(at)) {
+        match source.messages_note.and_then(|index| self.notes.get_mut(index)) {
             Some(Note::TextPassedOver { count, .. }) => *count = count.saturating_add(1),
             _ => {
-                source.messages = Some(self.notes.len());
+                source.messages_note = Some(self.notes.len());
                 self.notes.push(Note::TextPassedOver { place, count: 1 });
             }
         }
@@ -181,7 +206,7 @@ impl Collector {
 
     fn warn(&mut self, place: Place, problem: Problem) {
         self.notes
-            .push(Note::FileSkipped(LoadError::of_document(place, problem)));
+            .push(Note::FileSkipped(LoadError::for_document(place, problem)));
     }
 
     fn place_at(&self, line: u64) -> Place {

@@ -19,7 +19,7 @@ impl TemplateSample {
             .labels
             .iter()
             .find(|(key, _)| names.text(*key) == HASH_LABEL)?;
-        self.is_new_enough(meta.creation_timestamp.map(|at| at.0))
+        self.is_new_enough(meta.creation_timestamp.map(|time| time.0))
             .then_some(*label)
     }
 
@@ -33,17 +33,23 @@ impl TemplateSample {
         {
             return false;
         }
-        let created = item
+        let creation_time = item
             .lines()
             .find_map(|line| line.trim_start().strip_prefix("creationTimestamp: "));
-        self.is_new_enough(created.and_then(|text| parse_timestamp(text.trim_matches(['"', '\''])).ok()?))
+        self.is_new_enough(
+            creation_time.and_then(|text| parse_timestamp(text.trim_matches(['"', '\''])).ok()?),
+        )
     }
 
     pub(super) fn add(&mut self, meta: &ObjectMeta, label: Name, spec: &Value) {
-        let created = meta.creation_timestamp.map(|at| at.0);
-        if let Ok(template) = Template::new(crate::wire::hash_value(&spec["template"])) {
-            let position = self.0.iter().take_while(|(newer, ..)| *newer >= created).count();
-            self.0.insert(position, (created, template, label));
+        let creation_time = meta.creation_timestamp.map(|time| time.0);
+        if let Ok(template) = Template::new(crate::wire::to_hashable_value(&spec["template"])) {
+            let position = self
+                .0
+                .iter()
+                .take_while(|(sampled_time, ..)| *sampled_time >= creation_time)
+                .count();
+            self.0.insert(position, (creation_time, template, label));
             self.0.truncate(REPLICA_SETS_EXAMINED);
         }
     }
@@ -55,9 +61,9 @@ impl TemplateSample {
             .map(|(_, template, label)| (template.clone(), names.text(*label)))
     }
 
-    fn is_new_enough(&self, created: Option<i64>) -> bool {
+    fn is_new_enough(&self, creation_time: Option<i64>) -> bool {
         self.0
             .get(REPLICA_SETS_EXAMINED - 1)
-            .is_none_or(|(oldest, ..)| created > *oldest)
+            .is_none_or(|(oldest, ..)| creation_time > *oldest)
     }
 }

@@ -12,7 +12,7 @@ pub(crate) enum WatchEvent {
 }
 
 impl WatchEvent {
-    pub(crate) fn of_type(text: &str) -> Option<Self> {
+    pub(crate) fn from_type(text: &str) -> Option<Self> {
         match text {
             "ADDED" | "MODIFIED" => Some(WatchEvent::Changed),
             "DELETED" => Some(WatchEvent::Deleted),
@@ -23,16 +23,16 @@ impl WatchEvent {
 }
 
 /// For each object, whether it remains after `events`, which are sorted by the index of their object.
-pub(crate) fn remaining<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
-    let mut last = BTreeMap::new();
-    let mut remains = vec![true; keys.len()];
+pub(crate) fn remaining_after<K: Ord>(keys: &[K], events: &[(usize, WatchEvent)]) -> Vec<bool> {
+    let mut last_events = BTreeMap::new();
+    let mut keep_flags = vec![true; keys.len()];
     for &(index, event) in events {
-        if let Some((earlier, _)) = last.insert(&keys[index], (index, event)) {
-            remains[earlier] = false;
+        if let Some((earlier, _)) = last_events.insert(&keys[index], (index, event)) {
+            keep_flags[earlier] = false;
         }
     }
-    for (key, remains) in keys.iter().zip(&mut remains) {
-        *remains &= !matches!(last.get(key), Some((_, WatchEvent::Deleted)));
+    for (key, keep) in keys.iter().zip(&mut keep_flags) {
+        *keep &= !matches!(last_events.get(key), Some((_, WatchEvent::Deleted)));
     }
-    remains
+    keep_flags
 }

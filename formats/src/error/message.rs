@@ -4,52 +4,52 @@ use crate::catalogue::Lang;
 use crate::error::ProblemKind;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::Limit;
-use kubeloupe_core::versions::{Gate, GateRefused, GateState};
+use kubeloupe_core::versions::{Gate, GateError, GateState};
 
 /// Formats an error as `place: field: cause. Remedy.`
 pub fn describe_error(error: &LoadError, lang: Lang) -> String {
-    [&error.field, &place(&error.place, lang)]
+    [&error.field, &describe_place(&error.place, lang)]
         .into_iter()
         .filter(|label| !label.is_empty())
-        .fold(problem(&error.problem, lang), |text, label| {
+        .fold(describe_problem(&error.problem, lang), |text, label| {
             tr!(lang, common_labelled, label = label, text = text)
         })
 }
 
 /// Formats a location such as `dump.yaml, document 2, line 10, column 3`, omitting the unknown parts.
-pub(crate) fn place(place: &Place, lang: Lang) -> String {
+pub(crate) fn describe_place(location: &Place, lang: Lang) -> String {
     let mut parts = Vec::new();
-    if !place.source.is_empty() {
-        parts.push(place.source.clone());
+    if !location.source.is_empty() {
+        parts.push(location.source.clone());
     }
-    if place.document > 0 {
+    if location.document > 0 {
         parts.push(tr!(
             lang,
             error_place_document,
-            number = place.document.to_string()
+            number = location.document.to_string()
         ));
     }
-    let (line, column) = (place.line.to_string(), place.column.to_string());
-    if place.line > 0 && place.column > 0 {
+    let (line, column) = (location.line.to_string(), location.column.to_string());
+    if location.line > 0 && location.column > 0 {
         parts.push(tr!(lang, error_place_line_column, line = line, column = column));
-    } else if place.line > 0 {
+    } else if location.line > 0 {
         parts.push(tr!(lang, error_place_line, line = line));
     }
     parts.join(lang.comma())
 }
 
 /// Formats the cause and the remedy.
-fn problem(problem: &Problem, lang: Lang) -> String {
-    match problem.kind() {
+fn describe_problem(cause: &Problem, lang: Lang) -> String {
+    match cause.kind() {
         ProblemKind::Issue(issue) => issue.describe(lang),
         ProblemKind::NotScalable { kind, scalable } => {
             tr!(lang, error_not_scalable, kind = kind, kinds = scalable.join(", "))
         }
-        ProblemKind::Basic => basic_problem(problem, lang),
+        ProblemKind::Basic => describe_basic_problem(cause, lang),
     }
 }
 
-fn basic_problem(problem: &Problem, lang: Lang) -> String {
+fn describe_basic_problem(problem: &Problem, lang: Lang) -> String {
     match problem {
         Problem::Syntax(detail) if detail.starts_with("mapping values are not allowed") => {
             tr!(lang, error_unquoted_colon).to_owned()
@@ -59,7 +59,10 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::WrongType { expected, found } => {
             let needs_quotes = matches!(expected, Expected::Text | Expected::Version)
                 && matches!(found, Found::Bool | Found::Number);
-            let (expected, found) = (self::expected(*expected, lang), self::found(*found, lang));
+            let (expected, found) = (
+                self::expected_text(*expected, lang),
+                self::found_text(*found, lang),
+            );
             if needs_quotes {
                 tr!(lang, error_unquoted, expected = expected, found = found)
             } else {
@@ -69,7 +72,7 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::Unreadable { expected, text } => tr!(
             lang,
             error_invalid_value,
-            expected = self::expected(*expected, lang),
+            expected = self::expected_text(*expected, lang),
             text = text
         ),
         Problem::Limit { limit, value } => {
@@ -96,7 +99,7 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
         ),
         Problem::UnknownWord {
             vocabulary,
-            word,
+            word: value,
             nearest,
             known,
         } => {
@@ -109,7 +112,7 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
                 lang,
                 error_unknown_value,
                 category = vocabulary_text(*vocabulary, lang),
-                value = word,
+                value = value,
                 hint = hint
             )
         }
@@ -138,11 +141,15 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
         Problem::NotText => tr!(lang, error_not_text).to_owned(),
         Problem::Compressed => tr!(lang, error_compressed).to_owned(),
         Problem::Damaged => tr!(lang, error_damaged).to_owned(),
-        Problem::OutOfRange { least, most, found } => tr!(
+        Problem::OutOfRange {
+            least: min,
+            most: max,
+            found,
+        } => tr!(
             lang,
             error_out_of_range,
-            min = least.to_string(),
-            max = most.to_string(),
+            min = min.to_string(),
+            max = max.to_string(),
             found = found
         ),
         Problem::StrayText => tr!(lang, error_stray_text).to_owned(),
@@ -153,19 +160,23 @@ fn basic_problem(problem: &Problem, lang: Lang) -> String {
             minor = minor.to_string(),
             nearest = nearest
         ),
-        Problem::Gate { gate, minor, why } => self::gate(*gate, *minor, *why, lang),
+        Problem::Gate {
+            gate,
+            minor,
+            why: reason,
+        } => self::describe_gate_error(*gate, *minor, *reason, lang),
         Problem::NoTemplate => tr!(lang, error_no_template).to_owned(),
         Problem::NothingFound => tr!(lang, error_no_objects).to_owned(),
     }
 }
 
 /// Explains why a feature gate cannot be set, and what to do instead.
-fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> String {
+fn describe_gate_error(feature_gate: Gate, minor: u32, reason: GateError, lang: Lang) -> String {
     let version = minor.to_string();
-    let cause = match why {
-        GateRefused::MinorNotCompared => tr!(lang, error_gate_minor_not_compared, minor = version),
-        GateRefused::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = version),
-        GateRefused::NotThere { since: Some(since) } => {
+    let cause = match reason {
+        GateError::MinorNotCompared => tr!(lang, error_gate_minor_not_compared, minor = version),
+        GateError::NotThere { since: None } => tr!(lang, error_gate_unknown, minor = version),
+        GateError::NotThere { since: Some(since) } => {
             tr!(
                 lang,
                 error_gate_too_new,
@@ -173,17 +184,17 @@ fn gate(gate: Gate, minor: u32, why: GateRefused, lang: Lang) -> String {
                 since = since.to_string()
             )
         }
-        GateRefused::Fixed(GateState::GoneOff) => tr!(lang, error_gate_removed_off, minor = version),
-        GateRefused::Fixed(GateState::GoneOn) => tr!(lang, error_gate_removed_on, minor = version),
-        GateRefused::Fixed(_) => tr!(lang, error_gate_locked, minor = version),
-        GateRefused::Needs(needed) => tr!(lang, error_gate_needs, required = needed.name()),
+        GateError::Fixed(GateState::GoneOff) => tr!(lang, error_gate_removed_off, minor = version),
+        GateError::Fixed(GateState::GoneOn) => tr!(lang, error_gate_removed_on, minor = version),
+        GateError::Fixed(_) => tr!(lang, error_gate_locked, minor = version),
+        GateError::Needs(required_gate) => tr!(lang, error_gate_needs, required = required_gate.name()),
     };
-    let remedy = match (why, gate.switches().next()) {
-        (GateRefused::Needs(needed), _) => tr!(
+    let remedy = match (reason, feature_gate.switches().next()) {
+        (GateError::Needs(required_gate), _) => tr!(
             lang,
             error_remedy_gate_needs,
-            gate = gate.name(),
-            required = needed.name()
+            gate = feature_gate.name(),
+            required = required_gate.name()
         ),
         (_, Some(switch)) => tr!(lang, error_remedy_gate_switch, name = switch.name()),
         (_, None) => tr!(lang, error_remedy_gate_remove).to_owned(),
@@ -198,8 +209,8 @@ fn suggestion(nearest: Option<&str>, known: &[&str], lang: Lang) -> String {
     }
 }
 
-fn expected(expected: Expected, lang: Lang) -> &'static str {
-    match expected {
+fn expected_text(expected_type: Expected, lang: Lang) -> &'static str {
+    match expected_type {
         Expected::Text => tr!(lang, error_type_string),
         Expected::Bool => tr!(lang, error_expected_bool),
         Expected::Integer => tr!(lang, error_type_integer),
@@ -218,8 +229,8 @@ fn expected(expected: Expected, lang: Lang) -> &'static str {
     }
 }
 
-fn found(found: Found, lang: Lang) -> &'static str {
-    match found {
+fn found_text(found_type: Found, lang: Lang) -> &'static str {
+    match found_type {
         Found::Null => tr!(lang, error_type_null),
         Found::Bool => tr!(lang, error_type_boolean),
         Found::Number => tr!(lang, error_type_number),
@@ -277,7 +288,7 @@ mod tests {
 
     #[test]
     fn errors_state_location_cause_and_remedy() {
-        let error = LoadError::of_field(
+        let error = LoadError::for_field(
             Place {
                 source: "dump.yaml".to_owned(),
                 document: 2,
@@ -299,7 +310,7 @@ mod tests {
             describe_error(&error, Lang::Zh),
             "dump.yaml、第 2 个文档、第 10 行第 3 列：metadata.labels.version：应为字符串，实际为数字。请为该值加上引号。"
         );
-        let error = LoadError::of_document(
+        let error = LoadError::for_document(
             Place::default(),
             Problem::UnknownField {
                 name: "knds".to_owned(),

@@ -5,7 +5,7 @@ pub(crate) mod message;
 
 use crate::catalogue::Lang;
 use crate::limits::{Limit, Limits};
-use kubeloupe_core::versions::{Gate, GateRefused};
+use kubeloupe_core::versions::{Gate, GateError};
 use message::describe_error;
 use std::fmt;
 
@@ -14,6 +14,7 @@ pub use issue::{Issue, ProblemKind};
 /// An error that prevented an input from being loaded. No part of that input was loaded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LoadError {
+    /// The location of the error in the input.
     pub place: Box<Place>,
     /// The field path, such as `items[3].metadata.finalizers`. Empty if the error concerns the whole document.
     pub field: String,
@@ -22,12 +23,12 @@ pub struct LoadError {
 
 impl LoadError {
     /// An error that concerns a whole document.
-    pub(crate) fn of_document(place: Place, problem: Problem) -> Self {
-        Self::of_field(place, String::new(), problem)
+    pub(crate) fn for_document(place: Place, problem: Problem) -> Self {
+        Self::for_field(place, String::new(), problem)
     }
 
     /// An error in the field at the path `field`.
-    pub(crate) fn of_field(place: Place, field: String, problem: Problem) -> Self {
+    pub(crate) fn for_field(place: Place, field: String, problem: Problem) -> Self {
         LoadError {
             place: Box::new(place),
             field,
@@ -97,6 +98,7 @@ pub enum Problem {
     },
     /// A value is not one of the allowed values.
     UnknownWord {
+        /// The set of values that are allowed here.
         vocabulary: Vocabulary,
         /// The invalid value.
         word: String,
@@ -168,7 +170,8 @@ pub enum Problem {
         gate: Gate,
         /// The simulated minor version.
         minor: u32,
-        why: GateRefused,
+        /// The reason why the gate cannot be set.
+        why: GateError,
     },
 }
 
@@ -244,7 +247,7 @@ impl std::error::Error for LoadError {}
 
 /// Returns the entry of `known` with the smallest edit distance from `word`, if `word` could be a typo of it.
 #[doc(hidden)]
-pub fn nearest<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
+pub fn closest_match<'k>(word: &str, known: &[&'k str]) -> Option<&'k str> {
     // Input this long is not a typo, and the cost of the edit distance grows with its length.
     if word.len() > 64 {
         return None;
@@ -266,9 +269,9 @@ fn edit_distance(left: &str, right: &str) -> usize {
         let mut diagonal = row[0];
         row[0] = i + 1;
         for (j, to) in right.iter().enumerate() {
-            let replaced = diagonal + usize::from(from != *to);
+            let substitution_cost = diagonal + usize::from(from != *to);
             diagonal = row[j + 1];
-            row[j + 1] = replaced.min(row[j] + 1).min(diagonal + 1);
+            row[j + 1] = substitution_cost.min(row[j] + 1).min(diagonal + 1);
         }
     }
     row[right.len()]
@@ -281,10 +284,13 @@ mod tests {
     #[test]
     fn only_similar_names_are_suggested() {
         const KNOWN: &[&str] = &["propagationPolicy", "namespace", "name"];
-        assert_eq!(nearest("propogationPolicy", KNOWN), Some("propagationPolicy"));
-        assert_eq!(nearest("NameSpace", KNOWN), Some("namespace"));
-        assert_eq!(nearest("nam", KNOWN), Some("name"));
-        assert_eq!(nearest("volume", KNOWN), None);
-        assert_eq!(nearest(&"n".repeat(1000), KNOWN), None);
+        assert_eq!(
+            closest_match("propogationPolicy", KNOWN),
+            Some("propagationPolicy")
+        );
+        assert_eq!(closest_match("NameSpace", KNOWN), Some("namespace"));
+        assert_eq!(closest_match("nam", KNOWN), Some("name"));
+        assert_eq!(closest_match("volume", KNOWN), None);
+        assert_eq!(closest_match(&"n".repeat(1000), KNOWN), None);
     }
 }

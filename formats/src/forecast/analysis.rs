@@ -1,11 +1,11 @@
 //! Forecasts a deletion under each requested cascading policy.
 
 use super::render::{render, with_skipped_input};
-use super::report::{Report, cascade_id, report};
+use super::report::{Report, build_report, cascade_id};
 use super::{Forecaster, Summary, TargetError};
 use crate::dump::Note;
 use crate::text::Lang;
-use kubeloupe_core::analyse::{Cascade, Caveat, Fate, Forecast, Impact, ImpactRun};
+use kubeloupe_core::analyse::{Cascade, Caveat, Forecast, Impact, ImpactRun, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Object, ObjectKey};
 use std::sync::{Arc, OnceLock};
@@ -14,7 +14,7 @@ use std::sync::{Arc, OnceLock};
 #[derive(Clone, Debug)]
 pub struct DeletionAnalysis {
     cluster: Cluster,
-    delete: Vec<Arc<Object>>,
+    targets: Vec<Arc<Object>>,
     impacts: Vec<Impact>,
     /// Copies of the `forecast` of each of `impacts`, made on first use.
     forecasts: OnceLock<Vec<Forecast>>,
@@ -77,14 +77,16 @@ impl DeletionAnalysis {
     /// `data-loss`, `stuck`, `outage` or `not-simulated`.
     #[doc(hidden)]
     pub fn policies_meeting(&self, condition: &str) -> Vec<&'static str> {
-        let meets = |impact: &&Impact| match condition {
+        let meets_condition = |impact: &&Impact| match condition {
             "data-loss" => Summary::of(impact).loses_data(),
-            "stuck" => impact.caused().any(|verdict| verdict.fate == Fate::Stuck),
+            "stuck" => impact
+                .relevant_verdicts()
+                .any(|verdict| verdict.fate == ObjectOutcome::Stuck),
             "outage" => !impact.outages.is_empty(),
             "not-simulated" => !impact.limits.is_empty(),
             _ => false,
         };
-        let impacts = self.impacts.iter().filter(meets);
+        let impacts = self.impacts.iter().filter(meets_condition);
         impacts
             .map(|impact| cascade_id(impact.forecast.question.cascade))
             .collect()
@@ -94,20 +96,20 @@ impl DeletionAnalysis {
     /// forecast.
     pub fn json(&self) -> String {
         let mut json = String::new();
-        let last = self.json_in_pieces(&mut |chunk| json.push_str(chunk));
-        json + &last
+        let last_chunk = self.json_chunks(&mut |chunk| json.push_str(chunk));
+        json + &last_chunk
     }
 
     /// Streams [`DeletionAnalysis::json`] without holding it in memory. `receive` gets each chunk but the last, which
     /// is returned.
-    pub fn json_in_pieces(&self, receive: &mut dyn FnMut(&str)) -> String {
+    pub fn json_chunks(&self, receive: &mut dyn FnMut(&str)) -> String {
         crate::json::to_json_chunks(&self.full_report(), receive)
     }
 
     /// The data of [`DeletionAnalysis::json`], for other serializers.
     pub fn full_report(&self) -> impl serde::Serialize {
-        let base = report(&self.cluster, &self.delete, &[], &self.notes);
-        super::impact_report::document(base, &self.delete, &self.impacts)
+        let base = build_report(&self.cluster, &self.targets, &[], &self.notes);
+        super::impact_report::build_document(base, &self.targets, &self.impacts)
     }
 
     /// Inserts `notes` before the notes about the input.
@@ -134,18 +136,18 @@ impl DeletionAnalysis {
 
     /// The structured report.
     pub fn report(&self) -> Report {
-        report(&self.cluster, &self.delete, &self.impacts, &self.notes)
+        build_report(&self.cluster, &self.targets, &self.impacts, &self.notes)
     }
 
     /// The report as plain text.
-    pub fn table(&self, lang: Lang) -> String {
-        let report = render(&self.delete, &self.impacts, lang, false);
+    pub fn text(&self, lang: Lang) -> String {
+        let report = render(&self.targets, &self.impacts, lang, false);
         with_skipped_input(report, &self.notes, &self.cluster, lang, false)
     }
 
     /// The report as Markdown.
     pub fn markdown(&self, lang: Lang) -> String {
-        let report = impact_markdown(&self.delete, &self.impacts, lang);
+        let report = impact_markdown(&self.targets, &self.impacts, lang);
         with_skipped_input(report, &self.notes, &self.cluster, lang, true)
     }
 }
@@ -221,8 +223,8 @@ impl DeletionAnalysisRun {
 
     /// The number of steps taken so far, over all policies.
     pub fn steps(&self) -> u64 {
-        let done: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
-        done + self.run.as_ref().map_or(0, ImpactRun::steps)
+        let finished_steps: u64 = self.impacts.iter().map(|impact| impact.forecast.steps).sum();
+        finished_steps + self.run.as_ref().map_or(0, ImpactRun::steps)
     }
 
     /// Returns the forecasts of the policies that have been simulated.
@@ -230,9 +232,9 @@ impl DeletionAnalysisRun {
         for impact in &mut self.impacts {
             super::unread::attribute_unknown_volumes(&mut impact.caveats, forecaster.notes());
         }
-        let stored = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
+        let stored_object = |key: &ObjectKey| forecaster.world().api().get(key).cloned();
         DeletionAnalysis {
-            delete: self.keys.iter().filter_map(stored).collect(),
+            targets: self.keys.iter().filter_map(stored_object).collect(),
             cluster: self
                 .impacts
                 .last()
@@ -248,7 +250,7 @@ impl DeletionAnalysisRun {
 /// Renders the forecasts of one deletion as Markdown.
 pub fn forecast_markdown(
     cluster: &Cluster,
-    delete: &[Arc<Object>],
+    targets: &[Arc<Object>],
     forecasts: &[Forecast],
     lang: Lang,
 ) -> String {
@@ -256,12 +258,12 @@ pub fn forecast_markdown(
         .iter()
         .map(|forecast| Impact::new(cluster.clone(), forecast.clone()))
         .collect();
-    impact_markdown(delete, &impacts, lang)
+    impact_markdown(targets, &impacts, lang)
 }
 
 /// Like [`forecast_markdown`], with the caveats and what follows once operators remove their finalizers.
-pub fn impact_markdown(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
-    render(delete, impacts, lang, true)
+pub fn impact_markdown(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang) -> String {
+    render(targets, impacts, lang, true)
 }
 
 /// Parses the value of `--cascade`. No value selects all policies; an unknown value returns `None`.

@@ -11,8 +11,8 @@ const GAP: usize = 2;
 
 impl Columns {
     /// Appends a row.
-    pub(super) fn cells(&mut self, cells: Vec<String>) {
-        self.rows.push(cells);
+    pub(super) fn push_row(&mut self, row: Vec<String>) {
+        self.rows.push(row);
     }
 
     /// Appends the table as plain text, without trailing spaces.
@@ -27,8 +27,8 @@ impl Columns {
         for cells in &self.rows {
             let mut line = String::new();
             for (cell, widest) in cells.iter().zip(&widths) {
-                let fill = widest + GAP - width(cell);
-                let _ = write!(line, "{cell}{:fill$}", "");
+                let padding = widest + GAP - width(cell);
+                let _ = write!(line, "{cell}{:padding$}", "");
             }
             text.push_str(line.trim_end());
             text.push('\n');
@@ -67,8 +67,8 @@ mod tests {
     #[test]
     fn columns_align_with_wide_characters() {
         let mut columns = Columns::default();
-        columns.cells(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
-        columns.cells(vec!["Pod x".to_owned(), "b".to_owned()]);
+        columns.push_row(vec!["对象".to_owned(), "a".to_owned(), String::new()]);
+        columns.push_row(vec!["Pod x".to_owned(), "b".to_owned()]);
         let mut text = String::new();
         columns.write_to(&mut text);
         assert_eq!(text, "对象   a\nPod x  b\n");
@@ -77,9 +77,9 @@ mod tests {
     #[test]
     fn markdown_cells_are_escaped() {
         let mut columns = Columns::default();
-        columns.cells(vec!["object".to_owned(), "a".to_owned()]);
-        columns.cells(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
-        columns.cells(vec!["Pod z".to_owned(), String::new()]);
+        columns.push_row(vec!["object".to_owned(), "a".to_owned()]);
+        columns.push_row(vec!["Pod x|y".to_owned(), "<b>".to_owned()]);
+        columns.push_row(vec!["Pod z".to_owned(), String::new()]);
         let mut text = String::new();
         columns.write_markdown(&mut text);
         assert_eq!(

@@ -45,7 +45,7 @@ pub(super) fn read_pruned(source: Source<'_>) -> Option<Result<Vec<ManifestEntry
     Some(Ok(entries.collect()))
 }
 
-/// Splits `KIND[.GROUP]/NAME OPERATION`, which may be followed by a remark such as `(server dry run)`.
+/// Splits `KIND[.GROUP]/NAME OPERATION`, which may be followed by a suffix such as `(server dry run)`.
 fn parse_line(line: &str) -> Option<(&str, &str, &str)> {
     let mut words = line.trim_end().split(' ');
     let ((kind, name), operation) = (words.next()?.split_once('/')?, words.next()?);

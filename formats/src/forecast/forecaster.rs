@@ -8,7 +8,7 @@ use crate::epoch::Epoch;
 use crate::snapshot::Snapshot;
 use crate::version_choice::minor_note;
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastRun, Question};
+use kubeloupe_core::analyse::{Baseline, Cascade, Forecast, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::job::{Job, Pace, SLICE_STEPS, complete};
 use kubeloupe_core::object::{DefaultPolicy, KindId, Name, Object, ObjectKey, builtin_kinds};
@@ -20,9 +20,9 @@ use std::sync::{Arc, Mutex, MutexGuard};
 #[derive(Clone, Debug)]
 pub struct Forecaster {
     /// The cluster after the informers have synced and before any controller has acted.
-    start: World,
+    initial_world: World,
     /// The cluster after the controllers have processed their initial work. Every deletion starts from here.
-    settled: ForecastRun,
+    settled_run: ForecastRun,
     /// The UIDs of placeholder objects for owners that are not in the dump.
     placeholders: Set<Name>,
     /// What happens if nothing is deleted. Each forecast is compared with it.
@@ -35,7 +35,7 @@ pub struct Forecaster {
 impl Forecaster {
     /// Reads the dumps of one cluster and syncs its controllers.
     pub fn read(sources: &[Source<'_>], config: Config, options: &Options) -> Result<Self, LoadError> {
-        let mut cluster = built_in(config.minor);
+        let mut cluster = built_in_cluster(config.minor);
         let dump = read_dump(sources, &mut cluster, options)?;
         Ok(Self::of_dump(cluster, dump, config))
     }
@@ -53,7 +53,7 @@ impl Forecaster {
     /// Resolves a target of the form `KIND[.GROUP]/[NAMESPACE/]NAME`. A target without a namespace is looked up in
     /// `namespace`, or in all namespaces if that is `None`.
     pub fn object(&self, text: &str, namespace: Option<&str>) -> Result<ObjectKey, TargetError> {
-        resolve(&self.start, &self.short_names, text, namespace)
+        resolve(&self.initial_world, &self.short_names, text, namespace)
     }
 
     pub(super) fn short_names(&self) -> &[(Name, KindId)] {
@@ -61,16 +61,16 @@ impl Forecaster {
     }
 
     /// Simulates the deletion of these objects, in this order, to the end.
-    pub fn run(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
-        let mut run = self.start_run(delete, cascade);
+    pub fn run(&self, targets: &[ObjectKey], cascade: Cascade) -> ForecastRun {
+        let mut run = self.start_run(targets, cascade);
         while !run.advance(u64::MAX) {}
         run
     }
 
     /// Like [`Self::run`], but returns the run before its first step.
-    pub fn start_run(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
-        self.settled.with_question(Question {
-            delete: delete.to_vec(),
+    pub fn start_run(&self, targets: &[ObjectKey], cascade: Cascade) -> ForecastRun {
+        self.settled_run.with_query(ForecastQuery {
+            delete: targets.to_vec(),
             cascade,
         })
     }
@@ -78,25 +78,25 @@ impl Forecaster {
     /// Forecasts the deletion of these objects, in this order. The names of objects that controllers create during the
     /// run are not interned in [`Forecaster::cluster`]. To look them up, use
     /// [`DeletionAnalysis::cluster`](super::DeletionAnalysis::cluster).
-    pub fn forecast(&self, delete: &[ObjectKey], cascade: Cascade) -> Forecast {
-        self.finish(&self.run(delete, cascade))
+    pub fn forecast(&self, targets: &[ObjectKey], cascade: Cascade) -> Forecast {
+        self.finish(&self.run(targets, cascade))
     }
 
     /// Simulates the cluster to the end without deleting anything. A diagnosis is based on this run.
     pub fn run_baseline(&self) -> ForecastRun {
-        let mut run = self.settled();
+        let mut run = self.start_baseline();
         while !run.advance(u64::MAX) {}
         run
     }
 
     /// Like [`Self::run_baseline`], but returns the run before its first step.
-    pub fn settled(&self) -> ForecastRun {
-        self.settled.clone()
+    pub fn start_baseline(&self) -> ForecastRun {
+        self.settled_run.clone()
     }
 
     /// Whether a DELETE of this object without a policy is a background deletion (API-11).
     pub(super) fn defaults_to_background(&self, key: &ObjectKey) -> bool {
-        let world = self.settled.world();
+        let world = self.settled_run.world();
         let has_policy = |object: &Arc<Object>| {
             object.meta.has_finalizer(Name::ORPHAN) || object.meta.has_finalizer(Name::FOREGROUND_DELETION)
         };
@@ -115,20 +115,20 @@ impl Forecaster {
 
     /// The cluster after the informers have synced and before any controller has acted.
     pub fn world(&self) -> &World {
-        &self.start
+        &self.initial_world
     }
 
     /// The objects of the dump, without the placeholders for missing owners.
     pub fn objects(&self) -> impl Iterator<Item = &Object> {
-        let stored = self.start.api().objects();
-        stored
+        let stored_objects = self.initial_world.api().objects();
+        stored_objects
             .map(|object| &**object)
             .filter(|object| !self.placeholders.contains(&object.meta.uid))
     }
 
     /// The interned strings, kinds and version of the dump.
     pub fn cluster(&self) -> &Cluster {
-        self.start.cluster()
+        self.initial_world.cluster()
     }
 
     /// What was assumed, generated or skipped while the input was read.
@@ -164,12 +164,12 @@ impl Preparation {
         Self::with_listed(cluster, dump, &Set::default(), config)
     }
 
-    /// Like [`Self::new`], for a dump that is known to contain every object of the kinds in `listed`.
-    pub fn with_listed(cluster: Cluster, dump: Dump, listed: &Set<KindId>, config: Config) -> Self {
+    /// Like [`Self::new`], for a dump that is known to contain every object of the kinds in `listed_kinds`.
+    pub fn with_listed(cluster: Cluster, dump: Dump, listed_kinds: &Set<KindId>, config: Config) -> Self {
         let steps = Arc::<AtomicU64>::default();
-        let (listed, progress) = (listed.clone(), steps.clone());
+        let (listed_kinds, progress) = (listed_kinds.clone(), steps.clone());
         let job = Job::new(async move {
-            let version = minor_note(config.minor);
+            let version_note = minor_note(config.minor);
             let config = dump.config(config);
             let (mut objects, mut pace) = (Vec::with_capacity(dump.objects.len()), Pace::default());
             for object in dump.objects {
@@ -177,10 +177,10 @@ impl Preparation {
                 pace.spend(1).await;
             }
             Forecaster {
-                notes: version.into_iter().chain(dump.notes).collect(),
+                notes: version_note.into_iter().chain(dump.notes).collect(),
                 epoch: dump.epoch,
                 short_names: dump.short_names,
-                ..prepare(cluster, objects, listed, config, progress).await
+                ..prepare(cluster, objects, listed_kinds, config, progress).await
             }
         });
         Preparation {
@@ -225,7 +225,7 @@ impl Preparation {
 async fn prepare(
     cluster: Cluster,
     objects: Vec<Arc<Object>>,
-    listed: Set<KindId>,
+    listed_kinds: Set<KindId>,
     config: Config,
     progress: Arc<AtomicU64>,
 ) -> Forecaster {
@@ -234,7 +234,7 @@ async fn prepare(
         mut world,
         objects,
         assumed: placeholders,
-    } = Snapshot::in_slices(cluster, objects, &listed, config, 1, pace).await;
+    } = Snapshot::in_slices(cluster, objects, &listed_kinds, config, 1, pace).await;
     if !objects
         .iter()
         .any(|object| world.cluster().is_kind(object.kind, ("", "Namespace")))
@@ -248,31 +248,31 @@ async fn prepare(
         progress.store(world.steps(), Ordering::Relaxed);
         pace.spend(4).await;
     }
-    let no_deletion = Question {
+    let no_deletion = ForecastQuery {
         delete: Vec::new(),
         cascade: Cascade::ApiDefault,
     };
-    let mut settled = ForecastRun::new(
+    let mut settled_run = ForecastRun::new(
         &world,
         no_deletion,
         placeholders.clone(),
         ForecastLimits::default(),
     );
-    let report = |run: &ForecastRun| progress.store(world.steps() + run.steps(), Ordering::Relaxed);
-    while settled.unshare() || !settled.settle_for(SLICE_STEPS) {
-        report(&settled);
+    let report_progress = |run: &ForecastRun| progress.store(world.steps() + run.steps(), Ordering::Relaxed);
+    while settled_run.unshare() || !settled_run.settle_for(SLICE_STEPS) {
+        report_progress(&settled_run);
         pace.end_slice().await;
     }
-    let mut baseline = settled.clone();
+    let mut baseline = settled_run.clone();
     while baseline.unshare() || !baseline.advance(SLICE_STEPS) {
-        report(&baseline);
+        report_progress(&baseline);
         pace.end_slice().await;
     }
-    report(&baseline);
+    report_progress(&baseline);
     Forecaster {
         baseline: baseline.baseline_in_slices(pace).await,
-        start: world,
-        settled,
+        initial_world: world,
+        settled_run,
         placeholders,
         short_names: Vec::new(),
         notes: Vec::new(),
@@ -281,7 +281,7 @@ async fn prepare(
 }
 
 /// Returns a cluster with the built-in kinds of Kubernetes 1.`minor`.
-pub fn built_in(minor: u32) -> Cluster {
+pub fn built_in_cluster(minor: u32) -> Cluster {
     let mut cluster = Cluster {
         minor,
         ..Cluster::default()

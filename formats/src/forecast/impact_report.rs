@@ -17,15 +17,17 @@ use std::sync::Arc;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Document<'a> {
+struct ForecastDocument<'a> {
     kubeloupe: &'static str,
     kubernetes: String,
     #[serde(skip_serializing_if = "SortedMap::is_empty", serialize_with = "in_order")]
     switches: SortedMap<&'static str, bool>,
+    /// The targets of the deletion.
     delete: Vec<String>,
-    forecasts: Vec<ImpactReport<Objects<'a>>>,
+    forecasts: Vec<ImpactReport<LazyObjectReports<'a>>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
+    /// The parts of the input that were skipped.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     left_out: Vec<SkippedInput>,
 }
@@ -39,7 +41,7 @@ pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
     forecast: ForecastReport<O>,
     /// The totals at the top of the report.
     summary: Summary,
-    /// The objects whose fate is different once operators remove their finalizers.
+    /// The objects whose outcome is different once operators remove their finalizers.
     if_finalized: O,
     /// What stops working, and other risks of the deletion.
     warnings: Vec<String>,
@@ -49,21 +51,21 @@ pub(super) struct ImpactReport<O = Vec<ObjectReport>> {
 
 /// Serializes the outcome of one object at a time. Building the reports of all objects first would take several times
 /// the memory of the forecast.
-struct Objects<'a>(&'a Cluster, &'a [Verdict]);
+struct LazyObjectReports<'a>(&'a Cluster, &'a [Verdict]);
 
-impl Serialize for Objects<'_> {
+impl Serialize for LazyObjectReports<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(object_reports(self.0, self.1))
     }
 }
 
-impl<'a> ImpactReport<Objects<'a>> {
-    fn new(delete: &[Arc<Object>], impact: &'a Impact) -> Self {
-        let objects = Objects(&impact.cluster, &impact.forecast.verdicts);
+impl<'a> ImpactReport<LazyObjectReports<'a>> {
+    fn new(targets: &[Arc<Object>], impact: &'a Impact) -> Self {
+        let objects = LazyObjectReports(&impact.cluster, &impact.forecast.verdicts);
         ImpactReport {
-            forecast: policy_report(&impact.cluster, delete, &impact.forecast, objects),
+            forecast: policy_report(&impact.cluster, targets, &impact.forecast, objects),
             summary: Summary::of(impact),
-            if_finalized: Objects(&impact.cluster, &impact.if_finalized),
+            if_finalized: LazyObjectReports(&impact.cluster, &impact.if_finalized),
             warnings: [outages(impact, Lang::En), warnings(impact, Lang::En)].concat(),
             assumptions: assumptions(impact, Lang::En),
         }
@@ -76,8 +78,8 @@ pub fn impact_json(impact: &Impact) -> String {
 }
 
 /// Builds the JSON document: `report`, with one [`ImpactReport`] for each of `impacts` in place of its forecasts.
-pub(super) fn document(report: Report, delete: &[Arc<Object>], impacts: &[Impact]) -> impl Serialize {
-    let forecasts = impacts.iter().map(|impact| ImpactReport::new(delete, impact));
+pub(super) fn build_document(report: Report, targets: &[Arc<Object>], impacts: &[Impact]) -> impl Serialize {
+    let forecasts = impacts.iter().map(|impact| ImpactReport::new(targets, impact));
     let Report {
         kubeloupe,
         kubernetes,
@@ -85,15 +87,15 @@ pub(super) fn document(report: Report, delete: &[Arc<Object>], impacts: &[Impact
         delete,
         forecasts: _,
         notes,
-        left_out,
+        left_out: skipped_inputs,
     } = report;
-    Document {
+    ForecastDocument {
         kubeloupe,
         kubernetes,
         switches,
         delete,
         forecasts: forecasts.collect(),
         notes,
-        left_out,
+        left_out: skipped_inputs,
     }
 }

@@ -33,13 +33,14 @@ pub(super) fn kind_names<'a>(
     short_names: &'a [(Name, KindId)],
 ) -> impl Iterator<Item = &'a str> {
     let names = &cluster.names;
-    let own = cluster.kinds.ids().flat_map(move |id| {
+    let full_names = cluster.kinds.ids().flat_map(move |id| {
         let kind = cluster.kinds.get(id);
         [names.text(kind.resource), names.text(kind.kind)]
     });
-    let built_in = SHORT_NAMES.iter().map(|(short, ..)| *short);
-    own.chain(built_in)
-        .chain(short_names.iter().map(|(short, _)| names.text(*short)))
+    let built_in_short_names = SHORT_NAMES.iter().map(|(short_name, ..)| *short_name);
+    full_names
+        .chain(built_in_short_names)
+        .chain(short_names.iter().map(|(short_name, _)| names.text(*short_name)))
 }
 
 fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, resource_arg: &str) -> bool {
@@ -50,7 +51,7 @@ fn has_name(cluster: &Cluster, short_names: &[(Name, KindId)], id: KindId, resou
         || names.text(kind.kind).to_ascii_lowercase() == resource_arg
         || short_names
             .iter()
-            .any(|&(short, of)| of == id && names.text(short) == resource_arg)
+            .any(|&(short_name, kind_id)| kind_id == id && names.text(short_name) == resource_arg)
         || SHORT_NAMES.contains(&(resource_arg, group, resource))
 }
 
@@ -65,7 +66,7 @@ fn is_qualified(kind: &Kind, names: &Names, qualifier: &str) -> bool {
     };
     let has_version = |api_version: &str| match api_version.split_once('/') {
         None => api_version == version,
-        Some((_, own)) => own == version,
+        Some((_, served_version)) => served_version == version,
     };
     qualifier_group == group
         && kind
@@ -80,7 +81,7 @@ mod tests {
     use kubeloupe_core::object::builtin_kinds;
     use std::sync::Arc;
 
-    fn named(resource_arg: &str) -> Vec<String> {
+    fn resolve_kinds(resource_arg: &str) -> Vec<String> {
         let mut cluster = Cluster {
             minor: 37,
             ..Cluster::default()
@@ -112,18 +113,18 @@ mod tests {
             "deployments.v1.apps",
             "deploy.app",
         ] {
-            assert_eq!(named(resource_arg), ["Deployment.apps"], "{resource_arg}");
+            assert_eq!(resolve_kinds(resource_arg), ["Deployment.apps"], "{resource_arg}");
         }
-        assert_eq!(named("po"), ["Pod."]);
-        assert_eq!(named("pods.v1."), ["Pod."]);
-        assert_eq!(named("events"), ["Event.", "Event.events.k8s.io"]);
-        assert_eq!(named("events.events.k8s.io"), ["Event.events.k8s.io"]);
+        assert_eq!(resolve_kinds("po"), ["Pod."]);
+        assert_eq!(resolve_kinds("pods.v1."), ["Pod."]);
+        assert_eq!(resolve_kinds("events"), ["Event.", "Event.events.k8s.io"]);
+        assert_eq!(resolve_kinds("events.events.k8s.io"), ["Event.events.k8s.io"]);
     }
 
     #[test]
     fn wrong_group_or_version_matches_nothing() {
-        assert_eq!(named("deployments.v2.apps"), [""; 0]);
-        assert_eq!(named("pods.apps"), [""; 0]);
-        assert_eq!(named("deploymentz"), [""; 0]);
+        assert_eq!(resolve_kinds("deployments.v2.apps"), [""; 0]);
+        assert_eq!(resolve_kinds("pods.apps"), [""; 0]);
+        assert_eq!(resolve_kinds("deploymentz"), [""; 0]);
     }
 }

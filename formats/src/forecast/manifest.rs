@@ -1,7 +1,7 @@
 //! The objects that a manifest names, as `kubectl delete --filename` reads them.
 
 use super::SelectionError;
-use crate::input::{Context, Documents, Failed, Input, Source, read_source};
+use crate::input::{Context, Documents, Input, ReadError, Source, read_source};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use serde::Deserialize;
@@ -24,10 +24,10 @@ pub(super) fn read_manifest(source: Source<'_>) -> Result<Vec<ManifestEntry>, Se
     let mut reader = ManifestReader {
         context: Context::new(&mut names, Limits::default()),
         entries: Vec::new(),
-        incomplete: None,
+        first_missing_field: None,
     };
     read_source(source, &mut reader).map_err(|error| SelectionError::Unreadable(Box::new(error)))?;
-    match reader.incomplete {
+    match reader.first_missing_field {
         Some((document, field)) => Err(SelectionError::MissingField {
             source: source.name.to_owned(),
             document,
@@ -41,7 +41,7 @@ struct ManifestReader<'n> {
     context: Context<'n>,
     entries: Vec<ManifestEntry>,
     /// The first document that lacks a required field, and that field.
-    incomplete: Option<(u32, &'static str)>,
+    first_missing_field: Option<(u32, &'static str)>,
 }
 
 impl ManifestReader<'_> {
@@ -72,9 +72,9 @@ impl<'n> Documents<'n> for ManifestReader<'n> {
         &mut self.context
     }
 
-    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
         if let Err(field) = self.add(&Value::deserialize(input)?) {
-            self.incomplete.get_or_insert((number, field));
+            self.first_missing_field.get_or_insert((number, field));
         }
         Ok(())
     }

@@ -89,14 +89,14 @@ pub fn outages(impact: &Impact, lang: Lang) -> Vec<String> {
             )),
         }
     }
-    sentences.extend(referrers.iter().map(|((missing, reason, deleted), objects)| {
+    sentences.extend(referrers.iter().map(|((missing, reason, is_deleted), objects)| {
         tr!(
             lang,
             outage_of_reference,
             objects = abbreviated_list(objects, lang),
             count = objects.len(),
             missing = missing,
-            deleted = deleted,
+            deleted = is_deleted,
             reason = reason
         )
     }));

@@ -2,20 +2,20 @@
 
 use super::columns::Columns;
 use super::escape::{escape_markdown, sanitize};
-use super::mark::mark;
 use super::outages::{outage_title, outages, stopped_objects};
-use super::report::{cascade_id, refused};
+use super::report::{cascade_id, rejected_targets};
 use super::summary::{
-    Summary, Total, abbreviated_list, assumptions, finally_stuck, headline, warnings,
+    Summary, Total, abbreviated_list, assumptions, final_stuck_count, headline, warnings,
     warnings_with_pod_names_from,
 };
+use super::symbol::outcome_symbol;
 use super::tree::{Row, rounded, rows};
 use crate::dump::Note;
 use crate::dump::note::NotListed;
 use crate::reference::reference;
 use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, describe_notes};
-use kubeloupe_core::analyse::{Fate, Impact};
+use kubeloupe_core::analyse::{Impact, ObjectOutcome};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Object;
 use kubeloupe_core::{Map, Set};
@@ -28,7 +28,7 @@ const MAX_MARKDOWN_ROWS: usize = 200;
 const MAX_SENTENCES: usize = 20;
 
 /// Renders the forecasts of one deletion, one per cascading policy. The title and the totals describe the first policy.
-pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, markdown: bool) -> String {
+pub(super) fn render(targets: &[Arc<Object>], impacts: &[Impact], lang: Lang, markdown: bool) -> String {
     let mut writer = ReportWriter {
         text: String::new(),
         lang,
@@ -37,54 +37,54 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
     let Some(first) = impacts.first() else {
         return writer.text;
     };
-    if delete.is_empty() {
-        writer.paragraph("", tr!(lang, forecast_no_targets));
-        writer.section(tr!(lang, forecast_warnings), warnings(first, lang).into_iter());
+    if targets.is_empty() {
+        writer.write_paragraph("", tr!(lang, forecast_no_targets));
+        writer.write_section(tr!(lang, forecast_warnings), warnings(first, lang).into_iter());
         return writer.text;
     }
-    let targets: Vec<String> = delete
+    let target_names: Vec<String> = targets
         .iter()
         .map(|object| reference(&first.cluster, object))
         .collect();
-    writer.paragraph(
+    writer.write_paragraph(
         "## ",
         &tr!(
             lang,
             forecast_title,
-            objects = abbreviated_list(&targets, lang),
+            objects = abbreviated_list(&target_names, lang),
             minor = first.cluster.minor.to_string(),
-            cascade = policy(first)
+            cascade = policy_id(first)
         ),
     );
-    writer.list(
+    writer.write_list(
         headline(first, lang)
             .iter()
             .map(|(label, value)| tr!(lang, common_labelled, label = label, text = value)),
     );
-    writer.section(
+    writer.write_section(
         outage_title(lang),
         merge_policy_sentences(impacts, lang, &|impact| outages(impact, lang)),
     );
     let all_warnings = |impact: &Impact| {
         [
-            request_problems(delete, impact, lang),
+            request_warnings(targets, impact, lang),
             warnings_with_pod_names_from(impact, first, lang),
         ]
         .concat()
     };
-    writer.section(
+    writer.write_section(
         tr!(lang, forecast_warnings),
         merge_policy_sentences(impacts, lang, &all_warnings),
     );
     if impacts.len() > 1 {
-        writer.comparison(impacts);
+        writer.write_comparison(impacts);
     }
-    for group in same_outcomes(impacts) {
+    for group in group_by_outcomes(impacts) {
         let (impact, policies) = (
             group[0],
-            group.iter().map(|impact| policy(impact)).collect::<Vec<_>>(),
+            group.iter().map(|impact| policy_id(impact)).collect::<Vec<_>>(),
         );
-        writer.tree(
+        writer.write_tree(
             &tr!(
                 lang,
                 forecast_tree_built_in,
@@ -92,7 +92,7 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             ),
             &rows(impact, &impact.forecast.verdicts, lang),
         );
-        writer.tree(
+        writer.write_tree(
             &tr!(
                 lang,
                 forecast_tree_if_finalized,
@@ -101,20 +101,27 @@ pub(super) fn render(delete: &[Arc<Object>], impacts: &[Impact], lang: Lang, mar
             &rows(impact, &impact.if_finalized, lang),
         );
     }
-    writer.section(
+    writer.write_section(
         tr!(lang, common_assumptions),
         impacts.iter().flat_map(|impact| assumptions(impact, lang)),
     );
-    let unrelated = first
+    let unrelated_count = first
         .forecast
         .verdicts
         .iter()
         .filter(|verdict| {
-            !first.is_relevant(verdict) && !matches!(verdict.fate, Fate::Kept | Fate::Created | Fate::Changed)
+            !first.is_relevant(verdict)
+                && !matches!(
+                    verdict.fate,
+                    ObjectOutcome::Kept | ObjectOutcome::Created | ObjectOutcome::Changed
+                )
         })
         .count();
-    if unrelated > 0 {
-        writer.paragraph("", &tr!(lang, forecast_unrelated, count = unrelated.to_string()));
+    if unrelated_count > 0 {
+        writer.write_paragraph(
+            "",
+            &tr!(lang, forecast_unrelated, count = unrelated_count.to_string()),
+        );
     }
     writer.text
 }
@@ -136,7 +143,7 @@ pub fn with_skipped_input(
                 why: NotListed::Forbidden,
                 ..
             }
-        ) && SkippedInput::of_note(note, cluster).is_some()
+        ) && SkippedInput::from_note(note, cluster).is_some()
     };
     let skipped: Vec<Note> = notes.iter().filter(is_skipped).cloned().collect();
     if skipped.is_empty() {
@@ -147,7 +154,7 @@ pub fn with_skipped_input(
         lang,
         markdown,
     };
-    writer.section(
+    writer.write_section(
         tr!(lang, forecast_skipped_input),
         describe_notes(&skipped, cluster, lang).into_iter(),
     );
@@ -163,40 +170,40 @@ fn merge_policy_sentences(
 ) -> impl Iterator<Item = String> {
     let mut policies: Map<String, Set<&str>> = Map::new();
     for impact in impacts {
-        for warning in sentences(impact) {
-            policies.entry(warning).or_default().insert(policy(impact));
+        for sentence in sentences(impact) {
+            policies.entry(sentence).or_default().insert(policy_id(impact));
         }
     }
-    policies.into_iter().map(move |(warning, policies)| {
-        if policies.len() == impacts.len() || warning.contains("--cascade") {
-            return warning;
+    policies.into_iter().map(move |(sentence, policies)| {
+        if policies.len() == impacts.len() || sentence.contains("--cascade") {
+            return sentence;
         }
         let policies = policies.into_iter().collect::<Vec<_>>().join(lang.comma());
         tr!(
             lang,
             forecast_warning_of_policies,
             policies = policies,
-            warning = warning
+            warning = sentence
         )
     })
 }
 
-fn policy(impact: &Impact) -> &'static str {
+fn policy_id(impact: &Impact) -> &'static str {
     cascade_id(impact.forecast.question.cascade)
 }
 
 /// Groups the cascading policies whose outcomes differ only in timing.
-fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
+fn group_by_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
     let mut groups: Map<_, Vec<&Impact>> = Map::new();
     for impact in impacts {
-        let fates = impact.caused().map(|verdict| {
+        let outcomes = impact.relevant_verdicts().map(|verdict| {
             (
                 verdict.fate,
-                (verdict.fate != Fate::Created).then_some(verdict.object.meta.uid),
+                (verdict.fate != ObjectOutcome::Created).then_some(verdict.object.meta.uid),
             )
         });
         groups
-            .entry((impact.if_finalized.len(), fates.collect::<Vec<_>>()))
+            .entry((impact.if_finalized.len(), outcomes.collect::<Vec<_>>()))
             .or_default()
             .push(impact);
     }
@@ -204,15 +211,15 @@ fn same_outcomes(impacts: &[Impact]) -> Vec<Vec<&Impact>> {
 }
 
 /// Warnings about rejected deletions, targets that were already terminating, and a simulation that did not finish.
-fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<String> {
+fn request_warnings(targets: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<String> {
     let forecast = &impact.forecast;
 
-    let unchanged = delete
+    let already_terminating = targets
         .iter()
         .filter(|object| object.meta.is_deleting() && forecast.unchanged.contains(&object.key()));
-    let cut_off =
+    let unfinished_warning =
         (!forecast.quiescent).then(|| tr!(lang, forecast_cut_off, duration = rounded(forecast.end)));
-    refused(delete, forecast)
+    rejected_targets(targets, forecast)
         .map(|object| {
             tr!(
                 lang,
@@ -220,15 +227,15 @@ fn request_problems(delete: &[Arc<Object>], impact: &Impact, lang: Lang) -> Vec<
                 object = reference(&impact.cluster, object)
             )
         })
-        .chain(unchanged.map(|object| {
+        .chain(already_terminating.map(|object| {
             tr!(
                 lang,
                 forecast_already_terminating,
                 object = reference(&impact.cluster, object),
-                cascade = policy(impact)
+                cascade = policy_id(impact)
             )
         }))
-        .chain(cut_off)
+        .chain(unfinished_warning)
         .collect()
 }
 
@@ -239,32 +246,32 @@ struct ReportWriter {
 }
 
 impl ReportWriter {
-    fn line(&mut self, markup: &str, indent: &str, line: &str) {
+    fn write_line(&mut self, markup: &str, indent: &str, content: &str) {
         self.text += &if self.markdown {
-            format!("{markup}{}\n", escape_markdown(line))
+            format!("{markup}{}\n", escape_markdown(content))
         } else {
-            format!("{indent}{}\n", sanitize(line))
+            format!("{indent}{}\n", sanitize(content))
         };
     }
 
-    fn paragraph(&mut self, markup: &str, text: &str) {
+    fn write_paragraph(&mut self, markup: &str, text: &str) {
         if !self.text.is_empty() {
             self.text.push('\n');
         }
-        self.line(markup, "", text);
+        self.write_line(markup, "", text);
         if self.markdown && !markup.is_empty() {
             self.text.push('\n');
         }
     }
 
-    fn list(&mut self, lines: impl Iterator<Item = String>) {
-        lines.for_each(|line| self.line("- ", "  ", &line));
+    fn write_list(&mut self, lines: impl Iterator<Item = String>) {
+        lines.for_each(|line| self.write_line("- ", "  ", &line));
     }
 
     /// Adds a line that counts the entries beyond `limit`, if there are any.
-    fn omitted(&mut self, total: usize, limit: usize) {
+    fn write_omitted_count(&mut self, total: usize, limit: usize) {
         if total > limit {
-            self.line(
+            self.write_line(
                 "- ",
                 "  ",
                 &tr!(
@@ -276,62 +283,68 @@ impl ReportWriter {
         }
     }
 
-    fn section(&mut self, title: &str, sentences: impl Iterator<Item = String>) {
+    fn write_section(&mut self, title: &str, sentences: impl Iterator<Item = String>) {
         let sentences: Set<String> = sentences.collect();
         if !sentences.is_empty() {
-            self.paragraph("### ", title);
-            self.list(sentences.iter().take(MAX_SENTENCES).cloned());
-            self.omitted(sentences.len(), MAX_SENTENCES);
+            self.write_paragraph("### ", title);
+            self.write_list(sentences.iter().take(MAX_SENTENCES).cloned());
+            self.write_omitted_count(sentences.len(), MAX_SENTENCES);
         }
     }
 
     /// Adds a table that compares the policies. A count that changes once operators remove their finalizers is shown as
     /// `before → after`.
-    fn comparison(&mut self, impacts: &[Impact]) {
+    fn write_comparison(&mut self, impacts: &[Impact]) {
         let mut columns = Columns::default();
-        let mut add =
-            |label: &str, cells: Vec<String>| columns.cells([vec![label.to_owned()], cells].concat());
-        add(
+        let mut add_row =
+            |label: &str, cells: Vec<String>| columns.push_row([vec![label.to_owned()], cells].concat());
+        add_row(
             "--cascade",
-            impacts.iter().map(|impact| policy(impact).to_owned()).collect(),
+            impacts
+                .iter()
+                .map(|impact| policy_id(impact).to_owned())
+                .collect(),
         );
         let summaries: Vec<_> = impacts.iter().map(Summary::of).collect();
         if summaries.iter().any(|summary| !summary.claims_at_risk.is_empty()) {
             let cells = summaries
                 .iter()
                 .map(|summary| summary.claims_at_risk.len().to_string());
-            add(tr!(self.lang, forecast_volumes_at_risk), cells.collect());
+            add_row(tr!(self.lang, forecast_volumes_at_risk), cells.collect());
         }
         let counts: Vec<_> = summaries
             .iter()
             .map(|summary| (summary.built_in.counts(), summary.if_finalized.counts()))
             .collect();
-        for (line, &(label, _)) in counts[0].0.iter().enumerate() {
-            let cells = counts.iter().zip(impacts).map(|((now, later), impact)| {
-                let now = now[line].1;
-                let finally = if label == Total::ObjectsStuck {
-                    finally_stuck(impact)
-                } else {
-                    now + later[line].1
-                };
-                if finally == now {
-                    now.to_string()
-                } else {
-                    format!("{now} → {finally}")
-                }
-            });
+        for (row_index, &(label, _)) in counts[0].0.iter().enumerate() {
+            let cells = counts
+                .iter()
+                .zip(impacts)
+                .map(|((built_in_counts, finalized_counts), impact)| {
+                    let initial_count = built_in_counts[row_index].1;
+                    let final_count = if label == Total::ObjectsStuck {
+                        final_stuck_count(impact)
+                    } else {
+                        initial_count + finalized_counts[row_index].1
+                    };
+                    if final_count == initial_count {
+                        initial_count.to_string()
+                    } else {
+                        format!("{initial_count} → {final_count}")
+                    }
+                });
             let cells: Vec<String> = cells.collect();
             if cells.iter().any(|cell| cell != "0") {
-                add(label.text(self.lang), cells);
+                add_row(label.text(self.lang), cells);
             }
         }
         if impacts.iter().any(|impact| !impact.outages.is_empty()) {
             let cells = impacts
                 .iter()
                 .map(|impact| stopped_objects(impact).len().to_string());
-            add(tr!(self.lang, outage_headline), cells.collect());
+            add_row(tr!(self.lang, outage_headline), cells.collect());
         }
-        add(
+        add_row(
             tr!(self.lang, forecast_duration),
             impacts
                 .iter()
@@ -346,11 +359,11 @@ impl ReportWriter {
         }
     }
 
-    fn tree(&mut self, title: &str, rows: &[Row]) {
+    fn write_tree(&mut self, title: &str, rows: &[Row]) {
         if rows.is_empty() {
             return;
         }
-        self.paragraph("### ", title);
+        self.write_paragraph("### ", title);
         let limit = if self.markdown {
             MAX_MARKDOWN_ROWS
         } else {
@@ -369,12 +382,12 @@ impl ReportWriter {
                     reason = row.explanation
                 )
             };
-            self.line(
+            self.write_line(
                 &format!("{indent}- "),
-                &format!("  {indent}{} ", mark(row.fate)),
+                &format!("  {indent}{} ", outcome_symbol(row.outcome_kind)),
                 &line,
             );
         }
-        self.omitted(rows.len(), limit);
+        self.write_omitted_count(rows.len(), limit);
     }
 }

@@ -8,7 +8,7 @@ use crate::skipped_input::SkippedInput;
 use crate::text::{Lang, assumption, describe_note, explanation, waits_for};
 use crate::versions::overridden_switches;
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Cascade, ExplanationStep, Fate, Forecast, Verdict, WaitsFor};
+use kubeloupe_core::analyse::{Cascade, ExplanationStep, Forecast, ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Object};
 use kubeloupe_core::sorted::SortedMap;
@@ -89,18 +89,18 @@ pub struct ObjectReport {
     pub at: Option<String>,
     /// The chain of causes, from the object up through its owners.
     #[cfg_attr(test, ts(type = "Array<ReasonGiven>"))]
-    pub why: Vec<WhyReport>,
+    pub why: Vec<ExplanationStepReport>,
     /// What still blocks the deletion at the end.
     pub waits_for: Vec<String>,
     /// The assumptions behind the outcome.
     pub assumes: Vec<String>,
-    /// Whether the object has the same outcome even if the requested deletion is not made.
+    /// Whether the outcome is unrelated to the deletion: the object has the same outcome if nothing is deleted.
     pub anyway: bool,
 }
 
 /// One entry in a chain of causes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub struct WhyReport {
+pub struct ExplanationStepReport {
     /// The owner that this entry describes, or `None` for the object itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<String>,
@@ -122,9 +122,9 @@ impl Report {
 }
 
 /// Builds the report of one deletion under several policies.
-pub(super) fn report(
+pub(super) fn build_report(
     cluster: &Cluster,
-    delete: &[Arc<Object>],
+    targets: &[Arc<Object>],
     impacts: &[kubeloupe_core::analyse::Impact],
     notes: &[Note],
 ) -> Report {
@@ -132,12 +132,12 @@ pub(super) fn report(
         kubeloupe: "v1",
         kubernetes: format!("1.{}", cluster.minor),
         switches: overridden_switches(cluster),
-        delete: delete.iter().map(|object| reference(cluster, object)).collect(),
+        delete: targets.iter().map(|object| reference(cluster, object)).collect(),
         forecasts: impacts
             .iter()
             .map(|impact| {
                 let objects = object_reports(&impact.cluster, &impact.forecast.verdicts);
-                policy_report(&impact.cluster, delete, &impact.forecast, objects.collect())
+                policy_report(&impact.cluster, targets, &impact.forecast, objects.collect())
             })
             .collect(),
         notes: notes
@@ -150,8 +150,8 @@ pub(super) fn report(
 
 /// The targets whose deletion the API server rejected. These have no verdict, unlike targets that were already
 /// terminating or had been removed.
-pub(super) fn refused<'a>(
-    delete: &'a [Arc<Object>],
+pub(super) fn rejected_targets<'a>(
+    targets: &'a [Arc<Object>],
     forecast: &'a Forecast,
 ) -> impl Iterator<Item = &'a Arc<Object>> {
     let identity = |object: &Object| (object.key(), object.meta.uid);
@@ -160,7 +160,7 @@ pub(super) fn refused<'a>(
         .iter()
         .map(|verdict| identity(&verdict.object))
         .collect();
-    delete
+    targets
         .iter()
         .filter(move |object| !with_verdict.contains(&identity(object)))
 }
@@ -175,16 +175,16 @@ pub fn forecast_report(cluster: &Cluster, forecast: &Forecast) -> ForecastReport
     )
 }
 
-/// The report of one policy for the targets in `delete`.
+/// The report of one policy for the deletion of `targets`.
 pub(super) fn policy_report<O>(
     cluster: &Cluster,
-    delete: &[Arc<Object>],
+    targets: &[Arc<Object>],
     forecast: &Forecast,
     objects: O,
 ) -> ForecastReport<O> {
     let mut counts = SortedMap::new();
     for verdict in &forecast.verdicts {
-        *counts.entry(fate_id(verdict.fate)).or_default() += 1;
+        *counts.entry(outcome_id(verdict.fate)).or_default() += 1;
     }
     ForecastReport {
         cascade: cascade_id(forecast.question.cascade),
@@ -193,10 +193,10 @@ pub(super) fn policy_report<O>(
         steps: forecast.steps,
         digest: format!("{:032x}", forecast.digest),
         counts,
-        refused: refused(delete, forecast)
+        refused: rejected_targets(targets, forecast)
             .map(|object| reference(cluster, object))
             .collect(),
-        unchanged: delete
+        unchanged: targets
             .iter()
             .filter(|object| forecast.unchanged.contains(&object.key()))
             .map(|object| reference(cluster, object))
@@ -206,28 +206,28 @@ pub(super) fn policy_report<O>(
 }
 
 pub(super) fn object_reports(cluster: &Cluster, verdicts: &[Verdict]) -> impl Iterator<Item = ObjectReport> {
-    let references = References::of(cluster, verdicts);
+    let references = References::new(cluster, verdicts);
     verdicts
         .iter()
         .map(move |verdict| object_report(cluster, &references, verdict))
 }
 
 fn object_report(cluster: &Cluster, references: &References, verdict: &Verdict) -> ObjectReport {
-    let why = verdict
+    let causes = verdict
         .why
         .iter()
-        .map(|because| why_report(cluster, because, Lang::En));
+        .map(|step| explanation_step_report(cluster, step, Lang::En));
     ObjectReport {
-        reference: references.text(cluster, &verdict.object),
+        reference: references.format(cluster, &verdict.object),
         uid: cluster.names.text(verdict.object.meta.uid).to_owned(),
-        fate: fate_id(verdict.fate),
+        fate: outcome_id(verdict.fate),
         at: verdict.at.map(|at| at.to_string()),
-        why: why.collect(),
+        why: causes.collect(),
         waits_for: blockers(cluster, verdict, Lang::En),
         assumes: verdict
             .assumes
             .iter()
-            .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, Lang::En))
+            .map(|entry| assumption(entry, &cluster.names, &cluster.kinds, Lang::En))
             .collect(),
         anyway: verdict.anyway,
     }
@@ -254,20 +254,21 @@ pub(super) fn blockers(cluster: &Cluster, verdict: &Verdict, lang: Lang) -> Vec<
     blockers
 }
 
-pub(crate) fn why_report(cluster: &Cluster, because: &ExplanationStep, lang: Lang) -> WhyReport {
-    WhyReport {
-        of: because
-            .of
-            .as_ref()
-            .map(|owner| identity_reference(cluster, owner)),
-        rule: because.rule.0,
-        because: explanation(because, lang),
-        refs: because
+pub(crate) fn explanation_step_report(
+    cluster: &Cluster,
+    step: &ExplanationStep,
+    lang: Lang,
+) -> ExplanationStepReport {
+    ExplanationStepReport {
+        of: step.of.as_ref().map(|owner| identity_reference(cluster, owner)),
+        rule: step.rule.0,
+        because: explanation(step, lang),
+        refs: step
             .refs
             .iter()
             .map(|identity| identity_reference(cluster, identity))
             .collect(),
-        at: because.at.to_string(),
+        at: step.at.to_string(),
     }
 }
 
@@ -278,7 +279,7 @@ pub(super) struct References {
 }
 
 impl References {
-    pub(super) fn of(cluster: &Cluster, verdicts: &[Verdict]) -> Self {
+    pub(super) fn new(cluster: &Cluster, verdicts: &[Verdict]) -> Self {
         let mut ambiguous: Map<String, usize> = Map::default();
         for verdict in verdicts {
             *ambiguous.entry(reference(cluster, &verdict.object)).or_default() += 1;
@@ -287,7 +288,7 @@ impl References {
         References { ambiguous }
     }
 
-    pub(super) fn text(&self, cluster: &Cluster, object: &Object) -> String {
+    pub(super) fn format(&self, cluster: &Cluster, object: &Object) -> String {
         let text = reference(cluster, object);
         if self.ambiguous.contains_key(&text) {
             format!("{text}#{}", cluster.names.text(object.meta.uid))
@@ -298,17 +299,17 @@ impl References {
 }
 
 /// The id of an object's outcome in reports and scenario files.
-pub(crate) fn fate_id(fate: Fate) -> &'static str {
-    match fate {
-        Fate::Deleted => "deleted",
-        Fate::Orphaned => "orphaned",
-        Fate::Kept => "kept",
-        Fate::Stuck => "stuck",
-        Fate::Uncollectable => "uncollectable",
-        Fate::Deleting => "deleting",
-        Fate::Created => "created",
-        Fate::Changed => "changed",
-        Fate::Untouched => "untouched",
+pub(crate) fn outcome_id(outcome: ObjectOutcome) -> &'static str {
+    match outcome {
+        ObjectOutcome::Deleted => "deleted",
+        ObjectOutcome::Orphaned => "orphaned",
+        ObjectOutcome::Kept => "kept",
+        ObjectOutcome::Stuck => "stuck",
+        ObjectOutcome::Uncollectable => "uncollectable",
+        ObjectOutcome::Deleting => "deleting",
+        ObjectOutcome::Created => "created",
+        ObjectOutcome::Changed => "changed",
+        ObjectOutcome::Untouched => "untouched",
     }
 }
 

@@ -180,7 +180,7 @@ impl Selection<'_> {
             if kind_list != CATEGORY_ALL {
                 self.check_was_read(forecaster, kinds, self.namespace, true)?;
             }
-            let selected = |object: &&Object| {
+            let is_selected = |object: &&Object| {
                 let meta = &object.meta;
                 let label = |key: &str| {
                     meta.labels
@@ -195,7 +195,11 @@ impl Selection<'_> {
                             .is_none_or(|namespace| namespace == text(meta.namespace)))
                     && selector.matches(label)
             };
-            let mut found: Vec<ObjectKey> = forecaster.objects().filter(selected).map(Object::key).collect();
+            let mut found: Vec<ObjectKey> = forecaster
+                .objects()
+                .filter(is_selected)
+                .map(Object::key)
+                .collect();
             sort_by_key(&mut found, |key| (text(key.namespace), text(key.name)));
             keys.extend(found);
         }

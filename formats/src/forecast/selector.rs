@@ -134,10 +134,10 @@ fn is_name(text: &str) -> bool {
     text.len() <= 63 && is_alphanumeric_with(text, "-_.")
 }
 
-/// Alphanumeric, with `inner` allowed except at the ends.
-fn is_alphanumeric_with(text: &str, inner: &str) -> bool {
+/// Whether `text` is alphanumeric, with the characters of `punctuation` allowed except at the ends.
+fn is_alphanumeric_with(text: &str, punctuation: &str) -> bool {
     let alphanumeric = |c: char| c.is_ascii_alphanumeric();
     text.starts_with(alphanumeric)
         && text.ends_with(alphanumeric)
-        && text.chars().all(|c| alphanumeric(c) || inner.contains(c))
+        && text.chars().all(|c| alphanumeric(c) || punctuation.contains(c))
 }

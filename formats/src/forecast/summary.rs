@@ -8,12 +8,12 @@ use super::outages::{OutageReport, outage_headline, outage_reports};
 use crate::reference::{identity_reference, key_reference, reference};
 use crate::text::{Lang, assumption};
 use kubeloupe_core::Set;
-use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Fate, Impact, Verdict};
+use kubeloupe_core::analyse::{Assumption, Caveat, Concern, Impact, ObjectOutcome, Verdict};
 use kubeloupe_core::object::ObjectKey;
 use serde::Serialize;
 
 /// The number of names that a line lists; the rest are counted.
-const MAX_NAMED: usize = 3;
+const MAX_LISTED_NAMES: usize = 3;
 
 /// The effects of a deletion, either before or after operators remove their finalizers. Excludes unrelated objects.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -65,23 +65,29 @@ impl Total {
 }
 
 impl Totals {
-    fn of(impact: &Impact, verdicts: &[Verdict]) -> Self {
-        let caused = || verdicts.iter().filter(|verdict| impact.is_relevant(verdict));
-        let count = |fate| caused().filter(|verdict| verdict.fate == fate).count();
-        let volumes = |test: fn(&Verdict) -> bool| {
-            caused()
-                .filter(|verdict| test(verdict))
+    fn new(impact: &Impact, verdicts: &[Verdict]) -> Self {
+        let relevant_verdicts = || verdicts.iter().filter(|verdict| impact.is_relevant(verdict));
+        let count = |outcome| {
+            relevant_verdicts()
+                .filter(|verdict| verdict.fate == outcome)
+                .count()
+        };
+        let volumes = |predicate: fn(&Verdict) -> bool| {
+            relevant_verdicts()
+                .filter(|verdict| predicate(verdict))
                 .map(|verdict| reference(&impact.cluster, &verdict.object))
                 .collect()
         };
         Totals {
             volumes_destroyed: volumes(Verdict::destroys_data),
             volumes_released: volumes(Verdict::releases_volume),
-            deleted: count(Fate::Deleted),
-            created: count(Fate::Created),
-            orphaned: count(Fate::Orphaned),
-            keeping_an_owner: caused().filter(|verdict| verdict.keeps_an_owner()).count(),
-            stuck: count(Fate::Stuck),
+            deleted: count(ObjectOutcome::Deleted),
+            created: count(ObjectOutcome::Created),
+            orphaned: count(ObjectOutcome::Orphaned),
+            keeping_an_owner: relevant_verdicts()
+                .filter(|verdict| verdict.keeps_an_owner())
+                .count(),
+            stuck: count(ObjectOutcome::Stuck),
         }
     }
 
@@ -135,8 +141,8 @@ impl Summary {
                 .collect()
         };
         Summary {
-            built_in: Totals::of(impact, &impact.forecast.verdicts),
-            if_finalized: Totals::of(impact, &impact.if_finalized),
+            built_in: Totals::new(impact, &impact.forecast.verdicts),
+            if_finalized: Totals::new(impact, &impact.if_finalized),
             claims_at_risk: references(Caveat::claim_at_risk),
             not_ready: references(Caveat::unready_pod),
             outages: outage_reports(impact),
@@ -161,15 +167,15 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
     let summary = Summary::of(impact);
     let without_kind = |reference: &String| reference.trim_start_matches("PersistentVolumeClaim ").to_owned();
     // List the claims instead of the volumes, because users know a volume by the name of its claim.
-    let claims = |test: fn(&Verdict) -> bool| -> Vec<String> {
+    let claims = |predicate: fn(&Verdict) -> bool| -> Vec<String> {
         let claims = impact
-            .caused()
-            .filter(|verdict| test(verdict))
+            .relevant_verdicts()
+            .filter(|verdict| predicate(verdict))
             .filter_map(|verdict| {
                 verdict
                     .why
                     .iter()
-                    .find(|why| why.rule.is_reconciler_rule())?
+                    .find(|step| step.rule.is_reconciler_rule())?
                     .refs
                     .first()
             });
@@ -190,14 +196,14 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
         }
     };
     let mut lines = Vec::new();
-    for ((label, now), (_, later)) in summary
+    for ((label, built_in_count), (_, if_finalized_count)) in summary
         .built_in
         .counts()
         .into_iter()
         .zip(summary.if_finalized.counts())
     {
-        let count = match later {
-            0 if now == 0
+        let count = match if_finalized_count {
+            0 if built_in_count == 0
                 && matches!(
                     label,
                     Total::VolumesReleased | Total::ObjectsOrphaned | Total::ObjectsKeepingAnOwner
@@ -208,15 +214,15 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
             _ if label == Total::ObjectsStuck && !impact.if_finalized.is_empty() => tr!(
                 lang,
                 forecast_count_stuck_later,
-                now = now.to_string(),
-                later = finally_stuck(impact).to_string()
+                now = built_in_count.to_string(),
+                later = final_stuck_count(impact).to_string()
             ),
-            0 => now.to_string(),
+            0 => built_in_count.to_string(),
             _ => tr!(
                 lang,
                 forecast_count_later,
-                now = now.to_string(),
-                later = later.to_string()
+                now = built_in_count.to_string(),
+                later = if_finalized_count.to_string()
             ),
         };
         let count = match summary.not_ready.len() {
@@ -248,12 +254,15 @@ pub fn headline(impact: &Impact, lang: Lang) -> Vec<(&'static str, String)> {
 }
 
 /// The number of objects that are still stuck after operators remove their finalizers.
-pub(super) fn finally_stuck(impact: &Impact) -> usize {
-    let fates: kubeloupe_core::Map<_, _> = impact
-        .caused()
+pub(super) fn final_stuck_count(impact: &Impact) -> usize {
+    let outcomes: kubeloupe_core::Map<_, _> = impact
+        .relevant_verdicts()
         .map(|verdict| (verdict.object.meta.uid, verdict.fate))
         .collect();
-    fates.values().filter(|fate| **fate == Fate::Stuck).count()
+    outcomes
+        .values()
+        .filter(|outcome| **outcome == ObjectOutcome::Stuck)
+        .count()
 }
 
 /// The warnings, one sentence each.
@@ -265,7 +274,7 @@ pub fn warnings(impact: &Impact, lang: Lang) -> Vec<String> {
 /// policy generates different random suffixes, so equivalent warnings would otherwise differ.
 pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang: Lang) -> Vec<String> {
     let mut pods = first.caveats.iter().filter_map(Caveat::unready_pod);
-    let generated_from = |pod: ObjectKey| {
+    let namespace_and_prefix = |pod: ObjectKey| {
         let (prefix, suffix) = impact.cluster.names.text(pod.name).rsplit_once('-')?;
         (suffix.len() == 5).then_some((pod.namespace, prefix))
     };
@@ -274,9 +283,10 @@ pub(super) fn warnings_with_pod_names_from(impact: &Impact, first: &Impact, lang
         .iter()
         .filter(|caveat| caveat.is_warning())
         .filter_map(|caveat| {
-            if let (Caveat::About(concern, _), Some(own)) = (caveat, caveat.unready_pod())
+            if let (Caveat::About(concern, _), Some(own_pod)) = (caveat, caveat.unready_pod())
                 && let Some(pod) = pods.next()
-                && generated_from(own).is_some_and(|own| Some(own) == generated_from(pod))
+                && namespace_and_prefix(own_pod)
+                    .is_some_and(|prefix| Some(prefix) == namespace_and_prefix(pod))
             {
                 return describe(impact, &Caveat::About(*concern, pod), lang);
             }
@@ -299,10 +309,10 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .verdicts
         .iter()
         .filter(|verdict| impact.is_relevant(verdict) && !finalized.contains(&verdict.object.meta.uid));
-    let assumed: Set<&Assumption> = first_stage
+    let distinct_assumptions: Set<&Assumption> = first_stage
         .chain(&impact.if_finalized)
         .flat_map(|verdict| &verdict.assumes)
-        .filter(|assumed| **assumed != Assumption::PodUsesGrace(0))
+        .filter(|entry| **entry != Assumption::PodUsesGrace(0))
         .collect();
     let caveats = impact
         .caveats
@@ -313,9 +323,9 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
         .collect::<Set<String>>()
         .into_iter()
         .chain(
-            assumed
+            distinct_assumptions
                 .iter()
-                .map(|assumed| assumption(assumed, &cluster.names, &cluster.kinds, lang)),
+                .map(|entry| assumption(entry, &cluster.names, &cluster.kinds, lang)),
         )
         .collect()
 }
@@ -323,9 +333,12 @@ pub fn assumptions(impact: &Impact, lang: Lang) -> Vec<String> {
 fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
     let cluster = &impact.cluster;
     if let Caveat::About(Concern::HelmKeeps, key) = *caveat
-        && impact.caused().any(|verdict| {
+        && impact.relevant_verdicts().any(|verdict| {
             verdict.object.key() == key
-                && matches!(verdict.fate, Fate::Deleted | Fate::Deleting | Fate::Stuck)
+                && matches!(
+                    verdict.fate,
+                    ObjectOutcome::Deleted | ObjectOutcome::Deleting | ObjectOutcome::Stuck
+                )
         })
     {
         return Some(tr!(
@@ -386,13 +399,13 @@ fn describe(impact: &Impact, caveat: &Caveat, lang: Lang) -> Option<String> {
 
 /// Lists the first few names and counts the rest.
 pub(super) fn abbreviated_list(names: &[String], lang: Lang) -> String {
-    if names.len() <= MAX_NAMED {
+    if names.len() <= MAX_LISTED_NAMES {
         return names.join(lang.comma());
     }
     tr!(
         lang,
         common_and_more,
-        names = names[..MAX_NAMED].join(lang.comma()),
-        count = (names.len() - MAX_NAMED).to_string()
+        names = names[..MAX_LISTED_NAMES].join(lang.comma()),
+        count = (names.len() - MAX_LISTED_NAMES).to_string()
     )
 }

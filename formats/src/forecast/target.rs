@@ -1,7 +1,7 @@
 //! Resolves a target such as `deploy/web` to an object of the dump.
 
 use super::kind_lookup::{kind_names, kinds_named};
-use crate::error::nearest;
+use crate::error::closest_match;
 use crate::text::Lang;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{KindId, KindSource, Name, Object, ObjectKey};
@@ -66,16 +66,16 @@ pub(super) fn resolve(
             namespace: namespace.to_owned(),
         });
     }
-    let expected = target.namespace.or(namespace);
+    let expected_namespace = target.namespace.or(namespace);
     let mut found: Vec<&Object> = Vec::new();
     for &kind in &kinds {
         let namespaced = cluster.kinds.get(kind).is_namespaced();
-        let of_kind = world.api().of_kind(kind).filter(|object| {
-            let inside =
-                expected.is_none_or(|expected| cluster.names.text(object.meta.namespace) == expected);
-            cluster.names.text(object.meta.name) == target.name && (inside || !namespaced)
+        let matches = world.api().of_kind(kind).filter(|object| {
+            let in_namespace = expected_namespace
+                .is_none_or(|expected| cluster.names.text(object.meta.namespace) == expected);
+            cluster.names.text(object.meta.name) == target.name && (in_namespace || !namespaced)
         });
-        found.extend(of_kind.map(|object| &**object));
+        found.extend(matches.map(|object| &**object));
         // As in kubectl, a built-in kind takes precedence over a custom kind of the same name.
         if !found.is_empty() && cluster.kinds.get(kind).known_from == KindSource::BuiltIn {
             break;
@@ -87,9 +87,12 @@ pub(super) fn resolve(
             text: text.to_owned(),
             near: similar_objects(world, &kinds, target.name),
         }),
-        several => Err(TargetError::Ambiguous {
+        candidates => Err(TargetError::Ambiguous {
             text: text.to_owned(),
-            candidates: several.iter().map(|object| target_text(world, object)).collect(),
+            candidates: candidates
+                .iter()
+                .map(|object| target_text(world, object))
+                .collect(),
         }),
     }
 }
@@ -98,13 +101,13 @@ pub(super) fn resolve(
 pub(super) fn known_kinds(
     cluster: &Cluster,
     short_names: &[(Name, KindId)],
-    word: &str,
+    kind_name: &str,
 ) -> Result<Vec<KindId>, TargetError> {
-    let kinds = kinds_named(cluster, short_names, word);
+    let kinds = kinds_named(cluster, short_names, kind_name);
     if kinds.is_empty() {
         return Err(TargetError::UnknownKind {
-            word: word.to_owned(),
-            near: similar_names(word, kind_names(cluster, short_names)),
+            word: kind_name.to_owned(),
+            near: similar_names(kind_name, kind_names(cluster, short_names)),
         });
     }
     Ok(kinds)
@@ -145,49 +148,52 @@ fn target_text(world: &World, object: &Object) -> String {
 /// objects of `kinds`.
 fn similar_objects(world: &World, kinds: &[KindId], name: &str) -> Vec<String> {
     let names = &world.cluster().names;
-    let of_kinds = || kinds.iter().flat_map(|&kind| world.api().of_kind(kind));
-    let named = |object: &Object, expected: &str| names.text(object.meta.name) == expected;
-    let mut near: Vec<String> = Vec::new();
-    for word in similar_names(name, of_kinds().map(|object| names.text(object.meta.name))) {
-        near.extend(
-            of_kinds()
-                .filter(|object| named(object, &word))
+    let objects_of_kinds = || kinds.iter().flat_map(|&kind| world.api().of_kind(kind));
+    let has_name = |object: &Object, expected: &str| names.text(object.meta.name) == expected;
+    let mut suggestions: Vec<String> = Vec::new();
+    for similar_name in similar_names(
+        name,
+        objects_of_kinds().map(|object| names.text(object.meta.name)),
+    ) {
+        suggestions.extend(
+            objects_of_kinds()
+                .filter(|object| has_name(object, &similar_name))
                 .map(|object| target_text(world, object)),
         );
     }
-    if near.is_empty() {
-        near.extend(
+    if suggestions.is_empty() {
+        suggestions.extend(
             world
                 .api()
                 .objects()
-                .filter(|object| named(object, name))
+                .filter(|object| has_name(object, name))
                 .map(|object| target_text(world, object)),
         );
     }
-    if near.is_empty() {
-        near.extend(
-            of_kinds()
+    if suggestions.is_empty() {
+        suggestions.extend(
+            objects_of_kinds()
                 .take(MAX_SUGGESTIONS)
                 .map(|object| target_text(world, object)),
         );
     }
-    near.truncate(MAX_SUGGESTIONS);
-    near
+    suggestions.truncate(MAX_SUGGESTIONS);
+    suggestions
 }
 
-fn similar_names<'a>(word: &str, known: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut candidates: Vec<&str> = known.collect();
+fn similar_names<'a>(name: &str, known_names: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let mut candidates: Vec<&str> = known_names.collect();
     sort(&mut candidates);
     dedup(&mut candidates);
-    let mut near = Vec::new();
-    while let Some(best) = nearest(word, &candidates) {
-        near.push(best.to_owned());
+    let mut suggestions = Vec::new();
+    while let Some(best) = closest_match(name, &candidates) {
+        suggestions.push(best.to_owned());
         candidates.retain(|candidate| *candidate != best);
-        if near.len() == MAX_SUGGESTIONS {
+        if suggestions.len() == MAX_SUGGESTIONS {
             break;
         }
     }
-    near
+    suggestions
 }
 
 /// Formats the error, with suggestions if there are any.
@@ -199,15 +205,31 @@ pub fn describe_target_error(error: &TargetError, lang: Lang) -> String {
     };
     match error {
         TargetError::Malformed(text) => tr!(lang, target_malformed, text = text),
-        TargetError::UnknownKind { word, near } => match alternatives(near) {
-            Some(near) => tr!(lang, target_similar_kind, kind = word, suggestions = near),
-            None => tr!(lang, target_unknown_kind, kind = word),
+        TargetError::UnknownKind {
+            word: kind_name,
+            near: suggestions,
+        } => match alternatives(suggestions) {
+            Some(suggestions) => tr!(
+                lang,
+                target_similar_kind,
+                kind = kind_name,
+                suggestions = suggestions
+            ),
+            None => tr!(lang, target_unknown_kind, kind = kind_name),
         },
         TargetError::NotNamespaced { kind, namespace } => {
             tr!(lang, target_cluster_scoped, kind = kind, namespace = namespace)
         }
-        TargetError::NotFound { text, near } => match alternatives(near) {
-            Some(near) => tr!(lang, target_similar_object, object = text, suggestions = near),
+        TargetError::NotFound {
+            text,
+            near: suggestions,
+        } => match alternatives(suggestions) {
+            Some(suggestions) => tr!(
+                lang,
+                target_similar_object,
+                object = text,
+                suggestions = suggestions
+            ),
             None => tr!(lang, target_not_found, object = text),
         },
         TargetError::Ambiguous { text, candidates } => tr!(

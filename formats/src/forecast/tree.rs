@@ -3,9 +3,9 @@
 use super::report::blockers;
 use super::summary::abbreviated_list;
 use crate::reference::{identity_reference, reference};
-use crate::text::{Lang, explanation, fate};
+use crate::text::{Lang, explanation, object_outcome_text};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{Fate, Impact, Reason, Verdict};
+use kubeloupe_core::analyse::{Impact, ObjectOutcome, Reason, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{CrdFacts, Facts, Name, Time};
 use kubeloupe_core::workloads::controller_of;
@@ -18,7 +18,7 @@ const MAX_DEPTH: usize = 12;
 
 pub(super) struct Row {
     pub(super) depth: usize,
-    pub(super) fate: Fate,
+    pub(super) outcome_kind: ObjectOutcome,
     pub(super) label: String,
     /// What happens to the object, and when.
     pub(super) outcome: String,
@@ -43,7 +43,7 @@ pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row
     kubeloupe_core::sorted::sort_by_key(&mut roots, |&index| {
         !has_reason(verdicts[index], Reason::Requested)
     });
-    let mut shown = vec![false; verdicts.len()];
+    let mut visited = vec![false; verdicts.len()];
     let mut rows = Vec::new();
     // Start from the roots, and then from each verdict that they did not reach, which is in an ownership cycle.
     for start in [roots]
@@ -53,9 +53,9 @@ pub(super) fn rows(impact: &Impact, verdicts: &[Verdict], lang: Lang) -> Vec<Row
         let mut stack = Vec::new();
         let (mut siblings, mut depth) = (start, 0);
         loop {
-            siblings.retain(|&index| !std::mem::replace(&mut shown[index], true));
+            siblings.retain(|&index| !std::mem::replace(&mut visited[index], true));
             stack.extend(
-                fold(&verdicts, &siblings)
+                group_siblings(&verdicts, &siblings)
                     .into_iter()
                     .rev()
                     .map(|group| (group, depth)),
@@ -78,7 +78,7 @@ fn has_reason(verdict: &Verdict, reason: Reason) -> bool {
     verdict
         .why
         .iter()
-        .any(|because| because.of.is_none() && because.reason == reason)
+        .any(|step| step.of.is_none() && step.reason == reason)
 }
 
 /// For each verdict, the index of its owner, or else of the object, Namespace or CRD that caused it.
@@ -97,25 +97,27 @@ fn parents(verdicts: &[&Verdict]) -> Vec<Option<usize>> {
         let causes = verdict
             .why
             .iter()
-            .filter(|because| because.of.is_none())
-            .flat_map(|because| &because.refs);
+            .filter(|step| step.of.is_none())
+            .flat_map(|step| &step.refs);
         let mut related = object
             .meta
             .owner_references
             .iter()
             .map(|owner| owner.uid)
             .chain(causes.map(|cause| cause.uid));
-        let found = related
+        let parent_index = related
             .find_map(|uid| uids.get(&uid))
             .or_else(|| namespaces.get(&object.meta.namespace))
             .or_else(|| crds.get(&object.kind));
-        found.copied().filter(|_| !has_reason(verdict, Reason::Requested))
+        parent_index
+            .copied()
+            .filter(|_| !has_reason(verdict, Reason::Requested))
     };
     verdicts.iter().map(parent).collect()
 }
 
 /// Groups the siblings that share a row.
-fn fold(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
+fn group_siblings(verdicts: &[&Verdict], siblings: &[usize]) -> Vec<Vec<usize>> {
     let mut groups: Map<_, Vec<usize>> = Map::new();
     for &index in siblings {
         let verdict = verdicts[index];
@@ -161,10 +163,10 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
         }
         label = format!("{label}* ×{}", group.len());
     }
-    let fate_text = if first.keeps_an_owner() {
+    let outcome_label = if first.keeps_an_owner() {
         tr!(lang, forecast_keeps_an_owner)
     } else {
-        fate(first.fate, lang)
+        object_outcome_text(first.fate, lang)
     };
     let outcome = match group
         .iter()
@@ -175,14 +177,14 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
         Some(at) => tr!(
             lang,
             forecast_fate_after,
-            outcome = fate_text,
+            outcome = outcome_label,
             duration = rounded(at)
         ),
-        None => fate_text.to_owned(),
+        None => outcome_label.to_owned(),
     };
     Row {
         depth,
-        fate: first.fate,
+        outcome_kind: first.fate,
         label,
         outcome,
         explanation: explain(cluster, first, depth > 0, lang).unwrap_or_default(),
@@ -191,48 +193,48 @@ fn row(cluster: &Cluster, group: &[&Verdict], depth: usize, lang: Lang) -> Row {
 
 fn explain(cluster: &Cluster, verdict: &Verdict, nested: bool, lang: Lang) -> Option<String> {
     if !verdict.waits_for.is_empty() {
-        let waits = blockers(cluster, verdict, lang);
+        let blocker_texts = blockers(cluster, verdict, lang);
         return Some(tr!(
             lang,
             forecast_row_waits,
-            blockers = abbreviated_list(&waits, lang)
+            blockers = abbreviated_list(&blocker_texts, lang)
         ));
     }
-    let mut own = verdict.why.iter().filter(|because| because.of.is_none());
-    let because = if verdict.destroys_data() {
-        own.find(|because| matches!(because.rule.0, "CTL-15" | "CTL-16"))
-    } else if verdict.fate == Fate::Changed {
-        own.next_back()
-    } else if matches!(verdict.fate, Fate::Deleted | Fate::Orphaned) {
+    let mut own_steps = verdict.why.iter().filter(|step| step.of.is_none());
+    let step = if verdict.destroys_data() {
+        own_steps.find(|step| matches!(step.rule.0, "CTL-15" | "CTL-16"))
+    } else if verdict.fate == ObjectOutcome::Changed {
+        own_steps.next_back()
+    } else if matches!(verdict.fate, ObjectOutcome::Deleted | ObjectOutcome::Orphaned) {
         // Rank these reasons last: they explain only why the garbage collector had not acted earlier.
-        own.min_by_key(|because| {
+        own_steps.min_by_key(|step| {
             matches!(
-                because.reason,
+                step.reason,
                 Reason::UnmappedOwner | Reason::ScopeMismatch | Reason::SolidOwner
             )
         })
     } else {
-        own.next()
+        own_steps.next()
     }?;
     let implied = matches!(
-        because.reason,
+        step.reason,
         Reason::OwnersAbsent
             | Reason::OwnerWaits
             | Reason::OrphanedByOwner
             | Reason::NamespaceDeleted
             | Reason::DefinitionDeleted
-    ) || verdict.fate == Fate::Created;
-    if because.reason == Reason::Requested || nested && implied {
+    ) || verdict.fate == ObjectOutcome::Created;
+    if step.reason == Reason::Requested || nested && implied {
         return None;
     }
-    let refs: Vec<String> = because
+    let refs: Vec<String> = step
         .refs
         .iter()
         .map(|identity| identity_reference(cluster, identity))
         .collect();
-    let reason = explanation(because, lang);
+    let reason = explanation(step, lang);
     Some(
-        if refs.is_empty() || nested && verdict.fate == Fate::Deleted || verdict.releases_volume() {
+        if refs.is_empty() || nested && verdict.fate == ObjectOutcome::Deleted || verdict.releases_volume() {
             reason.to_owned()
         } else {
             tr!(

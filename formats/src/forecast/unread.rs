@@ -43,8 +43,9 @@ impl Selection<'_> {
             {
                 return Err(SelectionError::Forbidden(resource));
             }
-            let failed = |note: &Note| matches!(note, Note::NotRead { what, .. } if *what == resource);
-            if access.skipped.contains(&resource) || forecaster.notes().iter().any(failed) {
+            let is_read_failure =
+                |note: &Note| matches!(note, Note::NotRead { what, .. } if *what == resource);
+            if access.skipped.contains(&resource) || forecaster.notes().iter().any(is_read_failure) {
                 return Err(SelectionError::NotListed(resource));
             }
         }

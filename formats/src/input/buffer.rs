@@ -14,7 +14,7 @@ pub(super) struct Buffer<'a> {
 
 impl<'a> Buffer<'a> {
     /// A source that is already complete.
-    pub(super) fn whole(bytes: Cow<'a, [u8]>) -> Self {
+    pub(super) fn complete(bytes: Cow<'a, [u8]>) -> Self {
         Buffer {
             bytes,
             closed: true,
@@ -75,7 +75,7 @@ impl<'a> Buffer<'a> {
 
     /// Returns `true` if at least `count` unread bytes are available, or if no more will arrive. Otherwise calls
     /// [`Self::wait_for`] and returns `false`.
-    pub(super) fn has(&mut self, count: usize) -> bool {
+    pub(super) fn ensure_available(&mut self, count: usize) -> bool {
         let ready = self.closed || self.unread().len() >= count;
         if !ready {
             self.wait_for(count);

@@ -1,6 +1,6 @@
 //! Readers ([`Seed`]s) for mappings and lists. They record the field path of an error.
 
-use super::{Context, Failed, MapReader, Seed, Segment, SeqReader, Token};
+use super::{Context, MapReader, ReadError, Seed, Segment, SeqReader, Token};
 use crate::error::Expected;
 use crate::limits::Limit;
 use serde::de::{DeserializeSeed, Deserializer, Error};
@@ -12,7 +12,7 @@ pub(crate) trait Fields {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed>;
+    ) -> Result<(), ReadError>;
 }
 
 /// Receives the elements of a list.
@@ -21,7 +21,7 @@ pub(crate) trait Element {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed>;
+    ) -> Result<(), ReadError>;
 }
 
 /// Reads a mapping into `fields`. `null` counts as an empty mapping.
@@ -29,7 +29,7 @@ pub(crate) struct Mapping<'c, 'n, T> {
     context: &'c mut Context<'n>,
     fields: &'c mut T,
     /// Ignore a value that is not a mapping, instead of rejecting it.
-    loose: bool,
+    lenient: bool,
 }
 
 /// Reads a list into `element`. `null` counts as an empty list.
@@ -39,7 +39,7 @@ pub(crate) struct Elements<'c, 'n, T> {
     /// The limit of the list's length.
     limit: Limit,
     /// Ignore a value that is not a list, instead of rejecting it.
-    loose: bool,
+    lenient: bool,
 }
 
 impl<'c, 'n, T> Mapping<'c, 'n, T> {
@@ -47,15 +47,15 @@ impl<'c, 'n, T> Mapping<'c, 'n, T> {
         Mapping {
             context,
             fields,
-            loose: false,
+            lenient: false,
         }
     }
 
-    pub(crate) fn loose(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
+    pub(crate) fn lenient(context: &'c mut Context<'n>, fields: &'c mut T) -> Self {
         Mapping {
             context,
             fields,
-            loose: true,
+            lenient: true,
         }
     }
 }
@@ -66,16 +66,16 @@ impl<'c, 'n, T> Elements<'c, 'n, T> {
             context,
             element,
             limit,
-            loose: false,
+            lenient: false,
         }
     }
 
-    pub(crate) fn loose(context: &'c mut Context<'n>, element: &'c mut T, limit: Limit) -> Self {
+    pub(crate) fn lenient(context: &'c mut Context<'n>, element: &'c mut T, limit: Limit) -> Self {
         Elements {
             context,
             element,
             limit,
-            loose: true,
+            lenient: true,
         }
     }
 }
@@ -83,14 +83,14 @@ impl<'c, 'n, T> Elements<'c, 'n, T> {
 impl<T: Fields> Seed for Mapping<'_, '_, T> {
     type Value = ();
 
-    fn token(self, token: Token<'_>) -> Result<(), Failed> {
-        if self.loose || matches!(token, Token::Null) {
+    fn token(self, token: Token<'_>) -> Result<(), ReadError> {
+        if self.lenient || matches!(token, Token::Null) {
             return Ok(());
         }
-        Err(self.context.wrong_type(Expected::Mapping, token.found()))
+        Err(self.context.wrong_type(Expected::Mapping, token.value_type()))
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
         while let Some(key) = map.key()? {
             if let Err(error) = self.fields.field(self.context, &key, &mut map) {
                 self.context.add_to_path(Segment::Field(key.into()));
@@ -104,14 +104,14 @@ impl<T: Fields> Seed for Mapping<'_, '_, T> {
 impl<T: Element> Seed for Elements<'_, '_, T> {
     type Value = ();
 
-    fn token(self, token: Token<'_>) -> Result<(), Failed> {
-        if self.loose || matches!(token, Token::Null) {
+    fn token(self, token: Token<'_>) -> Result<(), ReadError> {
+        if self.lenient || matches!(token, Token::Null) {
             return Ok(());
         }
-        Err(self.context.wrong_type(Expected::List, token.found()))
+        Err(self.context.wrong_type(Expected::List, token.value_type()))
     }
 
-    fn list<'de>(mut self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
+    fn list<'de>(mut self, mut list: impl SeqReader<'de>) -> Result<(), ReadError> {
         let mut index = 0;
         loop {
             match list.next_element_seed(&mut self) {
@@ -119,10 +119,10 @@ impl<T: Element> Seed for Elements<'_, '_, T> {
                 Ok(None) => return Ok(()),
                 Err(error) => {
                     self.context.add_to_path(Segment::Index(index));
-                    return Err(Failed::custom(error));
+                    return Err(ReadError::custom(error));
                 }
             }
-            self.context.check(self.limit, index)?;
+            self.context.check_limit(self.limit, index)?;
         }
     }
 }

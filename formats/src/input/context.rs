@@ -1,5 +1,5 @@
 use super::source::FileSkipReason;
-use super::{Failed, Input, KubectlMessage, MapReader, OneValue};
+use super::{Input, KubectlMessage, MapReader, ReadError, SingleValueMap};
 use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem, Vocabulary};
 use crate::limits::{Limit, Limits};
@@ -14,7 +14,7 @@ pub(crate) struct Context<'n> {
     /// The input is YAML, where the type of a plain scalar depends on the type that the reader requests.
     pub(crate) yaml: bool,
     /// Keep the fields that the workload controllers read.
-    pub(crate) workloads: bool,
+    pub(crate) keep_workloads: bool,
     /// Keep the fields of Nodes, pods and Leases that the node controllers read.
     pub(crate) keep_nodes: bool,
     pub(crate) error: PendingError,
@@ -38,15 +38,15 @@ pub(crate) enum Segment {
 pub(crate) enum SourceDiagnostic {
     KubectlMessage(KubectlMessage),
     /// A line that is neither part of a document nor a kubectl message.
-    Stray,
+    UnrecognizedLine,
     /// Unsupported content, such as a table. It is reported as the error if the source turns out to have no objects.
     Unusable(Issue),
     /// A warning, with its detail.
     Issue(Issue),
 }
 
-/// How much an implementation of [`Documents`] has read, so that it can return to that state. Except for `newest`, the
-/// fields are counts.
+/// How much an implementation of [`Documents`] has read, so that it can return to that state. Except for
+/// `newest_timestamp`, the fields are counts.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Checkpoint {
     pub(crate) objects: usize,
@@ -59,9 +59,9 @@ pub(crate) struct Checkpoint {
     pub(crate) notes: usize,
     pub(crate) skipped: u64,
     /// Skipped values that have no note of their own.
-    pub(crate) more_skipped: u64,
+    pub(crate) skipped_without_note: u64,
     /// The newest timestamp, in nanoseconds since 1970.
-    pub(crate) newest: Option<i64>,
+    pub(crate) newest_timestamp: Option<i64>,
 }
 
 /// Receives the documents of a source in order.
@@ -69,7 +69,7 @@ pub(crate) trait Documents<'n> {
     fn context(&mut self) -> &mut Context<'n>;
 
     /// Reads the next document. Errors other than syntax errors are stored in the context.
-    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed>;
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError>;
 
     fn report(&mut self, _line: u64, _diagnostic: SourceDiagnostic) {}
 
@@ -81,7 +81,7 @@ pub(crate) trait Documents<'n> {
 
     /// For one item of a long YAML list, returns the keys whose values are not needed. A mapping or list under such a
     /// key, at any depth, is emptied before the item is parsed.
-    fn unread_keys(&self, _item: &str) -> &'static [&'static str] {
+    fn unused_keys(&self, _item: &str) -> &'static [&'static str] {
         &[]
     }
 
@@ -110,21 +110,21 @@ pub(crate) trait Documents<'n> {
     fn skip_file(&mut self, _error: LoadError) {}
 
     /// Called when a file in an archive is skipped without being opened.
-    fn note_skipped_file(&mut self, _name: String, _why: FileSkipReason) {}
+    fn note_skipped_file(&mut self, _name: String, _reason: FileSkipReason) {}
 
     /// Receives a dump of the garbage collector's graph in DOT format, which extends to the end of the source.
     fn graph(&mut self, _text: &[u8]) {}
 
-    /// Announces a document that is a mapping, or an array if `list` is true.
+    /// Announces a document that is a mapping, or an array if `_is_list` is true.
     ///
     /// Return `true` to receive its fields and elements one at a time, followed by [`Documents::end`]. Return `false`
     /// to receive all of it in [`Documents::document`].
-    fn begin(&mut self, _number: u32, _list: bool) -> bool {
+    fn begin(&mut self, _number: u32, _is_list: bool) -> bool {
         false
     }
 
     /// Reads one top-level field of the current document.
-    fn field(&mut self, _key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
+    fn field(&mut self, _key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
         map.ignore()
     }
 
@@ -132,12 +132,12 @@ pub(crate) trait Documents<'n> {
     fn begin_items(&mut self) {}
 
     /// Reads one list element. `index` counts from 0.
-    fn element(&mut self, _index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+    fn element(&mut self, _index: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
         IgnoredAny::deserialize(input).map(drop)
     }
 
     /// Finishes the current document.
-    fn end(&mut self) -> Result<(), Failed> {
+    fn end(&mut self) -> Result<(), ReadError> {
         Ok(())
     }
 
@@ -156,7 +156,7 @@ impl<'n> Context<'n> {
             names,
             limits,
             yaml: false,
-            workloads: false,
+            keep_workloads: false,
             keep_nodes: false,
             error: PendingError::default(),
         }
@@ -164,24 +164,24 @@ impl<'n> Context<'n> {
 
     /// Stores `problem`, and returns the error to propagate through the parser.
     #[cold]
-    pub(crate) fn fail(&mut self, problem: Problem) -> Failed {
+    pub(crate) fn fail(&mut self, problem: Problem) -> ReadError {
         self.error.problem = Some(problem);
-        Failed::default()
+        ReadError::default()
     }
 
     #[cold]
-    pub(crate) fn wrong_type(&mut self, expected: Expected, found: Found) -> Failed {
+    pub(crate) fn wrong_type(&mut self, expected: Expected, found: Found) -> ReadError {
         self.fail(Problem::WrongType { expected, found })
     }
 
     #[cold]
-    pub(crate) fn unreadable(&mut self, expected: Expected, text: &str) -> Failed {
+    pub(crate) fn invalid_value(&mut self, expected: Expected, text: &str) -> ReadError {
         let text = excerpt(text);
         self.fail(Problem::Unreadable { expected, text })
     }
 
     /// Fails if `count` exceeds `limit`.
-    pub(crate) fn check(&mut self, limit: Limit, count: usize) -> Result<(), Failed> {
+    pub(crate) fn check_limit(&mut self, limit: Limit, count: usize) -> Result<(), ReadError> {
         self.limits
             .check(limit, count as u64)
             .map_err(|problem| self.fail(problem))
@@ -223,17 +223,17 @@ impl<'n> Context<'n> {
                 }
             }
         }
-        LoadError::of_field(place, field, self.error.problem.take().unwrap_or(fallback))
+        LoadError::for_field(place, field, self.error.problem.take().unwrap_or(fallback))
     }
 }
 
 /// The beginning of `text`, short enough for a message.
 pub(crate) fn excerpt(text: &str) -> String {
-    excerpt_of(text, 60)
+    excerpt_with_length(text, 60)
 }
 
 /// The first `length` characters of `text`.
-pub(crate) fn excerpt_of(text: &str, length: usize) -> String {
+pub(crate) fn excerpt_with_length(text: &str, length: usize) -> String {
     match text.char_indices().nth(length) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),

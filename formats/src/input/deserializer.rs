@@ -1,4 +1,4 @@
-use super::Failed;
+use super::ReadError;
 use super::events::Node;
 use serde::de::{Deserializer, Error, Visitor};
 use serde_json::de::SliceRead;
@@ -11,9 +11,9 @@ pub(crate) enum Input<'i, 'de> {
 
 macro_rules! delegate {
     ($($method:ident)*) => {$(
-        fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Failed> {
+        fn $method<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
             match self {
-                Input::Json(input) => input.$method(visitor).map_err(Failed::custom),
+                Input::Json(input) => input.$method(visitor).map_err(ReadError::custom),
                 Input::Yaml(input) => input.$method(visitor),
             }
         }
@@ -21,7 +21,7 @@ macro_rules! delegate {
 }
 
 impl<'de> Deserializer<'de> for Input<'_, 'de> {
-    type Error = Failed;
+    type Error = ReadError;
 
     delegate! { deserialize_any deserialize_str deserialize_option deserialize_ignored_any }
 

@@ -1,5 +1,5 @@
 use super::buffer::Buffer;
-use super::unpack::{CHUNK, Unpacked};
+use super::unpack::{CHUNK, UnpackStep};
 use crate::error::Problem;
 
 /// Converts UTF-16, which PowerShell's `>` writes, to UTF-8.
@@ -18,13 +18,17 @@ impl Utf16 {
         }
     }
 
-    pub(super) fn step(&self, input: &mut Buffer<'_>, output: &mut Buffer<'_>) -> Result<Unpacked, Problem> {
-        if !input.has(4) {
-            return Ok(Unpacked::More);
+    pub(super) fn step(
+        &self,
+        input: &mut Buffer<'_>,
+        output: &mut Buffer<'_>,
+    ) -> Result<UnpackStep, Problem> {
+        if !input.ensure_available(4) {
+            return Ok(UnpackStep::More);
         }
         let bytes = input.unread();
         if bytes.is_empty() {
-            return Ok(Unpacked::End);
+            return Ok(UnpackStep::End);
         }
         let (pairs, _) = bytes[..bytes.len().min(CHUNK)].as_chunks::<2>();
         let mut units: Vec<u16> = pairs.iter().copied().map(self.0).collect();
@@ -33,7 +37,7 @@ impl Utf16 {
         let text = String::from_utf16(&units).ok().filter(|text| !text.is_empty());
         output.append(text.ok_or(Problem::NotText)?.as_bytes());
         input.consume(units.len() * 2);
-        Ok(Unpacked::More)
+        Ok(UnpackStep::More)
     }
 }
 
@@ -41,8 +45,8 @@ impl Utf16 {
 mod tests {
     use super::*;
 
-    fn units(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
-        text.encode_utf16().flat_map(bytes).collect()
+    fn encode_utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+        text.encode_utf16().flat_map(to_bytes).collect()
     }
 
     /// Converts `bytes`, which arrive one at a time.
@@ -54,14 +58,17 @@ mod tests {
             converter.step(&mut input, &mut output)?;
         }
         input.close();
-        while converter.step(&mut input, &mut output)? != Unpacked::End {}
+        while converter.step(&mut input, &mut output)? != UnpackStep::End {}
         Ok(String::from_utf8_lossy(output.unread()).into_owned())
     }
 
     #[test]
-    fn both_byte_orders_are_converted_with_and_without_a_mark() {
+    fn both_byte_orders_are_converted_with_and_without_a_bom() {
         for text in ["\u{feff}{}ä😀", "{}ä😀", "{}a😀😀b"] {
-            for bytes in [units(text, u16::to_le_bytes), units(text, u16::to_be_bytes)] {
+            for bytes in [
+                encode_utf16(text, u16::to_le_bytes),
+                encode_utf16(text, u16::to_be_bytes),
+            ] {
                 assert_eq!(convert(&bytes).as_deref(), Ok(text), "{bytes:?}");
             }
         }

@@ -1,6 +1,6 @@
 //! A serde `Deserializer` over the events of the YAML parser.
 
-use super::{Documents, Failed, MapReader, SourceDiagnostic, excerpt, parser::parser, source_error};
+use super::{Documents, MapReader, ReadError, SourceDiagnostic, excerpt, parser::parser, source_error};
 use crate::error::Issue;
 use crate::error::{Expected, Found, LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
@@ -32,10 +32,10 @@ pub(super) fn read(
 
 /// Whether a document defines an anchor.
 pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool {
-    let may_begin_anchor = |at: usize| {
-        let before = text.as_bytes()[..at].trim_ascii_end().last();
-        let after = text.as_bytes().get(at + 1);
-        before.is_none_or(|byte| !byte.is_ascii_alphanumeric() || text[..at].ends_with([' ', '\n']))
+    let may_begin_anchor = |offset: usize| {
+        let before = text.as_bytes()[..offset].trim_ascii_end().last();
+        let after = text.as_bytes().get(offset + 1);
+        before.is_none_or(|byte| !byte.is_ascii_alphanumeric() || text[..offset].ends_with([' ', '\n']))
             && after.is_some_and(|byte| !byte.is_ascii_whitespace() && *byte != b'&')
     };
     let Some(parse) = parser().filter(|_| memchr::memchr_iter(b'&', text.as_bytes()).any(may_begin_anchor))
@@ -58,7 +58,7 @@ pub(super) fn has_anchors(text: &str, documents: &mut dyn Documents<'_>) -> bool
 }
 
 /// A callback that reads the root node of a document.
-type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), Failed>;
+type ReadRoot<'r> = &'r mut dyn FnMut(&mut dyn Documents<'_>, Node<'_, '_>) -> Result<(), ReadError>;
 
 /// Reads the events that `parse` returns. After a rejected node, `parse` is called again to locate that node.
 fn read_parsed(
@@ -71,7 +71,7 @@ fn read_parsed(
     let events = parse(None);
     let mut reader = Reader::new(&events, limits);
     let outcome = reader.node(|node| read(documents, node));
-    let Err(failed) = outcome.and_then(|()| reader.end()) else {
+    let Err(error) = outcome.and_then(|()| reader.end()) else {
         let Some((line, key)) = reader.events.duplicate_keys().next() else {
             return Ok(());
         };
@@ -82,7 +82,7 @@ fn read_parsed(
                 column: 0,
                 ..place
             };
-            return Err(LoadError::of_document(
+            return Err(LoadError::for_document(
                 place,
                 Issue::RepeatedKey(excerpt(key)).into(),
             ));
@@ -95,7 +95,7 @@ fn read_parsed(
         // Events carry no positions, so the text is parsed again to locate the rejected node.
         Some(Stop::Rejected(node)) => {
             let (line, column, problem) = last_fault(&parse(Some(node)), &limits);
-            let message = failed.to_string();
+            let message = error.to_string();
             let problem = if message.is_empty() {
                 problem
             } else {
@@ -114,11 +114,11 @@ fn read_parsed(
 }
 
 fn bounds(limits: &Limits) -> Bounds {
-    let at_most = |limit| u32::try_from(limits.get(limit)).unwrap_or(u32::MAX);
+    let limit_as_u32 = |limit| u32::try_from(limits.get(limit)).unwrap_or(u32::MAX);
     Bounds {
-        depth: at_most(Limit::Depth),
-        aliases: at_most(Limit::Aliases),
-        expansion: at_most(Limit::AliasExpansion),
+        depth: limit_as_u32(Limit::Depth),
+        aliases: limit_as_u32(Limit::Aliases),
+        expansion: limit_as_u32(Limit::AliasExpansion),
     }
 }
 
@@ -180,7 +180,7 @@ struct Reader<'e> {
     /// An event that was peeked but not consumed.
     peeked: Option<Event<'e>>,
     /// The number of nodes started so far.
-    nodes: u32,
+    node_count: u32,
     depth: u64,
     /// Whether no event of the current node has been read yet.
     unread: bool,
@@ -193,14 +193,14 @@ impl<'e> Reader<'e> {
             events: Events::new(events),
             limits,
             peeked: None,
-            nodes: 0,
+            node_count: 0,
             depth: 0,
             unread: false,
             stop: None,
         }
     }
 
-    fn event(&mut self) -> Result<Event<'e>, Failed> {
+    fn event(&mut self) -> Result<Event<'e>, ReadError> {
         self.unread = false;
         if let Some(event) = self.peeked.take() {
             return Ok(event);
@@ -217,21 +217,21 @@ impl<'e> Reader<'e> {
 
     /// Records why reading stopped. The first reason is kept.
     #[cold]
-    fn fail(&mut self, stop: Stop) -> Failed {
+    fn fail(&mut self, stop: Stop) -> ReadError {
         self.stop.get_or_insert(stop);
-        Failed::default()
+        ReadError::default()
     }
 
     /// Counts a new node and returns its number, from 0.
-    fn begin(&mut self) -> u32 {
-        let number = self.nodes;
-        self.nodes = number.saturating_add(1);
+    fn begin_node(&mut self) -> u32 {
+        let number = self.node_count;
+        self.node_count = number.saturating_add(1);
         number
     }
 
     /// Passes the next node to `read`. Skips the node if `read` leaves it unread.
-    fn node<T>(&mut self, read: impl FnOnce(Node<'_, 'e>) -> Result<T, Failed>) -> Result<T, Failed> {
-        let number = self.begin();
+    fn node<T>(&mut self, read: impl FnOnce(Node<'_, 'e>) -> Result<T, ReadError>) -> Result<T, ReadError> {
+        let number = self.begin_node();
         self.unread = true;
         let outcome = read(Node { reader: self, number });
         if outcome.is_ok() && self.unread {
@@ -247,9 +247,9 @@ impl<'e> Reader<'e> {
     }
 
     /// Skips the rest of the current node.
-    fn skip(&mut self) -> Result<(), Failed> {
+    fn skip(&mut self) -> Result<(), ReadError> {
         let mut depth = 0_u32;
-        let before = self.nodes;
+        let before = self.node_count;
         loop {
             let event = self.event()?;
             match event {
@@ -260,18 +260,18 @@ impl<'e> Reader<'e> {
                 _ => {}
             }
             if event != Event::Close {
-                self.begin();
+                self.begin_node();
             }
             if depth == 0 {
                 // The current node was already counted.
-                self.nodes = self.nodes.saturating_sub(1).max(before);
+                self.node_count = self.node_count.saturating_sub(1).max(before);
                 return Ok(());
             }
         }
     }
 
     /// Enters a list or mapping whose first event has been read.
-    fn enter(&mut self) -> Result<Collection<'_, 'e>, Failed> {
+    fn enter(&mut self) -> Result<Collection<'_, 'e>, ReadError> {
         self.depth += 1;
         // The parser limits the depth too. This check protects the stack from a malformed event stream.
         if self.depth > self.limits.get(Limit::Depth) + 1 {
@@ -281,7 +281,7 @@ impl<'e> Reader<'e> {
     }
 
     /// Fails if any event follows the document.
-    fn end(&mut self) -> Result<(), Failed> {
+    fn end(&mut self) -> Result<(), ReadError> {
         match self.event()? {
             Event::End => Ok(()),
             _ => Err(self.fail(Stop::Malformed)),
@@ -298,10 +298,10 @@ pub(crate) struct Node<'r, 'e> {
 impl<'e> Node<'_, 'e> {
     pub(super) fn for_each_field(
         self,
-        mut read: impl FnMut(&str, Node<'_, 'e>) -> Result<(), Failed>,
-    ) -> Result<(), Failed> {
+        mut read: impl FnMut(&str, Node<'_, 'e>) -> Result<(), ReadError>,
+    ) -> Result<(), ReadError> {
         if self.reader.event()? != Event::Mapping {
-            return Err(Failed::custom("expected a mapping"));
+            return Err(ReadError::custom("expected a mapping"));
         }
         let mut map = self.reader.enter()?;
         while let Some(key) = map.key()? {
@@ -313,8 +313,8 @@ impl<'e> Node<'_, 'e> {
     /// Reads the items of a list. Any other value has none.
     pub(super) fn for_each_item(
         self,
-        mut read: impl FnMut(Node<'_, 'e>) -> Result<(), Failed>,
-    ) -> Result<(), Failed> {
+        mut read: impl FnMut(Node<'_, 'e>) -> Result<(), ReadError>,
+    ) -> Result<(), ReadError> {
         let event = self.reader.event()?;
         if event != Event::List {
             self.reader.peeked = Some(event);
@@ -329,9 +329,9 @@ impl<'e> Node<'_, 'e> {
 }
 
 impl<'e> Deserializer<'e> for Node<'_, 'e> {
-    type Error = Failed;
+    type Error = ReadError;
 
-    fn deserialize_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+    fn deserialize_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let mut event = self.reader.event()?;
         if let Event::Spelled(_) = event {
             event = self.reader.event()?;
@@ -353,7 +353,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
         }
     }
 
-    fn deserialize_str<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+    fn deserialize_str<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.reader.event()? {
             Event::Text(text) => visitor.visit_borrowed_str(text),
             Event::Spelled(text) => {
@@ -367,7 +367,7 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
         }
     }
 
-    fn deserialize_option<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+    fn deserialize_option<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.reader.event()? {
             Event::Null => visitor.visit_none(),
             event => {
@@ -377,12 +377,12 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
         }
     }
 
-    fn deserialize_ignored_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+    fn deserialize_ignored_any<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
         self.reader.skip()?;
         visitor.visit_unit()
     }
 
-    fn deserialize_string<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, Failed> {
+    fn deserialize_string<V: Visitor<'e>>(self, visitor: V) -> Result<V::Value, ReadError> {
         self.deserialize_str(visitor)
     }
 
@@ -397,9 +397,9 @@ impl<'e> Deserializer<'e> for Node<'_, 'e> {
 struct Collection<'r, 'e>(&'r mut Reader<'e>);
 
 impl<'e> SeqAccess<'e> for Collection<'_, 'e> {
-    type Error = Failed;
+    type Error = ReadError;
 
-    fn next_element_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+    fn next_element_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, ReadError> {
         if !self.has_next()? {
             return Ok(None);
         }
@@ -409,7 +409,7 @@ impl<'e> SeqAccess<'e> for Collection<'_, 'e> {
 
 impl Collection<'_, '_> {
     /// Returns whether the collection has another node. If not, consumes the event that closes the collection.
-    fn has_next(&mut self) -> Result<bool, Failed> {
+    fn has_next(&mut self) -> Result<bool, ReadError> {
         match self.0.event()? {
             Event::Close => self.0.depth -= 1,
             event => self.0.peeked = Some(event),
@@ -419,13 +419,13 @@ impl Collection<'_, '_> {
 }
 
 impl<'e> MapAccess<'e> for Collection<'_, 'e> {
-    type Error = Failed;
+    type Error = ReadError;
 
-    fn next_key_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+    fn next_key_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<Option<S::Value>, ReadError> {
         self.next_element_seed(seed)
     }
 
-    fn next_value_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<S::Value, Failed> {
+    fn next_value_seed<S: DeserializeSeed<'e>>(&mut self, seed: S) -> Result<S::Value, ReadError> {
         self.0.node(|node| seed.deserialize(node))
     }
 }
@@ -446,7 +446,7 @@ mod tests {
             &mut self.0
         }
 
-        fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+        fn document(&mut self, _: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
             Value::deserialize(input).map(drop)
         }
     }
@@ -470,30 +470,36 @@ mod tests {
         read_all([parse]).remove(0)
     }
 
-    fn events(text: &str, refusal: Option<RejectedNode>) -> Vec<u8> {
+    fn events(text: &str, rejected_node: Option<RejectedNode>) -> Vec<u8> {
         let bounds = bounds(&Limits::default());
-        kubeloupe_yaml::events(text, Request { bounds, refusal })
+        kubeloupe_yaml::events(
+            text,
+            Request {
+                bounds,
+                refusal: rejected_node,
+            },
+        )
     }
 
     const TEXT: &str = "a: [1, -2, 1.5, yes, ~, 0_10, .inf]\nb: {c: 'd', 'é': [[x]]}\n";
 
     #[test]
     fn truncated_events_are_an_error() {
-        let whole = events(TEXT, None);
-        assert_eq!(read_one(|_| whole.clone()), Ok(()));
-        let cut = |end: usize| {
-            let whole = &whole;
-            move |_| whole[..end].to_vec()
+        let all_events = events(TEXT, None);
+        assert_eq!(read_one(|_| all_events.clone()), Ok(()));
+        let truncated_parser = |end: usize| {
+            let all_events = &all_events;
+            move |_| all_events[..end].to_vec()
         };
-        for read in read_all((0..whole.len()).map(cut)) {
+        for result in read_all((0..all_events.len()).map(truncated_parser)) {
             assert_eq!(
-                read.expect_err("the end is missing").problem,
+                result.expect_err("the end is missing").problem,
                 malformed_events().2
             );
         }
-        let more = [&*whole, &*whole].concat();
+        let doubled = [&*all_events, &*all_events].concat();
         assert_eq!(
-            read_one(|_| more.clone()),
+            read_one(|_| doubled.clone()),
             Ok(()),
             "events after the end are ignored"
         );
@@ -501,18 +507,18 @@ mod tests {
 
     #[test]
     fn corrupted_events_do_not_panic() {
-        let whole = &events(TEXT, None);
-        let changes = (0..whole.len()).flat_map(|at| (0..=255).map(move |other| (at, other)));
-        let changed = changes.map(|(at, other)| {
+        let all_events = &events(TEXT, None);
+        let changes = (0..all_events.len()).flat_map(|offset| (0..=255).map(move |byte| (offset, byte)));
+        let parsers = changes.map(|(offset, byte)| {
             move |_| {
-                let mut changed = whole.clone();
-                changed[at] = other;
+                let mut changed = all_events.clone();
+                changed[offset] = byte;
                 changed
             }
         });
-        let read = read_all(changed);
-        let rejected = read.iter().filter(|read| read.is_err()).count();
-        assert!(rejected > 1000 && rejected < read.len(), "{rejected}");
+        let results = read_all(parsers);
+        let rejected = results.iter().filter(|result| result.is_err()).count();
+        assert!(rejected > 1000 && rejected < results.len(), "{rejected}");
     }
 
     #[test]
@@ -525,7 +531,8 @@ mod tests {
     #[test]
     fn failure_to_locate_a_rejected_node_is_an_error() {
         let text = "{a: {[1]: b}}";
-        let error = read_one(|refusal| events(text, refusal)).expect_err("a list is not a valid key");
+        let error =
+            read_one(|rejected_node| events(text, rejected_node)).expect_err("a list is not a valid key");
         assert_eq!(
             error.problem,
             Problem::Syntax("expected string scalar".to_owned())

@@ -2,7 +2,7 @@
 
 use super::buffer::Buffer;
 use super::stream::Stream;
-use super::unpack::{CHUNK, Unpacked, Unpacker};
+use super::unpack::{CHUNK, UnpackStep, Unpacker};
 use super::{Checkpoint, Documents, Source, SourceDiagnostic, source_error};
 use crate::error::Issue;
 use crate::error::{LoadError, Problem};
@@ -16,23 +16,23 @@ const MAX_NESTING: usize = 4;
 /// Reads sources a limited number of bytes at a time. A source is either complete, or supplied in chunks.
 #[derive(Debug, Default)]
 pub(crate) struct Feed<'a> {
-    waiting: VecDeque<Queued<'a>>,
+    queued: VecDeque<Queued<'a>>,
     /// The current source, then what is being unpacked from it. Each layer fills the input of the next.
     layers: Vec<Layer<'a>>,
     /// The current source's number among the streamed ones, and its size.
     stream: Option<usize>,
     size: u64,
     /// The number of streamed sources added so far.
-    streams: usize,
+    stream_count: usize,
     /// If true, a source must be a single file, and an archive is an error.
     single_file: bool,
     /// The number of files begun so far, including those in archives.
-    files: u64,
+    file_count: u64,
     /// The total size of the finished files, after unpacking.
     text_bytes: u64,
     /// The sizes of all sources, and of the finished ones.
-    added: u64,
-    done: u64,
+    total_source_bytes: u64,
+    finished_source_bytes: u64,
 }
 
 #[derive(Debug)]
@@ -92,7 +92,7 @@ impl<'a> Feed<'a> {
     pub(crate) fn add(&mut self, name: String, bytes: Cow<'a, [u8]>, skip_if_invalid: bool) {
         let size = bytes.len() as u64;
         self.queue(
-            Layer::new(name, skip_if_invalid, Buffer::whole(bytes), size),
+            Layer::new(name, skip_if_invalid, Buffer::complete(bytes), size),
             None,
         );
     }
@@ -101,14 +101,14 @@ impl<'a> Feed<'a> {
     pub(crate) fn add_streamed(&mut self, name: String, size: u64, skip_if_invalid: bool) {
         self.queue(
             Layer::new(name, skip_if_invalid, Buffer::default(), size),
-            Some(self.streams),
+            Some(self.stream_count),
         );
-        self.streams += 1;
+        self.stream_count += 1;
     }
 
     fn queue(&mut self, layer: Layer<'a>, stream: Option<usize>) {
-        self.added = self.added.saturating_add(layer.size);
-        self.waiting.push_back(Queued { layer, stream });
+        self.total_source_bytes = self.total_source_bytes.saturating_add(layer.size);
+        self.queued.push_back(Queued { layer, stream });
     }
 
     /// The number of the streamed source whose next chunk is needed to continue.
@@ -126,9 +126,9 @@ impl<'a> Feed<'a> {
             [] => layer.input.close(),
             _ => layer.input.append(chunk),
         }
-        let unexpected = layer.input.received().saturating_sub(self.size);
-        self.size += unexpected;
-        self.added = self.added.saturating_add(unexpected);
+        let excess_bytes = layer.input.received().saturating_sub(self.size);
+        self.size += excess_bytes;
+        self.total_source_bytes = self.total_source_bytes.saturating_add(excess_bytes);
     }
 
     /// How many bytes of the sources were read, and how many there are.
@@ -141,7 +141,10 @@ impl<'a> Feed<'a> {
             Stage::Done => self.size,
             _ => layer.input.position(),
         });
-        (self.done.saturating_add(current), self.added)
+        (
+            self.finished_source_bytes.saturating_add(current),
+            self.total_source_bytes,
+        )
     }
 
     /// Reads about `budget` bytes, or until another chunk is needed. Returns whether all sources are finished.
@@ -150,10 +153,10 @@ impl<'a> Feed<'a> {
         documents: &mut dyn Documents<'_>,
         budget: usize,
     ) -> Result<bool, LoadError> {
-        let mut left = budget;
-        while left > 0 {
+        let mut remaining_budget = budget;
+        while remaining_budget > 0 {
             if self.layers.is_empty() {
-                let Some(Queued { layer, stream }) = self.waiting.pop_front() else {
+                let Some(Queued { layer, stream }) = self.queued.pop_front() else {
                     break;
                 };
                 (self.stream, self.size) = (stream, layer.size);
@@ -162,12 +165,14 @@ impl<'a> Feed<'a> {
             let Some(level) = self.layers.iter().rposition(|layer| !layer.input.is_waiting()) else {
                 break;
             };
-            match self.step(level, documents, left) {
-                Ok(work) => left = left.saturating_sub(work.max(1)),
+            match self.step(level, documents, remaining_budget) {
+                Ok(bytes_processed) => {
+                    remaining_budget = remaining_budget.saturating_sub(bytes_processed.max(1))
+                }
                 Err(error) => self.fail(level, error, documents)?,
             }
         }
-        Ok(self.layers.is_empty() && self.waiting.is_empty())
+        Ok(self.layers.is_empty() && self.queued.is_empty())
     }
 
     /// Reads to the end. A source that still needs chunks is an error.
@@ -181,9 +186,9 @@ impl<'a> Feed<'a> {
     }
 
     fn begin_file(&mut self, layer: Layer<'a>, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        self.files += 1;
-        let within = documents.context().limits.check(Limit::Files, self.files);
-        within.map_err(|problem| source_error(&layer.name, problem))?;
+        self.file_count += 1;
+        let limit_check = documents.context().limits.check(Limit::Files, self.file_count);
+        limit_check.map_err(|problem| source_error(&layer.name, problem))?;
         self.push(layer, documents);
         Ok(())
     }
@@ -197,7 +202,7 @@ impl<'a> Feed<'a> {
         let bytes = self.layers.pop().map_or(0, |layer| layer.text_bytes());
         self.text_bytes = self.text_bytes.saturating_add(bytes);
         if self.layers.is_empty() {
-            self.done = self.done.saturating_add(self.size);
+            self.finished_source_bytes = self.finished_source_bytes.saturating_add(self.size);
         }
     }
 
@@ -221,7 +226,7 @@ impl<'a> Feed<'a> {
             Stage::Unpacking { .. } => self.unpack(level, documents),
             Stage::Text(stream) => {
                 let ended = stream.advance(&mut layer.input, documents, budget)?;
-                let work = (layer.input.position() - before) as usize;
+                let bytes_processed = (layer.input.position() - before) as usize;
                 if ended {
                     // Report an empty file, because it may result from a failed export or a full disk. The exception is
                     // the error list of a support bundle, which may be empty on purpose.
@@ -236,16 +241,16 @@ impl<'a> Feed<'a> {
                     outcome.map_err(|problem| source_error(&layer.name, problem))?;
                     self.pop();
                 }
-                Ok(work)
+                Ok(bytes_processed)
             }
             Stage::Failed(error) => {
-                let work = layer.input.unread().len();
-                layer.input.consume(work);
-                if layer.input.has(1) {
+                let bytes_processed = layer.input.unread().len();
+                layer.input.consume(bytes_processed);
+                if layer.input.ensure_available(1) {
                     let error = error.clone();
                     self.skip_file(error, documents)?;
                 }
-                Ok(work)
+                Ok(bytes_processed)
             }
             Stage::Done => {
                 self.pop();
@@ -257,7 +262,7 @@ impl<'a> Feed<'a> {
     fn detect(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
         let level = self.layers.len() - 1;
         let layer = &mut self.layers[level];
-        if !layer.input.has(Unpacker::PREFIX) {
+        if !layer.input.ensure_available(Unpacker::DETECTION_BYTES) {
             return Ok(());
         }
         let detected = Unpacker::detect(layer.input.unread());
@@ -283,31 +288,36 @@ impl<'a> Feed<'a> {
     }
 
     fn unpack(&mut self, level: usize, documents: &mut dyn Documents<'_>) -> Result<usize, LoadError> {
-        let (layers, above) = self.layers.split_at_mut(level + 1);
+        let (layers, upper_layers) = self.layers.split_at_mut(level + 1);
         let layer = &mut layers[level];
         let Stage::Unpacking { unpacker, unpacked } = &mut layer.stage else {
             return Ok(0);
         };
         // Between the files of an archive, nothing is written.
         let mut unused = Buffer::default();
-        let output = above.first_mut().map_or(&mut unused, |next| &mut next.input);
+        let output = upper_layers
+            .first_mut()
+            .map_or(&mut unused, |next| &mut next.input);
         let limits = documents.context().limits;
         let error = |problem| source_error(&layer.name, problem);
-        let (read, written) = (layer.input.position(), output.received());
+        let (bytes_read, bytes_written) = (layer.input.position(), output.received());
         let step = unpacker.step(&mut layer.input, output, &limits).map_err(error)?;
-        let (read, written) = (layer.input.position() - read, output.received() - written);
-        *unpacked += written;
+        let (bytes_read, bytes_written) = (
+            layer.input.position() - bytes_read,
+            output.received() - bytes_written,
+        );
+        *unpacked += bytes_written;
         limits.check(Limit::UnpackedBytes, *unpacked).map_err(error)?;
         match step {
-            Unpacked::More => {}
-            Unpacked::Skipped { name, why } => {
-                documents.note_skipped_file(format!("{}/{name}", layer.name), why)
+            UnpackStep::More => {}
+            UnpackStep::Skipped { name, reason } => {
+                documents.note_skipped_file(format!("{}/{name}", layer.name), reason)
             }
-            Unpacked::File { name, size } => {
+            UnpackStep::File { name, size } => {
                 let file = Layer::new(format!("{}/{name}", layer.name), true, Buffer::default(), size);
                 self.begin_file(file, documents)?;
             }
-            Unpacked::End => {
+            UnpackStep::End => {
                 output.close();
                 if unpacker.is_archive() {
                     documents.end_archive(&layer.name, &layer.start)?;
@@ -319,7 +329,7 @@ impl<'a> Feed<'a> {
                 layer.stage = Stage::Done;
             }
         }
-        Ok(read.max(written).min(CHUNK as u64) as usize)
+        Ok(bytes_read.max(bytes_written).min(CHUNK as u64) as usize)
     }
 
     fn fail(

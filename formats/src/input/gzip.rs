@@ -1,10 +1,10 @@
 use super::buffer::Buffer;
-use super::unpack::{CHUNK, Unpacked};
+use super::unpack::{CHUNK, UnpackStep};
 use crate::error::Problem;
 use flate2::write::GzDecoder;
 use std::io::Write;
 
-/// Decompresses the members of a gzip file, and verifies their checksums.
+/// Decompresses a gzip file, and verifies its checksums. A file is a series of compressed members (RFC 1952).
 #[derive(Debug, Default)]
 pub(super) struct Gzip {
     /// `None` between members.
@@ -16,34 +16,35 @@ impl Gzip {
         &mut self,
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
-    ) -> Result<Unpacked, Problem> {
+    ) -> Result<UnpackStep, Problem> {
         let output_limit = output.received() + CHUNK as u64;
         let input_limit = input.position() + CHUNK as u64;
-        while output.received() < output_limit && input.position() < input_limit && input.has(1) {
+        while output.received() < output_limit && input.position() < input_limit && input.ensure_available(1)
+        {
             let bytes = input.unread();
             let Some(member) = &mut self.member else {
                 // bsdtar pads its output with zeros.
                 match bytes.iter().take(CHUNK).take_while(|byte| **byte == 0).count() {
-                    _ if bytes.is_empty() => return Ok(Unpacked::End),
+                    _ if bytes.is_empty() => return Ok(UnpackStep::End),
                     0 => self.member = Some(Box::new(GzDecoder::new(Vec::new()))),
                     zeros => input.consume(zeros),
                 }
                 continue;
             };
-            let used = match bytes {
+            let consumed = match bytes {
                 [] => 0,
                 _ => member.write(bytes).map_err(|_| Problem::Damaged)?,
             };
-            if used == 0 {
+            if consumed == 0 {
                 member.try_finish().map_err(|_| Problem::Damaged)?;
             }
-            input.consume(used);
+            input.consume(consumed);
             output.append(member.get_ref());
             member.get_mut().clear();
-            if used == 0 {
+            if consumed == 0 {
                 self.member = None;
             }
         }
-        Ok(Unpacked::More)
+        Ok(UnpackStep::More)
     }
 }

@@ -1,8 +1,8 @@
 //! Splits a JSON document into its fields and list items, which serde_json parses one at a time.
 
-use super::lines::count;
+use super::lines::count_newlines;
 use super::seed::Key;
-use super::{Documents, Input, OneValue, Segment};
+use super::{Documents, Input, Segment, SingleValueMap};
 use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::Limit;
@@ -12,11 +12,11 @@ use serde_json::de::SliceRead;
 
 /// Whether a JSON document begins with `bytes`. A brace that is not followed by a quoted key opens a flow mapping,
 /// which only YAML has.
-pub(super) fn begins(bytes: &[u8]) -> bool {
-    let inside = |rest: &[u8]| rest.trim_ascii_start().first().copied();
+pub(super) fn starts_document(bytes: &[u8]) -> bool {
+    let first_non_space = |rest: &[u8]| rest.trim_ascii_start().first().copied();
     match bytes {
-        [b'{', rest @ ..] => matches!(inside(rest), None | Some(b'"' | b'}')),
-        [b'[', rest @ ..] => matches!(inside(rest), None | Some(b'"' | b']' | b'{' | b'[')),
+        [b'{', rest @ ..] => matches!(first_non_space(rest), None | Some(b'"' | b'}')),
+        [b'[', rest @ ..] => matches!(first_non_space(rest), None | Some(b'"' | b']' | b'{' | b'[')),
         _ => false,
     }
 }
@@ -77,42 +77,46 @@ impl OpenDocument {
     /// After [`Problem::Truncated`], nothing has changed, so the step can be repeated with more text.
     pub(super) fn step(
         &mut self,
-        at: &mut Cursor<'_>,
+        cursor: &mut Cursor<'_>,
         documents: &mut dyn Documents<'_>,
     ) -> Result<bool, ParseError> {
         let (closing, expected) = match self.level {
             Level::Fields => (b'}', "expected `,` or `}`"),
             Level::Items(_) | Level::Elements(_) => (b']', "expected `,` or `]`"),
         };
-        match (self.expects, at.peek()?) {
-            (Expects::Value, next) if next == closing => return Err(at.syntax("trailing comma")),
+        match (self.expects, cursor.peek()?) {
+            (Expects::Value, next) if next == closing => return Err(cursor.syntax_error("trailing comma")),
             (_, next) if next == closing => {
-                at.offset += 1;
-                return self.close(at, documents);
+                cursor.offset += 1;
+                return self.close(cursor, documents);
             }
             (Expects::CommaOrEnd, b',') => {
-                at.offset += 1;
+                cursor.offset += 1;
                 self.expects = Expects::Value;
             }
-            (Expects::CommaOrEnd, _) => return Err(at.syntax(expected)),
-            (Expects::Value | Expects::ValueOrEnd, _) => self.value(at, documents)?,
+            (Expects::CommaOrEnd, _) => return Err(cursor.syntax_error(expected)),
+            (Expects::Value | Expects::ValueOrEnd, _) => self.read_value(cursor, documents)?,
         }
         Ok(false)
     }
 
-    fn value(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), ParseError> {
+    fn read_value(
+        &mut self,
+        cursor: &mut Cursor<'_>,
+        documents: &mut dyn Documents<'_>,
+    ) -> Result<(), ParseError> {
         let in_items = matches!(self.level, Level::Items(_));
         let (Level::Items(count) | Level::Elements(count)) = &mut self.level else {
-            return self.field(at, documents);
+            return self.read_field(cursor, documents);
         };
         let index = *count;
         let checkpoint = documents.checkpoint();
-        if let Err(failure) = at.value(|input| documents.element(index, Input::Json(input))) {
+        if let Err(failure) = cursor.read_value(|input| documents.element(index, Input::Json(input))) {
             documents.restore(&checkpoint);
             // Wait for more text if the error is at the end of what has arrived. serde_json looks for the closing
             // bracket before it locates an error, so the next chunk can change the position.
-            if !at.is_complete && failure.offset + 1 >= at.bytes.len() {
-                return Err(at.truncated());
+            if !cursor.is_complete && failure.offset + 1 >= cursor.bytes.len() {
+                return Err(cursor.truncated_error());
             }
             let context = documents.context();
             context.add_to_path(Segment::Index(index as usize));
@@ -126,47 +130,54 @@ impl OpenDocument {
         Ok(())
     }
 
-    fn field(&mut self, at: &mut Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<(), ParseError> {
-        if at.peek()? != b'"' {
-            return Err(at.syntax("key must be a string"));
+    fn read_field(
+        &mut self,
+        cursor: &mut Cursor<'_>,
+        documents: &mut dyn Documents<'_>,
+    ) -> Result<(), ParseError> {
+        if cursor.peek()? != b'"' {
+            return Err(cursor.syntax_error("key must be a string"));
         }
-        let key = at.value(|input| Key.deserialize(input))?;
-        if at.peek()? != b':' {
-            return Err(at.syntax("expected `:`"));
+        let key = cursor.read_value(|input| Key.deserialize(input))?;
+        if cursor.peek()? != b':' {
+            return Err(cursor.syntax_error("expected `:`"));
         }
-        at.offset += 1;
-        if at.peek()? == b'[' && key == "items" {
-            at.offset += 1;
+        cursor.offset += 1;
+        if cursor.peek()? == b'[' && key == "items" {
+            cursor.offset += 1;
             documents.begin_items();
             (self.level, self.expects) = (Level::Items(0), Expects::ValueOrEnd);
             return Ok(());
         }
-        at.require_value()?;
-        at.value(|input| documents.field(&key, &mut OneValue::new(Input::Json(input))))
+        cursor.require_value()?;
+        cursor
+            .read_value(|input| documents.field(&key, &mut SingleValueMap::new(Input::Json(input))))
             .inspect_err(|_| documents.context().add_to_path(Segment::Field(key.into_owned())))?;
         self.expects = Expects::CommaOrEnd;
         Ok(())
     }
 
-    fn close(&mut self, at: &Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, ParseError> {
+    fn close(&mut self, cursor: &Cursor<'_>, documents: &mut dyn Documents<'_>) -> Result<bool, ParseError> {
         if let Level::Items(_) = self.level {
             (self.level, self.expects) = (Level::Fields, Expects::CommaOrEnd);
             return Ok(false);
         }
-        documents.end().map_err(|failed| at.syntax(&failed.to_string()))?;
+        documents
+            .end()
+            .map_err(|error| cursor.syntax_error(&error.to_string()))?;
         Ok(true)
     }
 }
 
 impl<'a> Cursor<'a> {
     /// Reads a whole document.
-    pub(super) fn document(
+    pub(super) fn read_document(
         &mut self,
         number: u32,
         documents: &mut dyn Documents<'_>,
     ) -> Result<(), ParseError> {
         self.require_value()?;
-        self.value(|input| documents.document(number, Input::Json(input)))
+        self.read_value(|input| documents.document(number, Input::Json(input)))
     }
 
     /// Fails if the rest of the next value has yet to arrive. This is for readers whose effects cannot be undone.
@@ -175,12 +186,12 @@ impl<'a> Cursor<'a> {
             return Ok(());
         }
         match IgnoredAny::deserialize(&mut Deserializer::from_slice(&self.bytes[self.offset..])) {
-            Err(error) if error.is_eof() => Err(self.truncated()),
+            Err(error) if error.is_eof() => Err(self.truncated_error()),
             _ => Ok(()),
         }
     }
 
-    fn value<T, E: Error>(
+    fn read_value<T, E: Error>(
         &mut self,
         read: impl FnOnce(&mut Deserializer<SliceRead<'a>>) -> Result<T, E>,
     ) -> Result<T, ParseError> {
@@ -193,15 +204,15 @@ impl<'a> Cursor<'a> {
 
     /// Skips whitespace, and returns the next byte without consuming it.
     fn peek(&mut self) -> Result<u8, ParseError> {
-        self.offset += spaces(&self.bytes[self.offset..]);
+        self.offset += leading_whitespace_len(&self.bytes[self.offset..]);
         self.bytes
             .get(self.offset)
             .copied()
-            .ok_or_else(|| self.truncated())
+            .ok_or_else(|| self.truncated_error())
     }
 
     #[cold]
-    fn truncated(&self) -> ParseError {
+    fn truncated_error(&self) -> ParseError {
         ParseError {
             offset: self.bytes.len(),
             problem: Problem::Truncated,
@@ -209,11 +220,11 @@ impl<'a> Cursor<'a> {
     }
 
     #[cold]
-    fn syntax(&self, message: &str) -> ParseError {
-        self.syntax_at(self.offset, message)
+    fn syntax_error(&self, message: &str) -> ParseError {
+        self.syntax_error_at(self.offset, message)
     }
 
-    fn syntax_at(&self, offset: usize, message: &str) -> ParseError {
+    fn syntax_error_at(&self, offset: usize, message: &str) -> ParseError {
         let problem = match self.bytes[offset..] {
             [0xc2, 0xa0, ..] => Issue::NoBreakSpace.into(),
             [0x1b, ..] => Issue::TerminalColours.into(),
@@ -227,7 +238,7 @@ impl<'a> Cursor<'a> {
     fn locate_error(&self, error: &serde_json::Error) -> ParseError {
         let message = error.to_string();
         if message.starts_with("EOF while parsing") {
-            return self.truncated();
+            return self.truncated_error();
         }
         let value = &self.bytes[self.offset..];
         let newline = error.line().checked_sub(2);
@@ -237,7 +248,7 @@ impl<'a> Cursor<'a> {
         let message = message
             .rsplit_once(" at line ")
             .map_or(&*message, |(cause, _)| cause);
-        self.syntax_at(offset, message)
+        self.syntax_error_at(offset, message)
     }
 }
 
@@ -246,7 +257,7 @@ impl ParseError {
     pub(super) fn position(&self, bytes: &[u8], (line, column): (u64, u64)) -> (u64, u64) {
         let before = &bytes[..self.offset];
         match memchr::memrchr(b'\n', before) {
-            Some(newline) => (line + count(before), (self.offset - newline) as u64),
+            Some(newline) => (line + count_newlines(before), (self.offset - newline) as u64),
             None => (line, column + self.offset as u64),
         }
     }
@@ -264,7 +275,7 @@ impl ParseError {
 }
 
 /// How many bytes of whitespace `bytes` start with.
-pub(super) fn spaces(bytes: &[u8]) -> usize {
+pub(super) fn leading_whitespace_len(bytes: &[u8]) -> usize {
     let is_space = |byte: &&u8| matches!(byte, b' ' | b'\n' | b'\r' | b'\t');
     bytes.iter().take_while(is_space).count()
 }

@@ -23,15 +23,18 @@ pub(crate) enum KubectlMessage {
 
 impl KubectlMessage {
     pub(crate) fn failure(message: &str) -> Self {
-        let quoted = |before: &str| Some(message.split_once(before)?.1.split_once('"')?.0);
-        let resource = quoted("cannot list resource \"").or_else(|| quoted("cannot get resource \""));
-        let forbidden = resource.map(|resource| match quoted("in API group \"") {
+        let quoted_after = |prefix: &str| Some(message.split_once(prefix)?.1.split_once('"')?.0);
+        let resource =
+            quoted_after("cannot list resource \"").or_else(|| quoted_after("cannot get resource \""));
+        let forbidden = resource.map(|resource| match quoted_after("in API group \"") {
             None | Some("") => resource.to_owned(),
             Some(group) => format!("{resource}.{group}"),
         });
         KubectlMessage::Failure {
             message: message.to_owned(),
-            forbidden: forbidden.as_deref().map(|name| super::excerpt_of(name, 320)),
+            forbidden: forbidden
+                .as_deref()
+                .map(|name| super::excerpt_with_length(name, 320)),
         }
     }
 
@@ -45,7 +48,7 @@ impl KubectlMessage {
 }
 
 /// The prefixes of errors.
-const FAILURES: &[&str] = &[
+const ERROR_PREFIXES: &[&str] = &[
     "error: ",
     "Error: ",
     "Error from server",
@@ -73,7 +76,7 @@ const OTHER_PREFIXES: &[&str] = &[
 ];
 
 /// The phrases that precede a list of group versions whose discovery failed.
-const NO_DISCOVERY: &[&str] = &[
+const DISCOVERY_FAILURE_PHRASES: &[&str] = &[
     "unable to retrieve the complete list of server APIs: ",
     "couldn't get resource list for ",
     "unable to retrieve the complete list of server APIs due to error: ",
@@ -89,22 +92,22 @@ pub(super) fn classify(line: &[u8]) -> Option<KubectlMessage> {
     }
     let line = std::str::from_utf8(line).ok()?.trim_end();
     // Skip any text before kubectl's error. PowerShell, scripts and colour codes add such text.
-    let prefixed = line
+    let error_offset = line
         .find("Error from server (")
         .filter(|_| !super::pasted::may_be_yaml(line.as_bytes()));
-    let line = &line[prefixed
+    let line = &line[error_offset
         .filter(|_| !line.starts_with(['#', '{', '"', '\'']))
         .unwrap_or(0)..];
-    let starts = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
-    let is_failure = starts(FAILURES);
-    if !(is_failure || starts(OTHER_PREFIXES) || is_klog(line)) {
+    let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| line.starts_with(prefix));
+    let is_failure = starts_with_any(ERROR_PREFIXES);
+    if !(is_failure || starts_with_any(OTHER_PREFIXES) || is_klog(line)) {
         return line
             .starts_with("No resources found")
             .then_some(KubectlMessage::NoResources);
     }
     Some(match failing_groups(line) {
         Some(groups) => KubectlMessage::IncompleteDiscovery(groups),
-        None if starts(&[
+        None if starts_with_any(&[
             "Error from server (NotFound)",
             "Error from server (MethodNotAllowed)",
         ]) =>
@@ -134,7 +137,10 @@ fn is_klog(line: &str) -> bool {
 
 /// The group versions of `…: metrics.k8s.io/v1beta1: the server is …, x.io/v1: …`.
 fn failing_groups(line: &str) -> Option<Vec<String>> {
-    let rest = NO_DISCOVERY.iter().find_map(|prefix| line.split_once(prefix))?.1;
+    let rest = DISCOVERY_FAILURE_PHRASES
+        .iter()
+        .find_map(|prefix| line.split_once(prefix))?
+        .1;
     let groups: Vec<String> = rest
         .split([' ', ','])
         .filter_map(|word| word.strip_suffix(':'))

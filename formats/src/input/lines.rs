@@ -15,7 +15,7 @@ impl Lines {
     #[inline]
     pub(super) fn line(&mut self, input: &Buffer<'_>) -> u64 {
         let consumed = input.consumed();
-        self.newlines += count(&consumed[self.counted..]);
+        self.newlines += count_newlines(&consumed[self.counted..]);
         self.counted = consumed.len();
         1 + self.newlines
     }
@@ -54,7 +54,7 @@ pub(super) fn has_marker(line: &[u8], marker: &[u8; 3]) -> bool {
 }
 
 /// The number of line breaks in `bytes`.
-pub(super) fn count(bytes: &[u8]) -> u64 {
+pub(super) fn count_newlines(bytes: &[u8]) -> u64 {
     match bytes {
         [] => 0,
         _ => memchr::memchr_iter(b'\n', bytes).count() as u64,

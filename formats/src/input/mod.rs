@@ -29,7 +29,7 @@ mod zip;
 
 pub(crate) use collections::{Element, Elements, Fields, Mapping};
 pub(crate) use context::{
-    Checkpoint, Context, Documents, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_of,
+    Checkpoint, Context, Documents, PendingError, Segment, SourceDiagnostic, excerpt, excerpt_with_length,
 };
 pub(crate) use deserializer::Input;
 pub(crate) use feed::{Feed, read_source};
@@ -38,9 +38,10 @@ pub use parser::{YamlParser, use_yaml_parser};
 #[cfg(test)]
 pub(crate) use prune::TEMPLATE_MARKERS;
 pub(crate) use scalar::{
-    Bool, BoundedInteger, Excerpt, Integer, LooseBool, LooseInteger, LooseText, OwnedString, Text, Timestamp,
+    Bool, BoundedInteger, Excerpt, Integer, LenientBool, LenientInteger, LenientText, OwnedString, Text,
+    Timestamp,
 };
-pub(crate) use seed::{Failed, MapReader, OneValue, Seed, SeqReader, Serde, Token};
+pub(crate) use seed::{MapReader, ReadError, Seed, SeqReader, SerdeAdapter, SingleValueMap, Token};
 pub use source::Source;
 pub(crate) use stream::source_error;
 pub use unpack::is_dump_file;

@@ -5,7 +5,7 @@ use crate::error::Issue;
 
 /// A block of lines that is not YAML, although it may look like it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Passage {
+pub(super) enum NonYamlBlock {
     /// The text after a Markdown code block.
     Prose,
     /// The release information before Helm's manifests.
@@ -18,40 +18,40 @@ pub(super) enum Passage {
     Table,
 }
 
-impl Passage {
-    /// The passage whose first line is `line`, if there is one. Call this only between documents.
+impl NonYamlBlock {
+    /// The block whose first line is `line`, if there is one. Call this only between documents.
     pub(super) fn starting_at(line: &[u8]) -> Option<Self> {
         let line = line.trim_ascii_end();
         if line.starts_with(b"NAME: ") {
-            Some(Passage::HelmHeader)
+            Some(NonYamlBlock::HelmHeader)
         } else if line == b"NOTES:" {
-            Some(Passage::HelmNotes)
+            Some(NonYamlBlock::HelmNotes)
         } else if line.starts_with(b"Name:  ") || line.starts_with(b"Name:\t") {
-            Some(Passage::Description)
+            Some(NonYamlBlock::Description)
         } else {
-            (is_table_header(line) || is_resource_name(line)).then_some(Passage::Table)
+            (is_table_header(line) || is_resource_name(line)).then_some(NonYamlBlock::Table)
         }
     }
 
-    /// Whether `line` is the first line after the passage. A code fence ends every passage.
+    /// Whether `line` is the first line after the block. A code fence ends every block.
     pub(super) fn ends_before(self, line: &[u8]) -> bool {
         match self {
-            Passage::Prose => line.starts_with(b"apiVersion: ") || line.starts_with(b"{"),
-            Passage::HelmHeader => has_marker(line, b"---"),
-            Passage::HelmNotes => line.starts_with(b"NAME: ") || has_prompt_sign(line),
-            Passage::Description => has_prompt_sign(line),
-            Passage::Table => {
+            NonYamlBlock::Prose => line.starts_with(b"apiVersion: ") || line.starts_with(b"{"),
+            NonYamlBlock::HelmHeader => has_marker(line, b"---"),
+            NonYamlBlock::HelmNotes => line.starts_with(b"NAME: ") || has_prompt_sign(line),
+            NonYamlBlock::Description => has_prompt_sign(line),
+            NonYamlBlock::Table => {
                 line.trim_ascii().is_empty() || is_prompt(line) || may_be_yaml(line) || line.starts_with(b"{")
             }
         }
     }
 
-    /// Why a file with only this passage cannot be used.
+    /// Why a file with only this block cannot be used.
     pub(super) fn issue(self) -> Option<Issue> {
         match self {
-            Passage::Description => Some(Issue::DescribeOutput),
-            Passage::Table => Some(Issue::Table),
-            Passage::Prose | Passage::HelmHeader | Passage::HelmNotes => None,
+            NonYamlBlock::Description => Some(Issue::DescribeOutput),
+            NonYamlBlock::Table => Some(Issue::Table),
+            NonYamlBlock::Prose | NonYamlBlock::HelmHeader | NonYamlBlock::HelmNotes => None,
         }
     }
 }
@@ -63,14 +63,15 @@ pub(super) fn is_fence(line: &[u8]) -> bool {
 
 /// The length of the fence that `line` starts with. In a chat message, content can follow it on the same line.
 pub(super) fn fence_length(line: &[u8]) -> usize {
-    let marks = line.iter().take_while(|byte| **byte == line[0]).count();
-    let is_language = line[marks..]
+    let marker_count = line.iter().take_while(|byte| **byte == line[0]).count();
+    let is_language = line[marker_count..]
         .iter()
         .all(|byte| byte.is_ascii_alphanumeric() || byte.is_ascii_whitespace());
-    let has_content =
-        may_be_yaml(&line[marks..]) || super::json::begins(&line[marks..]) || line[marks..].starts_with(b"$");
+    let has_content = may_be_yaml(&line[marker_count..])
+        || super::json::starts_document(&line[marker_count..])
+        || line[marker_count..].starts_with(b"$");
     if has_content && !is_language {
-        marks
+        marker_count
     } else {
         line.len()
     }
@@ -143,16 +144,16 @@ fn is_resource_name(line: &[u8]) -> bool {
 
 /// Whether a line may begin a YAML document. Any other text would be a valid YAML scalar, but not a useful one.
 pub(super) fn may_be_yaml(line: &[u8]) -> bool {
-    let key = line
+    let key_len = line
         .iter()
         .take_while(|byte| byte.is_ascii_alphanumeric() || b"_-./".contains(byte))
         .count();
-    let after = |at: usize| line.get(at).is_none_or(|byte| byte.is_ascii_whitespace());
+    let is_space_or_end = |offset: usize| line.get(offset).is_none_or(|byte| byte.is_ascii_whitespace());
     match line {
         [b':', ..] => false,
-        [b'-', ..] if after(1) => true,
-        [b'-', b'-', b'-', ..] if after(3) => true,
-        _ => key > 0 && line.get(key) == Some(&b':') && after(key + 1),
+        [b'-', ..] if is_space_or_end(1) => true,
+        [b'-', b'-', b'-', ..] if is_space_or_end(3) => true,
+        _ => key_len > 0 && line.get(key_len) == Some(&b':') && is_space_or_end(key_len + 1),
     }
 }
 

@@ -10,11 +10,11 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
     let mut pruned = String::with_capacity(text.len());
     let mut lines = Lines::new(text);
     // The end of what has been copied or dropped.
-    let mut done = 0;
+    let mut processed_end = 0;
     // The column of the last key whose value starts on a later line.
-    let mut parent = 0;
+    let mut parent_column = 0;
     // The column of the enclosing `template` key.
-    let mut template = None;
+    let mut template_column = None;
     while let Some(line) = lines.next_if(|_| true) {
         let (column, content) = line.after_dashes();
         let Some(key) = content.strip_suffix(':').filter(|key| is_plain_key(key)) else {
@@ -22,14 +22,14 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
             let continues_from = match (has_key(content), line.is_item()) {
                 (true, _) => column + 1,
                 (false, true) => line.indent + 1,
-                (false, false) => line.indent.min(parent + 1),
+                (false, false) => line.indent.min(parent_column + 1),
             };
             while lines.next_if(|next| next.indent >= continues_from).is_some() {}
             continue;
         };
-        parent = column;
-        template = template
-            .filter(|template| *template < column)
+        parent_column = column;
+        template_column = template_column
+            .filter(|template_column| *template_column < column)
             .or((key == "template").then_some(column));
         let is_child = |next: &Line<'_>| next.indent > column || next.indent == column && next.is_item();
         let Some(first) = lines.next.filter(|next| keys.contains(&key) && is_child(next)) else {
@@ -48,15 +48,15 @@ pub(super) fn prune(text: &str, keys: &[&str]) -> String {
         if may_end_in_string(collection) {
             break;
         }
-        if template.is_some() && TEMPLATE_MARKERS.iter().any(|marker| collection.contains(marker)) {
+        if template_column.is_some() && TEMPLATE_MARKERS.iter().any(|marker| collection.contains(marker)) {
             continue;
         }
-        pruned.push_str(&text[done..line.end]);
+        pruned.push_str(&text[processed_end..line.end]);
         pruned.push_str(if first.is_item() { " []" } else { " {}" });
         pruned.extend(std::iter::repeat_n('\n', last.number - line.number));
-        done = last.end;
+        processed_end = last.end;
     }
-    pruned.push_str(&text[done..]);
+    pruned.push_str(&text[processed_end..]);
     pruned
 }
 
@@ -140,8 +140,8 @@ impl<'t> Lines<'t> {
 /// Whether either kind of quote occurs an odd number of times.
 fn may_end_in_string(text: &str) -> bool {
     let bytes = text.as_bytes();
-    let double = memchr::memchr_iter(b'"', bytes).filter(|&at| !bytes[..at].ends_with(b"\\"));
-    double.count() % 2 == 1 || memchr::memchr_iter(b'\'', bytes).count() % 2 == 1
+    let double_quotes = memchr::memchr_iter(b'"', bytes).filter(|&offset| !bytes[..offset].ends_with(b"\\"));
+    double_quotes.count() % 2 == 1 || memchr::memchr_iter(b'\'', bytes).count() % 2 == 1
 }
 
 fn is_plain_key(key: &str) -> bool {

@@ -1,6 +1,6 @@
 //! Readers ([`Seed`]s) for scalar values.
 
-use super::{Context, Failed, Seed, Serde, Token};
+use super::{Context, ReadError, Seed, SerdeAdapter, Token};
 use crate::epoch::parse_timestamp;
 use crate::error::{Expected, Problem};
 use crate::limits::Limit;
@@ -42,7 +42,7 @@ pub(crate) struct Timestamp<'c, 'n> {
 }
 
 /// An interned string, or `None` for any other value. Use it for fields whose type depends on the kind.
-pub(crate) struct LooseText<'c, 'n> {
+pub(crate) struct LenientText<'c, 'n> {
     pub(crate) context: &'c mut Context<'n>,
     pub(crate) limit: Limit,
 }
@@ -53,19 +53,19 @@ pub(crate) struct Excerpt;
 impl Seed for Excerpt {
     type Value = String;
 
-    fn token(self, token: Token<'_>) -> Result<String, Failed> {
+    fn token(self, token: Token<'_>) -> Result<String, ReadError> {
         Ok(match token {
-            Token::Text(text) => super::excerpt_of(text, 1_000),
+            Token::Text(text) => super::excerpt_with_length(text, 1_000),
             _ => String::new(),
         })
     }
 }
 
 /// A boolean, or `None` for any other value.
-pub(crate) struct LooseBool;
+pub(crate) struct LenientBool;
 
 /// An integer, or `None` for any other value.
-pub(crate) struct LooseInteger;
+pub(crate) struct LenientInteger;
 
 impl<'c, 'n> Text<'c, 'n> {
     pub(crate) fn new(context: &'c mut Context<'n>) -> Self {
@@ -76,9 +76,9 @@ impl<'c, 'n> Text<'c, 'n> {
     }
 }
 
-impl<'c, 'n> LooseText<'c, 'n> {
+impl<'c, 'n> LenientText<'c, 'n> {
     pub(crate) fn new(context: &'c mut Context<'n>) -> Self {
-        LooseText {
+        LenientText {
             context,
             limit: Limit::NameBytes,
         }
@@ -88,25 +88,29 @@ impl<'c, 'n> LooseText<'c, 'n> {
 impl Seed for Text<'_, '_> {
     type Value = Name;
 
-    fn token(self, token: Token<'_>) -> Result<Name, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Name, ReadError> {
         let Text { context, limit } = self;
         match token {
             Token::Text(text) => {
-                context.check(limit, text.len())?;
+                context.check_limit(limit, text.len())?;
                 Ok(context.names.intern(text))
             }
             Token::Null => Ok(Name::EMPTY),
-            other => Err(context.wrong_type(Expected::Text, other.found())),
+            other => Err(context.wrong_type(Expected::Text, other.value_type())),
         }
     }
 
-    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Name, Failed> {
-        // Request a string from YAML, by way of `Serde::visit_some`. The parser then keeps the spelling of a value such
-        // as `1234e567`, which is infinite as a number.
+    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Name, ReadError> {
+        // Request a string from YAML, by way of `SerdeAdapter::visit_some`. The parser then keeps the original text of a
+        // value such as `1234e567`, which is infinite as a number.
         if self.context.yaml {
-            input.deserialize_option(Serde(self)).map_err(Failed::custom)
+            input
+                .deserialize_option(SerdeAdapter(self))
+                .map_err(ReadError::custom)
         } else {
-            input.deserialize_any(Serde(self)).map_err(Failed::custom)
+            input
+                .deserialize_any(SerdeAdapter(self))
+                .map_err(ReadError::custom)
         }
     }
 }
@@ -114,15 +118,15 @@ impl Seed for Text<'_, '_> {
 impl Seed for OwnedString<'_, '_> {
     type Value = String;
 
-    fn token(self, token: Token<'_>) -> Result<String, Failed> {
+    fn token(self, token: Token<'_>) -> Result<String, ReadError> {
         let OwnedString { context } = self;
         match token {
             Token::Text(text) => {
-                context.check(Limit::MessageBytes, text.len())?;
+                context.check_limit(Limit::MessageBytes, text.len())?;
                 Ok(text.to_owned())
             }
             Token::Null => Ok(String::new()),
-            other => Err(context.wrong_type(Expected::Text, other.found())),
+            other => Err(context.wrong_type(Expected::Text, other.value_type())),
         }
     }
 }
@@ -130,12 +134,12 @@ impl Seed for OwnedString<'_, '_> {
 impl Seed for Bool<'_, '_> {
     type Value = Option<bool>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<bool>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<bool>, ReadError> {
         let Bool { context } = self;
         match token {
             Token::Bool(value) => Ok(Some(value)),
             Token::Null => Ok(None),
-            other => Err(context.wrong_type(Expected::Bool, other.found())),
+            other => Err(context.wrong_type(Expected::Bool, other.value_type())),
         }
     }
 }
@@ -143,7 +147,7 @@ impl Seed for Bool<'_, '_> {
 impl Seed for Integer<'_, '_> {
     type Value = Option<i64>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, ReadError> {
         let Integer { context } = self;
 
         let (value, found): (Option<i64>, &dyn fmt::Display) = match &token {
@@ -151,11 +155,11 @@ impl Seed for Integer<'_, '_> {
             Token::Signed(value) => return Ok(Some(*value)),
             Token::Unsigned(value) => (i64::try_from(*value).ok(), value),
             Token::Float(value) => (exact_integer(*value), value),
-            other => return Err(context.wrong_type(Expected::Integer, other.found())),
+            other => return Err(context.wrong_type(Expected::Integer, other.value_type())),
         };
         match value {
             Some(value) => Ok(Some(value)),
-            None => Err(context.unreadable(Expected::Integer, &found.to_string())),
+            None => Err(context.invalid_value(Expected::Integer, &found.to_string())),
         }
     }
 }
@@ -163,7 +167,7 @@ impl Seed for Integer<'_, '_> {
 impl Seed for BoundedInteger<'_, '_> {
     type Value = Option<u64>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<u64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<u64>, ReadError> {
         let BoundedInteger {
             context, min, max, ..
         } = self;
@@ -176,7 +180,7 @@ impl Seed for BoundedInteger<'_, '_> {
                 exact_integer(*value).and_then(|value| u64::try_from(value).ok()),
                 value,
             ),
-            other => return Err(context.wrong_type(Expected::Integer, other.found())),
+            other => return Err(context.wrong_type(Expected::Integer, other.value_type())),
         };
         match value {
             Some(value) if (min..=max).contains(&value) => Ok(Some(value)),
@@ -195,14 +199,14 @@ impl Seed for BoundedInteger<'_, '_> {
 impl Seed for Timestamp<'_, '_> {
     type Value = Option<i64>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, ReadError> {
         let Timestamp { context } = self;
         match token {
             Token::Text(text) => {
-                parse_timestamp(text).map_err(|_| context.unreadable(Expected::Timestamp, text))
+                parse_timestamp(text).map_err(|_| context.invalid_value(Expected::Timestamp, text))
             }
             Token::Null => Ok(None),
-            other => Err(context.wrong_type(Expected::Timestamp, other.found())),
+            other => Err(context.wrong_type(Expected::Timestamp, other.value_type())),
         }
     }
 }
@@ -213,14 +217,14 @@ fn exact_integer(value: f64) -> Option<i64> {
     (value.fract() == 0.0 && value.abs() <= MAX_EXACT).then_some(value as i64)
 }
 
-impl Seed for LooseText<'_, '_> {
+impl Seed for LenientText<'_, '_> {
     type Value = Option<Name>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<Name>, Failed> {
-        let LooseText { context, limit } = self;
+    fn token(self, token: Token<'_>) -> Result<Option<Name>, ReadError> {
+        let LenientText { context, limit } = self;
         match token {
             Token::Text(text) => {
-                context.check(limit, text.len())?;
+                context.check_limit(limit, text.len())?;
                 Ok(Some(context.names.intern(text)))
             }
             _ => Ok(None),
@@ -228,10 +232,10 @@ impl Seed for LooseText<'_, '_> {
     }
 }
 
-impl Seed for LooseBool {
+impl Seed for LenientBool {
     type Value = Option<bool>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<bool>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<bool>, ReadError> {
         match token {
             Token::Bool(value) => Ok(Some(value)),
             _ => Ok(None),
@@ -239,10 +243,10 @@ impl Seed for LooseBool {
     }
 }
 
-impl Seed for LooseInteger {
+impl Seed for LenientInteger {
     type Value = Option<i64>;
 
-    fn token(self, token: Token<'_>) -> Result<Option<i64>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Option<i64>, ReadError> {
         match token {
             Token::Signed(value) => Ok(Some(value)),
             Token::Unsigned(value) => Ok(i64::try_from(value).ok()),

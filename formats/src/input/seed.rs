@@ -5,23 +5,24 @@ use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Seq
 use std::borrow::Cow;
 use std::fmt;
 
-/// Reading failed. This holds the parser's message; a typed problem is stored in the [`Context`](super::Context).
+/// An error from a reader. This holds the parser's message; a typed problem is stored in the
+/// [`Context`](super::Context).
 #[derive(Default, Debug)]
-pub(crate) struct Failed(Box<str>);
+pub(crate) struct ReadError(Box<str>);
 
-impl fmt::Display for Failed {
+impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl std::error::Error for Failed {}
+impl std::error::Error for ReadError {}
 
-impl Error for Failed {
+impl Error for ReadError {
     // serde_json recovers the line and column from its own message when the error is converted back.
     #[cold]
     fn custom<T: fmt::Display>(message: T) -> Self {
-        Failed(message.to_string().into())
+        ReadError(message.to_string().into())
     }
 }
 
@@ -40,7 +41,7 @@ pub(crate) enum Token<'t> {
 
 impl Token<'_> {
     /// The value's type, for error messages.
-    pub(crate) fn found(&self) -> Found {
+    pub(crate) fn value_type(&self) -> Found {
         match self {
             Token::Null => Found::Null,
             Token::Bool(_) => Found::Bool,
@@ -56,27 +57,29 @@ impl Token<'_> {
 pub(crate) trait Seed: Sized {
     type Value;
 
-    fn token(self, token: Token<'_>) -> Result<Self::Value, Failed>;
+    fn token(self, token: Token<'_>) -> Result<Self::Value, ReadError>;
 
-    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, Failed> {
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, ReadError> {
         let value = self.token(Token::List)?;
         list.skip_rest().map(|()| value)
     }
 
-    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, Failed> {
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, ReadError> {
         let value = self.token(Token::Mapping)?;
         map.skip_rest().map(|()| value)
     }
 
-    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Self::Value, Failed> {
-        input.deserialize_any(Serde(self)).map_err(Failed::custom)
+    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Self::Value, ReadError> {
+        input
+            .deserialize_any(SerdeAdapter(self))
+            .map_err(ReadError::custom)
     }
 }
 
 /// Implements serde's traits for a [`Seed`].
-pub(crate) struct Serde<S>(pub(crate) S);
+pub(crate) struct SerdeAdapter<S>(pub(crate) S);
 
-impl<'de, S: Seed> DeserializeSeed<'de> for Serde<S> {
+impl<'de, S: Seed> DeserializeSeed<'de> for SerdeAdapter<S> {
     type Value = S::Value;
 
     fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<S::Value, D::Error> {
@@ -92,7 +95,7 @@ macro_rules! visit_scalars {
     )*};
 }
 
-impl<'de, S: Seed> Visitor<'de> for Serde<S> {
+impl<'de, S: Seed> Visitor<'de> for SerdeAdapter<S> {
     type Value = S::Value;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -132,12 +135,13 @@ impl<'de, S: Seed> Visitor<'de> for Serde<S> {
 /// Extends [`SeqAccess`] to seeds.
 pub(crate) trait SeqReader<'de>: SeqAccess<'de> + Sized {
     /// Reads the next element, if there is one.
-    fn read<S: Seed>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
-        self.next_element_seed(Serde(seed)).map_err(Failed::custom)
+    fn read<S: Seed>(&mut self, seed: S) -> Result<Option<S::Value>, ReadError> {
+        self.next_element_seed(SerdeAdapter(seed))
+            .map_err(ReadError::custom)
     }
 
-    fn skip_rest(self) -> Result<(), Failed> {
-        IgnoredAny.visit_seq(self).map(drop).map_err(Failed::custom)
+    fn skip_rest(self) -> Result<(), ReadError> {
+        IgnoredAny.visit_seq(self).map(drop).map_err(ReadError::custom)
     }
 }
 
@@ -146,43 +150,46 @@ impl<'de, A: SeqAccess<'de>> SeqReader<'de> for A {}
 /// Extends [`MapAccess`] to seeds.
 pub(crate) trait MapReader<'de>: MapAccess<'de> + Sized {
     #[inline]
-    fn key(&mut self) -> Result<Option<Cow<'de, str>>, Failed> {
-        self.next_key_seed(Key).map_err(Failed::custom)
+    fn key(&mut self) -> Result<Option<Cow<'de, str>>, ReadError> {
+        self.next_key_seed(Key).map_err(ReadError::custom)
     }
 
     /// Reads the value of the current key.
-    fn read<S: Seed>(&mut self, seed: S) -> Result<S::Value, Failed> {
-        self.next_value_seed(Serde(seed)).map_err(Failed::custom)
+    fn read<S: Seed>(&mut self, seed: S) -> Result<S::Value, ReadError> {
+        self.next_value_seed(SerdeAdapter(seed))
+            .map_err(ReadError::custom)
     }
 
     /// Reads the whole value of the current key.
-    fn tree(&mut self) -> Result<serde_json::Value, Failed> {
-        self.next_value().map_err(Failed::custom)
+    fn read_json_value(&mut self) -> Result<serde_json::Value, ReadError> {
+        self.next_value().map_err(ReadError::custom)
     }
 
     /// Skips the value of the current key without copying it.
     #[inline]
-    fn ignore(&mut self) -> Result<(), Failed> {
-        self.next_value::<IgnoredAny>().map(drop).map_err(Failed::custom)
+    fn ignore(&mut self) -> Result<(), ReadError> {
+        self.next_value::<IgnoredAny>()
+            .map(drop)
+            .map_err(ReadError::custom)
     }
 
-    fn skip_rest(self) -> Result<(), Failed> {
-        IgnoredAny.visit_map(self).map(drop).map_err(Failed::custom)
+    fn skip_rest(self) -> Result<(), ReadError> {
+        IgnoredAny.visit_map(self).map(drop).map_err(ReadError::custom)
     }
 }
 
 impl<'de, A: MapAccess<'de>> MapReader<'de> for A {}
 
 /// A mapping with one entry, whose key has already been read.
-pub(crate) struct OneValue<D>(Option<D>);
+pub(crate) struct SingleValueMap<D>(Option<D>);
 
-impl<D> OneValue<D> {
+impl<D> SingleValueMap<D> {
     pub(crate) fn new(value: D) -> Self {
-        OneValue(Some(value))
+        SingleValueMap(Some(value))
     }
 }
 
-impl<'de, D: Deserializer<'de>> MapAccess<'de> for OneValue<D> {
+impl<'de, D: Deserializer<'de>> MapAccess<'de> for SingleValueMap<D> {
     type Error = D::Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, _: K) -> Result<Option<K::Value>, D::Error> {

@@ -3,9 +3,9 @@ use super::json::{self, Cursor, OpenDocument, ParseError};
 use super::kubectl_message::{self, KubectlMessage};
 use super::lines::{Lines, has_marker};
 use super::pasted::{
-    Passage, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
+    NonYamlBlock, fence_length, is_fence, is_plain_text, is_prompt, may_be_yaml, without_colours,
 };
-use super::yaml::{Line, YamlDocument};
+use super::yaml::{LineKind, YamlDocument};
 use super::{Documents, SourceDiagnostic, parser::parser};
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
@@ -23,10 +23,10 @@ pub(super) struct Stream {
     name: String,
     lines: Lines,
     /// How many documents were begun.
-    number: u32,
+    document_count: u32,
     state: State,
     /// The line that began the container logs which are being skipped.
-    logs: Option<Vec<u8>>,
+    log_start_marker: Option<Vec<u8>>,
     /// The spaces that were skipped at the start of the current line.
     indent: usize,
     /// The current line is in a Markdown code block.
@@ -35,26 +35,25 @@ pub(super) struct Stream {
     after_marker: bool,
     /// The number of the plain text line that ended the last YAML document. That line may really be part of the
     /// document, wrapped by a terminal, so it is an error if the YAML after it does not begin a new object.
-    interruption: Option<u64>,
+    interrupting_line: Option<u64>,
     /// A JSON document ended on the current line.
     after_json: bool,
     json_seen: bool,
-    /// A cache for [`Self::whole_tokens`]: the number of bytes received, and the length of the possibly incomplete
+    /// A cache for [`Self::complete_tokens`]: the number of bytes received, and the length of the possibly incomplete
     /// token at their end.
     partial_token: (u64, usize),
 }
 
 #[derive(Debug, Default)]
 enum State {
-    /// Between documents.
     #[default]
-    Between,
+    BetweenDocuments,
     /// A JSON document that is parsed field by field, and the line on which it began.
     Json(OpenDocument, u64),
     /// A JSON document that is parsed in one piece.
     WholeJson,
     Yaml(Box<YamlDocument>),
-    Passage(Passage),
+    NonYamlBlock(NonYamlBlock),
     /// The garbage collector's graph in DOT format, up to the end of the source.
     Graph,
 }
@@ -82,15 +81,15 @@ impl Stream {
         documents: &mut dyn Documents<'_>,
         budget: usize,
     ) -> Result<bool, LoadError> {
-        let until = input.position().saturating_add(budget as u64);
-        while input.position() < until {
+        let end_position = input.position().saturating_add(budget as u64);
+        while input.position() < end_position {
             documents.context().yaml = matches!(self.state, State::Yaml(_));
             let step = match self.state {
-                _ if self.logs.is_some() => self.skip_log_line(input, documents),
-                State::Between => self.between(input, documents)?,
-                State::Json(..) | State::WholeJson => self.json(input, documents)?,
-                State::Yaml(_) => self.yaml(input, documents, until)?,
-                State::Passage(passage) => self.passage(passage, input, documents),
+                _ if self.log_start_marker.is_some() => self.skip_log_line(input, documents),
+                State::BetweenDocuments => self.read_between_documents(input, documents)?,
+                State::Json(..) | State::WholeJson => self.read_json(input, documents)?,
+                State::Yaml(_) => self.read_yaml(input, documents, end_position)?,
+                State::NonYamlBlock(block) => self.skip_block_line(block, input, documents),
                 State::Graph if input.is_closed() => {
                     documents.graph(input.unread());
                     input.consume(input.unread().len());
@@ -104,7 +103,7 @@ impl Stream {
                 Step::Wait => {
                     let buffered = input.unread().len();
                     if buffered > MAX_PIECE_BYTES {
-                        return Err(self.error(input, too_large()));
+                        return Err(self.error(input, document_too_large()));
                     }
                     // Wait until the buffer has doubled, so that the repeated attempts to parse it take linear time in
                     // total.
@@ -117,7 +116,7 @@ impl Stream {
         Ok(false)
     }
 
-    fn between(
+    fn read_between_documents(
         &mut self,
         input: &mut Buffer<'_>,
         documents: &mut dyn Documents<'_>,
@@ -136,7 +135,7 @@ impl Stream {
         if rest.is_empty() {
             return Ok(Step::End);
         }
-        if json::begins(rest) {
+        if json::starts_document(rest) {
             return self.begin_json(input, documents);
         }
         let Some(line) = next_line(input) else {
@@ -151,13 +150,13 @@ impl Stream {
         if line.iter().take(4).any(|byte| *byte == 0) {
             return Err(self.error(input, Problem::NotText));
         }
-        let plain = without_colours(line);
+        let uncoloured = without_colours(line);
         let after_marker = std::mem::replace(&mut self.after_marker, is_bare_marker(line));
-        let number = self.lines.line(input);
+        let line_number = self.lines.line(input);
         let mut length = line.len();
         if let Some(message) = kubectl_message::classify(line) {
-            self.kubectl_message(number, line, message, documents);
-        } else if line.starts_with(b"--- ") && line.len() > 5 && json::begins(lookahead) {
+            self.handle_kubectl_message(line_number, line, message, documents);
+        } else if line.starts_with(b"--- ") && line.len() > 5 && json::starts_document(lookahead) {
             length = 3;
         } else if is_bare_marker(line) || line.starts_with(b"#") || line.starts_with(b"%YAML") {
         } else if line.starts_with(b"strict digraph") || line.starts_with(b"digraph ") {
@@ -167,32 +166,34 @@ impl Stream {
             if self.in_fence {
                 length = fence_length(line);
             } else {
-                self.state = State::Passage(Passage::Prose);
+                self.state = State::NonYamlBlock(NonYamlBlock::Prose);
             }
-            documents.report(number, SourceDiagnostic::Stray);
-        } else if let Some(passage) = Passage::starting_at(line) {
-            self.state = State::Passage(passage);
-            documents.report(number, SourceDiagnostic::Stray);
-            if let Some(issue) = passage.issue() {
-                documents.report(number, SourceDiagnostic::Unusable(issue));
+            documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
+        } else if let Some(block) = NonYamlBlock::starting_at(line) {
+            self.state = State::NonYamlBlock(block);
+            documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
+            if let Some(issue) = block.issue() {
+                documents.report(line_number, SourceDiagnostic::Unusable(issue));
             }
-        } else if is_prompt(plain.as_deref().unwrap_or(line)) {
+        } else if is_prompt(uncoloured.as_deref().unwrap_or(line)) {
             self.after_json = false;
-            documents.report(number, SourceDiagnostic::Stray);
-        } else if plain.is_some_and(|plain| may_be_yaml(&plain) || json::begins(&plain)) {
+            documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
+        } else if uncoloured
+            .is_some_and(|uncoloured| may_be_yaml(&uncoloured) || json::starts_document(&uncoloured))
+        {
             return Err(self.error(input, Issue::TerminalColours.into()));
         } else if self.json_seen && !may_be_yaml(line) {
             if matches!(line[0], b'}' | b']' | b',' | b':' | b'"') {
                 return Err(self.error(input, Problem::StrayText));
             }
-            documents.report(number, SourceDiagnostic::Stray);
+            documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
         } else if is_plain_text(line) && !after_marker {
-            documents.report(number, SourceDiagnostic::Stray);
+            documents.report(line_number, SourceDiagnostic::UnrecognizedLine);
         } else {
             return self.begin_yaml(input, documents);
         }
         if self.after_marker || is_fence(line) || is_prompt(line) {
-            self.interruption = None;
+            self.interrupting_line = None;
         }
         self.indent = 0;
         input.consume(length);
@@ -217,17 +218,17 @@ impl Stream {
         skipped > 0
     }
 
-    fn kubectl_message(
+    fn handle_kubectl_message(
         &mut self,
-        number: u64,
+        line_number: u64,
         line: &[u8],
         message: KubectlMessage,
         documents: &mut dyn Documents<'_>,
     ) {
         if message == KubectlMessage::LogsBegin {
-            self.logs = Some(line.to_vec());
+            self.log_start_marker = Some(line.to_vec());
         }
-        documents.report(number, SourceDiagnostic::KubectlMessage(message));
+        documents.report(line_number, SourceDiagnostic::KubectlMessage(message));
     }
 
     fn skip_log_line(&mut self, input: &mut Buffer<'_>, documents: &mut dyn Documents<'_>) -> Step {
@@ -240,15 +241,15 @@ impl Stream {
                 SourceDiagnostic::Issue(Issue::LogsNotEnded),
             );
         }
-        self.logs
+        self.log_start_marker
             .take_if(|begin| line.is_empty() || kubectl_message::ends_logs(line, begin));
         input.consume(line.len());
         Step::Continue
     }
 
-    fn passage(
+    fn skip_block_line(
         &mut self,
-        passage: Passage,
+        block: NonYamlBlock,
         input: &mut Buffer<'_>,
         documents: &mut dyn Documents<'_>,
     ) -> Step {
@@ -256,12 +257,12 @@ impl Stream {
             return Step::Wait;
         };
         let is_error = || kubectl_message::classify(line).is_some_and(|message| message.is_failure());
-        if line.is_empty() || is_fence(line.trim_ascii_start()) || passage.ends_before(line) || is_error() {
-            self.state = State::Between;
+        if line.is_empty() || is_fence(line.trim_ascii_start()) || block.ends_before(line) || is_error() {
+            self.state = State::BetweenDocuments;
             return Step::Continue;
         }
         if !line.trim_ascii().is_empty() {
-            documents.report(self.lines.line(input), SourceDiagnostic::Stray);
+            documents.report(self.lines.line(input), SourceDiagnostic::UnrecognizedLine);
         }
         input.consume(line.len());
         Step::Continue
@@ -272,10 +273,10 @@ impl Stream {
         input: &Buffer<'_>,
         documents: &mut dyn Documents<'_>,
     ) -> Result<(), LoadError> {
-        self.number = self.number.saturating_add(1);
+        self.document_count = self.document_count.saturating_add(1);
         let limits = documents.context().limits;
-        let within = limits.check(Limit::Documents, self.number.into());
-        within.map_err(|problem| self.error(input, problem))
+        let limit_check = limits.check(Limit::Documents, self.document_count.into());
+        limit_check.map_err(|problem| self.error(input, problem))
     }
 
     fn begin_json(
@@ -287,24 +288,30 @@ impl Stream {
         (self.after_json, self.json_seen) = (true, true);
         let bracket = input.unread()[0];
         self.state = State::WholeJson;
-        if documents.begin(self.number, bracket == b'[') {
+        if documents.begin(self.document_count, bracket == b'[') {
             self.state = State::Json(OpenDocument::new(bracket), self.lines.line(input));
             input.consume(1);
         }
         Ok(Step::Continue)
     }
 
-    fn json(&mut self, input: &mut Buffer<'_>, documents: &mut dyn Documents<'_>) -> Result<Step, LoadError> {
-        input.consume(json::spaces(input.unread()));
-        let bytes = self.whole_tokens(input);
-        let mut at = Cursor {
+    fn read_json(
+        &mut self,
+        input: &mut Buffer<'_>,
+        documents: &mut dyn Documents<'_>,
+    ) -> Result<Step, LoadError> {
+        input.consume(json::leading_whitespace_len(input.unread()));
+        let bytes = self.complete_tokens(input);
+        let mut cursor = Cursor {
             bytes,
             offset: 0,
             is_complete: input.is_closed(),
         };
         let outcome = match &mut self.state {
-            State::Json(document, _) => document.step(&mut at, documents),
-            _ => at.document(self.number, documents).map(|()| true),
+            State::Json(document, _) => document.step(&mut cursor, documents),
+            _ => cursor
+                .read_document(self.document_count, documents)
+                .map(|()| true),
         };
         match outcome {
             Ok(true) => {
@@ -320,13 +327,13 @@ impl Stream {
             }
             Err(failure) => return Err(self.json_error(input, failure, documents)),
         }
-        input.consume(at.offset);
+        input.consume(cursor.offset);
         Ok(Step::Continue)
     }
 
     /// Returns the unread text up to its last complete token. A trailing number, literal or UTF-8 character is left
     /// out, because the next chunk may continue it.
-    fn whole_tokens<'b>(&mut self, input: &'b Buffer<'_>) -> &'b [u8] {
+    fn complete_tokens<'b>(&mut self, input: &'b Buffer<'_>) -> &'b [u8] {
         let bytes = input.unread();
         if input.is_closed() {
             return bytes;
@@ -363,7 +370,7 @@ impl Stream {
         let starts_object = [&b"apiVersion:"[..], b"kind:"]
             .iter()
             .any(|key| input.unread().starts_with(key));
-        if let Some(line) = self.interruption.take().filter(|_| !starts_object) {
+        if let Some(line) = self.interrupting_line.take().filter(|_| !starts_object) {
             let mut error = self.error(input, Problem::StrayText);
             (error.place.line, error.place.column) = (line, 0);
             return Err(error);
@@ -371,39 +378,39 @@ impl Stream {
         self.begin_document(input, documents)?;
         self.state = State::Yaml(Box::new(YamlDocument::new(Place {
             source: self.name.clone(),
-            document: self.number,
+            document: self.document_count,
             line: self.lines.line(input),
             column: 1,
         })));
         Ok(Step::Continue)
     }
 
-    fn yaml(
+    fn read_yaml(
         &mut self,
         input: &mut Buffer<'_>,
         documents: &mut dyn Documents<'_>,
-        until: u64,
+        end_position: u64,
     ) -> Result<Step, LoadError> {
         while let State::Yaml(document) = &mut self.state
-            && self.logs.is_none()
-            && input.position() < until
+            && self.log_start_marker.is_none()
+            && input.position() < end_position
         {
             let Some(line) = next_line(input) else {
                 return Ok(Step::Wait);
             };
-            let number = self.lines.line(input);
+            let line_number = self.lines.line(input);
             let text = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
             let spaces = text.iter().take_while(|byte| **byte == b' ').count();
             let indent = std::mem::take(&mut self.indent).saturating_add(spaces);
-            let whole = &text[spaces..];
+            let unindented = &text[spaces..];
             // In a chat message, the closing fence can follow the last value.
             let before_fence = self
                 .in_fence
-                .then(|| whole.trim_ascii_end().strip_suffix(b"```"))
+                .then(|| unindented.trim_ascii_end().strip_suffix(b"```"))
                 .flatten();
-            let before_fence = before_fence.filter(|_| !is_fence(whole));
-            let content = before_fence.unwrap_or(whole);
-            let length = line.len() - (whole.len() - content.len());
+            let before_fence = before_fence.filter(|_| !is_fence(unindented));
+            let content = before_fence.unwrap_or(unindented);
+            let length = line.len() - (unindented.len() - content.len());
             if indent == 0 && content.iter().take(4).any(|byte| *byte == 0) {
                 return Err(self.error(input, Problem::NotText));
             }
@@ -411,19 +418,19 @@ impl Stream {
                 .then(|| kubectl_message::classify(content))
                 .flatten()
             {
-                self.kubectl_message(number, content, message, documents);
-            } else if document.buffered().saturating_add(indent) + content.len() > MAX_PIECE_BYTES {
-                return Err(self.error(input, too_large()));
+                self.handle_kubectl_message(line_number, content, message, documents);
+            } else if document.buffered_bytes().saturating_add(indent) + content.len() > MAX_PIECE_BYTES {
+                return Err(self.error(input, document_too_large()));
             } else if line.is_empty() {
                 return self.end_yaml(false, documents);
             } else {
-                match document.push(number, indent, content) {
-                    Line::Inside => document.read_items(documents)?,
-                    Line::Outside => {
-                        self.interruption = is_plain_text(content).then_some(number);
+                match document.push(line_number, indent, content) {
+                    LineKind::Inside => document.read_items(documents)?,
+                    LineKind::Outside => {
+                        self.interrupting_line = is_plain_text(content).then_some(line_number);
                         return self.end_yaml(is_fence(content), documents);
                     }
-                    Line::NoBreakSpace => return Err(self.error(input, Issue::NoBreakSpace.into())),
+                    LineKind::NoBreakSpace => return Err(self.error(input, Issue::NoBreakSpace.into())),
                 }
             }
             self.lines.consume_line(input, length);
@@ -434,10 +441,10 @@ impl Stream {
     fn end_yaml(&mut self, at_fence: bool, documents: &mut dyn Documents<'_>) -> Result<Step, LoadError> {
         if let State::Yaml(document) = std::mem::take(&mut self.state) {
             if at_fence && !self.in_fence && document.is_prose() {
-                self.number -= 1;
+                self.document_count -= 1;
                 document
                     .lines()
-                    .for_each(|line| documents.report(line, SourceDiagnostic::Stray));
+                    .for_each(|line| documents.report(line, SourceDiagnostic::UnrecognizedLine));
             } else {
                 document.finish(documents)?;
             }
@@ -447,13 +454,13 @@ impl Stream {
 
     #[cold]
     fn error(&mut self, input: &Buffer<'_>, problem: Problem) -> LoadError {
-        LoadError::of_document(self.place(input), problem)
+        LoadError::for_document(self.place(input), problem)
     }
 
     fn place(&mut self, input: &Buffer<'_>) -> Place {
         Place {
             source: self.name.clone(),
-            document: self.number,
+            document: self.document_count,
             line: self.lines.line(input),
             column: self.lines.column(input),
         }
@@ -466,10 +473,10 @@ pub(crate) fn source_error(name: &str, problem: Problem) -> LoadError {
         source: name.to_owned(),
         ..Place::default()
     };
-    LoadError::of_document(place, problem)
+    LoadError::for_document(place, problem)
 }
 
-fn too_large() -> Problem {
+fn document_too_large() -> Problem {
     Issue::DocumentTooLarge(MAX_PIECE_BYTES as u64 >> 20).into()
 }
 

@@ -2,7 +2,7 @@
 
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK, Unpacked, is_archive_entry};
+use super::unpack::{CHUNK, UnpackStep, is_archive_entry};
 use crate::error::Problem;
 use tar::EntryType;
 
@@ -12,14 +12,14 @@ const MAX_RECORD_BYTES: u64 = 1 << 16;
 /// Extracts the files of a tar archive in order.
 #[derive(Debug, Default)]
 pub(super) struct Tar {
-    /// How many bytes of the current entry remain to be copied (`copy`), and how many to skip after them (`skip`).
-    copy: Option<u64>,
-    skip: u64,
+    /// How many bytes of the current entry remain to be copied, and how many to skip after them.
+    bytes_to_copy: Option<u64>,
+    bytes_to_skip: u64,
     /// The header of a long name or of pax records, whose content is next.
     record: Option<Header>,
     /// The name and size that such a record gives to the next entry.
-    name: Option<String>,
-    size: Option<u64>,
+    next_name: Option<String>,
+    next_size: Option<u64>,
     ended: bool,
 }
 
@@ -33,83 +33,83 @@ impl Tar {
         &mut self,
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
-    ) -> Result<Unpacked, Problem> {
-        let in_content = self.copy.is_some() || self.skip > 0;
+    ) -> Result<UnpackStep, Problem> {
+        let in_content = self.bytes_to_copy.is_some() || self.bytes_to_skip > 0;
         let needed = match &self.record {
             _ if in_content || self.ended => 1,
             Some(header) => header.size as usize,
             None => BLOCK,
         };
-        if self.copy == Some(0) {
+        if self.bytes_to_copy == Some(0) {
             output.close();
-            self.copy = None;
-            return Ok(Unpacked::More);
+            self.bytes_to_copy = None;
+            return Ok(UnpackStep::More);
         }
-        if !input.has(needed) {
-            return Ok(Unpacked::More);
+        if !input.ensure_available(needed) {
+            return Ok(UnpackStep::More);
         }
         let bytes = input.unread();
         if bytes.is_empty() && !in_content && self.record.is_none() {
-            return Ok(Unpacked::End);
+            return Ok(UnpackStep::End);
         }
         if bytes.len() < needed {
             return Err(Problem::Damaged);
         }
         let available = bytes.len().min(CHUNK) as u64;
-        let used = if let Some(left) = &mut self.copy {
-            let count = available.min(*left);
+        let consumed = if let Some(remaining) = &mut self.bytes_to_copy {
+            let count = available.min(*remaining);
             output.append(&bytes[..count as usize]);
-            *left -= count;
+            *remaining -= count;
             count
-        } else if self.skip > 0 {
-            let count = available.min(self.skip);
-            self.skip -= count;
+        } else if self.bytes_to_skip > 0 {
+            let count = available.min(self.bytes_to_skip);
+            self.bytes_to_skip -= count;
             count
         } else if self.ended {
             // Consume the bytes after the end marker, so that the checksum of an enclosing gzip file is verified.
             available
         } else if let Some(header) = self.record.take() {
             let (name, size) = match header.kind {
-                Kind::LongName => (Some(text(&bytes[..needed])), None),
-                _ => records(&bytes[..needed]),
+                Kind::LongName => (Some(nul_terminated_string(&bytes[..needed])), None),
+                _ => parse_pax_records(&bytes[..needed]),
             };
-            (self.name, self.size) = (name.or(self.name.take()), size.or(self.size));
-            self.skip = padding(header.size);
+            (self.next_name, self.next_size) = (name.or(self.next_name.take()), size.or(self.next_size));
+            self.bytes_to_skip = padding(header.size);
             header.size
         } else {
             let block = *bytes.first_chunk().ok_or(Problem::Damaged)?;
             input.consume(BLOCK);
-            return self.header(&block);
+            return self.read_header(&block);
         };
-        input.consume(used as usize);
-        Ok(Unpacked::More)
+        input.consume(consumed as usize);
+        Ok(UnpackStep::More)
     }
 
-    fn header(&mut self, block: &[u8; BLOCK]) -> Result<Unpacked, Problem> {
+    fn read_header(&mut self, block: &[u8; BLOCK]) -> Result<UnpackStep, Problem> {
         if block.iter().all(|&byte| byte == 0) {
             self.ended = true;
-            return Ok(Unpacked::More);
+            return Ok(UnpackStep::More);
         }
-        let mut header = parse(block).ok_or(Problem::Damaged)?;
-        let is_record = matches!(header.kind, Kind::LongName | Kind::Records | Kind::Ignored);
+        let mut header = parse_header(block).ok_or(Problem::Damaged)?;
+        let is_record = matches!(header.kind, Kind::LongName | Kind::PaxRecords | Kind::Ignored);
         if !is_record {
-            header.name = self.name.take().unwrap_or(header.name);
-            header.size = self.size.take().unwrap_or(header.size);
+            header.name = self.next_name.take().unwrap_or(header.name);
+            header.size = self.next_size.take().unwrap_or(header.size);
         }
         let size = header.size;
         // Limiting the size to 2^60 keeps the sums below from overflowing.
         if size > 1 << 60 || is_record && size > MAX_RECORD_BYTES {
             return Err(Problem::Damaged);
         }
-        let why = match header.kind {
-            Kind::LongName | Kind::Records => {
+        let skip_reason = match header.kind {
+            Kind::LongName | Kind::PaxRecords => {
                 self.record = Some(header);
-                return Ok(Unpacked::More);
+                return Ok(UnpackStep::More);
             }
             Kind::File if is_archive_entry(&header.name) => {
-                (self.copy, self.skip) = (Some(size), padding(size));
+                (self.bytes_to_copy, self.bytes_to_skip) = (Some(size), padding(size));
                 let name = header.name;
-                return Ok(Unpacked::File { name, size });
+                return Ok(UnpackStep::File { name, size });
             }
             Kind::File => Some(FileSkipReason::Name),
             Kind::Link => Some(FileSkipReason::Link),
@@ -118,10 +118,10 @@ impl Tar {
         };
         // A link has a size in some archives, but no content.
         if header.kind != Kind::Link {
-            self.skip = size + padding(size);
+            self.bytes_to_skip = size + padding(size);
         }
         let name = header.name;
-        Ok(why.map_or(Unpacked::More, |why| Unpacked::Skipped { name, why }))
+        Ok(skip_reason.map_or(UnpackStep::More, |reason| UnpackStep::Skipped { name, reason }))
     }
 }
 
@@ -150,7 +150,7 @@ enum Kind {
     /// Its content is the name of the next entry.
     LongName,
     /// Its content is pax records that apply to the next entry.
-    Records,
+    PaxRecords,
     /// A global pax header or a long link name.
     Ignored,
 }
@@ -160,11 +160,11 @@ pub(super) fn is_header(block: &[u8]) -> bool {
     block.get(257..262) == Some(b"ustar")
         && block
             .first_chunk::<BLOCK>()
-            .is_some_and(|block| parse(block).is_some())
+            .is_some_and(|block| parse_header(block).is_some())
 }
 
 /// Parses a header. Returns `None` if its checksum or size is invalid.
-fn parse(block: &[u8; BLOCK]) -> Option<Header> {
+fn parse_header(block: &[u8; BLOCK]) -> Option<Header> {
     let header = tar::Header::from_byte_slice(block);
     let mut expected = header.clone();
     expected.set_cksum();
@@ -174,14 +174,14 @@ fn parse(block: &[u8; BLOCK]) -> Option<Header> {
     // A blank size field means 0, but the library rejects it.
     let blank_size = header.as_old().size.iter().all(|byte| matches!(byte, 0 | b' '));
     Some(Header {
-        name: text(&header.path_bytes()),
+        name: nul_terminated_string(&header.path_bytes()),
         size: if blank_size { 0 } else { header.entry_size().ok()? },
         kind: match header.entry_type() {
             EntryType::Regular | EntryType::Continuous => Kind::File,
             EntryType::Directory => Kind::Folder,
             EntryType::Link | EntryType::Symlink => Kind::Link,
             EntryType::GNULongName => Kind::LongName,
-            EntryType::XHeader => Kind::Records,
+            EntryType::XHeader => Kind::PaxRecords,
             EntryType::XGlobalHeader | EntryType::GNULongLink => Kind::Ignored,
             _ => Kind::Special,
         },
@@ -192,7 +192,7 @@ fn parse(block: &[u8; BLOCK]) -> Option<Header> {
 ///
 /// `tar::PaxExtensions` splits at newlines, so it misreads values that contain them, such as binary extended
 /// attributes.
-fn records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
+fn parse_pax_records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
     let (mut path, mut size) = (None, None);
     while let Some(space) = bytes.iter().position(|&byte| byte == b' ') {
         let length = std::str::from_utf8(&bytes[..space])
@@ -213,7 +213,7 @@ fn records(mut bytes: &[u8]) -> (Option<String>, Option<u64>) {
 }
 
 /// Reads a string that ends at a NUL byte or at the end of `field`.
-fn text(field: &[u8]) -> String {
+fn nul_terminated_string(field: &[u8]) -> String {
     let end = field.iter().position(|&byte| byte == 0).unwrap_or(field.len());
     String::from_utf8_lossy(&field[..end]).into_owned()
 }
@@ -225,22 +225,22 @@ mod tests {
     #[test]
     fn parsing_stops_at_the_first_invalid_record() {
         assert_eq!(
-            records(b"27 path=namespaces/a/b.yaml\n12 size=123\n"),
+            parse_pax_records(b"27 path=namespaces/a/b.yaml\n12 size=123\n"),
             (Some("namespaces/a/b.yaml".to_owned()), None),
             "parsing stops after a record with the wrong length"
         );
         assert_eq!(
-            records(b"28 path=namespaces/a/b.yaml\n12 size=123\n"),
+            parse_pax_records(b"28 path=namespaces/a/b.yaml\n12 size=123\n"),
             (Some("namespaces/a/b.yaml".to_owned()), Some(123))
         );
         for broken in [&b"99 path=x\n"[..], b"x path=y\n", b"3 ", b"", b"0 a", b"2 a"] {
-            assert_eq!(records(broken), (None, None), "{broken:?}");
+            assert_eq!(parse_pax_records(broken), (None, None), "{broken:?}");
         }
     }
 
     #[test]
     fn record_values_may_contain_newlines() {
-        assert_eq!(records(b"7 a=\n\n\n9 path=b\n").0.as_deref(), Some("b"));
+        assert_eq!(parse_pax_records(b"7 a=\n\n\n9 path=b\n").0.as_deref(), Some("b"));
     }
 
     #[test]
@@ -249,7 +249,7 @@ mod tests {
             let mut header = tar::Header::new_ustar();
             header.as_old_mut().size[..field.len()].copy_from_slice(field);
             header.set_cksum();
-            parse(header.as_bytes()).map(|header| header.size)
+            parse_header(header.as_bytes()).map(|header| header.size)
         };
         assert_eq!(size(b"0000644\0"), Some(0o644));
         assert_eq!(size(b"   644 \0"), Some(0o644));

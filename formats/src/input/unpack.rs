@@ -23,7 +23,7 @@ pub(super) enum Unpacker {
 
 /// The result of one step.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum Unpacked {
+pub(super) enum UnpackStep {
     /// Another step is needed.
     More,
     /// A file of an archive begins. The following steps write the file's content to their output buffer, and then close
@@ -35,14 +35,14 @@ pub(super) enum Unpacked {
     /// An entry of an archive is not read.
     Skipped {
         name: String,
-        why: FileSkipReason,
+        reason: FileSkipReason,
     },
     End,
 }
 
 impl Unpacker {
     /// How many bytes [`Self::detect`] needs.
-    pub(super) const PREFIX: usize = tar::BLOCK;
+    pub(super) const DETECTION_BYTES: usize = tar::BLOCK;
 
     /// The unpacker for a file that starts with `bytes`, or `None` for UTF-8 text.
     pub(super) fn detect(bytes: &[u8]) -> Result<Option<Self>, Problem> {
@@ -77,7 +77,7 @@ impl Unpacker {
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
         limits: &Limits,
-    ) -> Result<Unpacked, Problem> {
+    ) -> Result<UnpackStep, Problem> {
         match self {
             Unpacker::Gzip(gzip) => gzip.step(input, output),
             Unpacker::Utf16(utf16) => utf16.step(input, output),

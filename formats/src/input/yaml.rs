@@ -1,19 +1,19 @@
 //! Finds the end of a YAML document line by line, and parses a long list one item at a time.
 
-use super::lines::{count, has_marker};
-use super::pasted::{Passage, is_fence, is_plain_text, is_prompt, may_be_yaml};
+use super::lines::{count_newlines, has_marker};
+use super::pasted::{NonYamlBlock, is_fence, is_plain_text, is_prompt, may_be_yaml};
 use super::prune::prune;
-use super::{Documents, Input, OneValue, Segment, events, json};
+use super::{Documents, Input, Segment, SingleValueMap, events, json};
 use crate::error::Issue;
 use crate::error::{LoadError, Place, Problem};
 use std::collections::VecDeque;
 
 /// A list of at least this many bytes is parsed one item at a time. Shorter documents are parsed whole.
-const SPLIT_FROM: usize = 64 << 10;
+const SPLIT_THRESHOLD_BYTES: usize = 64 << 10;
 
 /// The top-level keys that show where one object ends and the next begins.
-const IDENTITY: [&[u8]; 4] = [b"apiVersion:", b"kind:", b"items:", b"metadata:"];
-// Indexes into `IDENTITY`.
+const BOUNDARY_KEYS: [&[u8]; 4] = [b"apiVersion:", b"kind:", b"items:", b"metadata:"];
+// Indexes into `BOUNDARY_KEYS`.
 const ITEMS: usize = 2;
 const METADATA: usize = 3;
 
@@ -26,25 +26,25 @@ pub(super) struct YamlDocument {
     /// The number of the line after `text`.
     next_line: u64,
     /// The first line with content.
-    start: Option<u64>,
+    first_content_line: Option<u64>,
     /// The indentation of the top level, if it is a block mapping or list.
-    margin: Option<usize>,
-    /// Which keys of [`IDENTITY`] the document has.
-    keys: [bool; IDENTITY.len()],
-    list: List,
+    top_level_indent: Option<usize>,
+    /// Which keys of [`BOUNDARY_KEYS`] the document has.
+    keys: [bool; BOUNDARY_KEYS.len()],
+    list: ListPosition,
     /// The offset and line of each item in `text`.
     items: VecDeque<(usize, u64)>,
     /// The number of items parsed so far. `None` until the document is split into items.
-    parsed: Option<u32>,
+    parsed_items: Option<u32>,
 }
 
 /// Where the current line is, relative to the document's top-level `items`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum List {
+enum ListPosition {
     /// Before `items:`.
     BeforeItems,
-    /// Before the first item.
-    Opening,
+    /// After `items:`, but before the first item.
+    BeforeFirstItem,
     /// In items that have this indentation.
     Items(usize),
     /// The rest is parsed in one piece.
@@ -53,7 +53,7 @@ enum List {
 
 /// Whether a line belongs to the current document.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Line {
+pub(super) enum LineKind {
     Inside,
     /// It is not part of the document, which has therefore ended.
     Outside,
@@ -67,24 +67,24 @@ impl YamlDocument {
             text: Vec::new(),
             next_line: place.line,
             place,
-            start: None,
-            margin: None,
-            keys: [false; IDENTITY.len()],
-            list: List::BeforeItems,
+            first_content_line: None,
+            top_level_indent: None,
+            keys: [false; BOUNDARY_KEYS.len()],
+            list: ListPosition::BeforeItems,
             items: VecDeque::new(),
-            parsed: None,
+            parsed_items: None,
         }
     }
 
-    /// How many bytes are held.
-    pub(super) fn buffered(&self) -> usize {
+    /// The number of buffered bytes that are not parsed yet.
+    pub(super) fn buffered_bytes(&self) -> usize {
         self.text.len()
     }
 
     /// Whether the document has no top-level key of a Kubernetes object or a scenario.
     pub(super) fn is_prose(&self) -> bool {
         let has = |word: &[u8]| memchr::memmem::find(&self.text, word).is_some();
-        self.keys == [false; IDENTITY.len()] && !has(b"kind") && !has(b"kubeloupe")
+        self.keys == [false; BOUNDARY_KEYS.len()] && !has(b"kind") && !has(b"kubeloupe")
     }
 
     /// The line numbers of the text that is not parsed yet.
@@ -94,14 +94,14 @@ impl YamlDocument {
 
     /// Appends a line, unless it is not part of this document. `content` is the line after its indentation.
     #[inline]
-    pub(super) fn push(&mut self, number: u64, indent: usize, content: &[u8]) -> Line {
+    pub(super) fn push(&mut self, number: u64, indent: usize, content: &[u8]) -> LineKind {
         let is_blank = content
             .trim_ascii_start()
             .first()
             .is_none_or(|&first| first == b'#');
         if !is_blank {
             let kind = self.classify(indent, content);
-            if kind != Line::Inside {
+            if kind != LineKind::Inside {
                 return kind;
             }
         }
@@ -114,104 +114,113 @@ impl YamlDocument {
         self.text.resize(self.text.len() + indent, b' ');
         self.text.extend_from_slice(content);
         self.next_line = number + 1;
-        Line::Inside
+        LineKind::Inside
     }
 
     #[inline]
-    fn classify(&self, indent: usize, content: &[u8]) -> Line {
-        let margin = self.margin.unwrap_or(0);
-        if indent <= margin + 1 && content.starts_with("\u{a0}".as_bytes()) {
-            return Line::NoBreakSpace;
+    fn classify(&self, indent: usize, content: &[u8]) -> LineKind {
+        let top_level_indent = self.top_level_indent.unwrap_or(0);
+        if indent <= top_level_indent + 1 && content.starts_with("\u{a0}".as_bytes()) {
+            return LineKind::NoBreakSpace;
         }
-        if indent > margin || self.start.is_none() {
+        if indent > top_level_indent || self.first_content_line.is_none() {
             // An indented fence ends prose too, because a code block in a Markdown list is indented.
             if is_fence(content)
-                && self.start.is_some()
+                && self.first_content_line.is_some()
                 && !may_be_yaml(self.text.trim_ascii_start())
                 && self.is_prose()
             {
-                return Line::Outside;
+                return LineKind::Outside;
             }
-            return Line::Inside;
+            return LineKind::Inside;
         }
         // A repeated top-level key begins a new document, as in output that was appended with `>>`.
-        let repeats = identity(content).is_some_and(|key| key != METADATA && self.keys[key])
+        let repeats = boundary_key_index(content).is_some_and(|key| key != METADATA && self.keys[key])
             && (self.keys[ITEMS] || self.keys[METADATA]);
         let ends_block = || {
             repeats
-                || indent == 0 && json::begins(content)
+                || indent == 0 && json::starts_document(content)
                 || content.trim_ascii_end() == b"NOTES:"
                 || self.keys[0]
-                    && (is_plain_text(content) || Passage::starting_at(content) == Some(Passage::Description))
+                    && (is_plain_text(content)
+                        || NonYamlBlock::starting_at(content) == Some(NonYamlBlock::Description))
                 || is_prompt(content)
         };
         let ends = has_marker(content, b"---")
             || has_marker(content, b"...")
             || is_fence(content)
-            || self.margin.is_some() && ends_block();
-        if ends { Line::Outside } else { Line::Inside }
+            || self.top_level_indent.is_some() && ends_block();
+        if ends { LineKind::Outside } else { LineKind::Inside }
     }
 
     /// Updates the document's indentation, top-level keys and list position for a new line.
     #[inline]
     fn track(&mut self, number: u64, indent: usize, content: &[u8]) {
-        if self.start.is_none() {
+        if self.first_content_line.is_none() {
             let is_marker = has_marker(content, b"---");
             if content.starts_with(b"%") || is_marker && content[3..].trim_ascii().is_empty() {
                 return;
             }
-            self.start = Some(number);
+            self.first_content_line = Some(number);
             let is_block = !is_marker && !b"{[|>\"'".contains(&content[0]);
-            self.margin = is_block.then_some(indent);
+            self.top_level_indent = is_block.then_some(indent);
         }
-        let at_margin = Some(indent) == self.margin;
-        if at_margin && let Some(key) = identity(content) {
+        let at_top_level = Some(indent) == self.top_level_indent;
+        if at_top_level && let Some(key) = boundary_key_index(content) {
             self.keys[key] = true;
         }
         let is_item = || content[0] == b'-' && content.get(1).is_none_or(u8::is_ascii_whitespace);
         self.list = match self.list {
-            List::Items(outer) if indent > outer => return,
-            List::BeforeItems if at_margin && content.trim_ascii_end() == IDENTITY[ITEMS] => List::Opening,
-            List::BeforeItems => List::BeforeItems,
-            list if (list == List::Opening || list == List::Items(indent)) && is_item() => {
-                self.items.push_back((self.text.len(), number));
-                List::Items(indent)
+            ListPosition::Items(outer) if indent > outer => return,
+            ListPosition::BeforeItems if at_top_level && content.trim_ascii_end() == BOUNDARY_KEYS[ITEMS] => {
+                ListPosition::BeforeFirstItem
             }
-            List::Opening | List::Items(_) | List::Unsplit => List::Unsplit,
+            ListPosition::BeforeItems => ListPosition::BeforeItems,
+            list if (list == ListPosition::BeforeFirstItem || list == ListPosition::Items(indent))
+                && is_item() =>
+            {
+                self.items.push_back((self.text.len(), number));
+                ListPosition::Items(indent)
+            }
+            ListPosition::BeforeFirstItem | ListPosition::Items(_) | ListPosition::Unsplit => {
+                ListPosition::Unsplit
+            }
         };
     }
 
     /// Parses the items that are complete, if the document is a long list.
     pub(super) fn read_items(&mut self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        if self.items.len() < 2 || self.parsed.is_none() && self.text.len() < SPLIT_FROM {
+        if self.items.len() < 2 || self.parsed_items.is_none() && self.text.len() < SPLIT_THRESHOLD_BYTES {
             return Ok(());
         }
-        let mut done = 0;
+        let mut parsed_bytes = 0;
         loop {
             // The first piece is the text before the items.
-            let next = usize::from(self.parsed.is_some());
+            let next = usize::from(self.parsed_items.is_some());
             let Some(&(end, line)) = self.items.get(next) else {
                 break;
             };
-            let piece = self.piece(done, end)?;
+            let piece = self.standalone_piece(parsed_bytes, end)?;
             // Stop splitting at an anchor, because a later item may refer to it.
             if events::has_anchors(&piece, documents)
                 || next == 0 && !documents.begin(self.place.document, false)
             {
-                self.list = List::Unsplit;
+                self.list = ListPosition::Unsplit;
                 self.items.clear();
                 break;
             }
-            let piece = prune(&piece, documents.unread_keys(&piece));
-            self.parsed = Some(self.read_piece(&piece, documents)?);
+            let piece = prune(&piece, documents.unused_keys(&piece));
+            self.parsed_items = Some(self.read_piece(&piece, documents)?);
             if next == 0 {
                 documents.begin_items();
             }
             self.items.drain(..next);
-            (done, self.place.line) = (end, line);
+            (parsed_bytes, self.place.line) = (end, line);
         }
-        self.text.drain(..done);
-        self.items.iter_mut().for_each(|(offset, _)| *offset -= done);
+        self.text.drain(..parsed_bytes);
+        self.items
+            .iter_mut()
+            .for_each(|(offset, _)| *offset -= parsed_bytes);
         Ok(())
     }
 
@@ -225,26 +234,26 @@ impl YamlDocument {
                 || lacks_kind && !is_limit && error.place.line >= last_line
             {
                 (error.place.line, error.place.column) = (last_line, 0);
-                return LoadError::of_document(*error.place, Issue::ListCutOff.into());
+                return LoadError::for_document(*error.place, Issue::ListCutOff.into());
             }
             error
         })
     }
 
     fn read_rest(self, documents: &mut dyn Documents<'_>) -> Result<(), LoadError> {
-        let Some(start) = self.start else {
+        let Some(start) = self.first_content_line else {
             return Ok(());
         };
-        let piece = self.piece(0, self.text.len())?;
-        if self.parsed.is_some() {
+        let piece = self.standalone_piece(0, self.text.len())?;
+        if self.parsed_items.is_some() {
             self.read_piece(&piece, documents)?;
-            documents.end().map_err(|failed| {
+            documents.end().map_err(|error| {
                 let place = Place {
                     line: self.next_line - 1,
                     column: 0,
                     ..self.place.clone()
                 };
-                let problem = Problem::Syntax(failed.to_string());
+                let problem = Problem::Syntax(error.to_string());
                 documents.context().take_error(place, problem)
             })?;
         } else {
@@ -258,30 +267,30 @@ impl YamlDocument {
     }
 
     /// Returns a range of the text as a standalone document. List items are prefixed with an `items:` line.
-    fn piece(&self, from: usize, to: usize) -> Result<String, LoadError> {
+    fn standalone_piece(&self, from: usize, to: usize) -> Result<String, LoadError> {
         let bytes = &self.text[from..to];
         let text = std::str::from_utf8(bytes).map_err(|error| {
-            let line = self.place.line + count(&bytes[..error.valid_up_to()]);
+            let line = self.place.line + count_newlines(&bytes[..error.valid_up_to()]);
             let place = self.place.clone();
-            LoadError::of_document(Place { line, ..place }, Problem::NotText)
+            LoadError::for_document(Place { line, ..place }, Problem::NotText)
         })?;
-        Ok(match self.parsed {
-            Some(_) => [&" ".repeat(self.margin.unwrap_or(0)), "items:\n", text].concat(),
+        Ok(match self.parsed_items {
+            Some(_) => [&" ".repeat(self.top_level_indent.unwrap_or(0)), "items:\n", text].concat(),
             None => text.to_owned(),
         })
     }
 
     /// Reads the fields and items of a piece, and returns the total number of items parsed.
     fn read_piece(&self, piece: &str, documents: &mut dyn Documents<'_>) -> Result<u32, LoadError> {
-        let mut index = self.parsed.unwrap_or(0);
+        let mut index = self.parsed_items.unwrap_or(0);
         let place = Place {
-            line: self.place.line - u64::from(self.parsed.is_some()),
+            line: self.place.line - u64::from(self.parsed_items.is_some()),
             ..self.place.clone()
         };
         events::read(place, piece, documents, &mut |documents, input| {
             input.for_each_field(|key, value| {
                 let outcome = if key != "items" {
-                    documents.field(key, &mut OneValue::new(Input::Yaml(value)))
+                    documents.field(key, &mut SingleValueMap::new(Input::Yaml(value)))
                 } else {
                     value.for_each_item(|item| {
                         let outcome = documents.element(index, Input::Yaml(item));
@@ -302,11 +311,11 @@ impl YamlDocument {
     }
 }
 
-/// Which key of [`IDENTITY`] a line has.
-fn identity(content: &[u8]) -> Option<usize> {
-    let has = |key: &&[u8]| {
+/// The index in [`BOUNDARY_KEYS`] of the key that a line starts with.
+fn boundary_key_index(content: &[u8]) -> Option<usize> {
+    let starts_with_key = |key: &&[u8]| {
         let rest = content.strip_prefix(*key);
         rest.is_some_and(|rest| rest.first().is_none_or(u8::is_ascii_whitespace))
     };
-    IDENTITY.iter().position(has)
+    BOUNDARY_KEYS.iter().position(starts_with_key)
 }

@@ -1,6 +1,6 @@
 use super::buffer::Buffer;
 use super::source::FileSkipReason;
-use super::unpack::{CHUNK, Unpacked, is_archive_entry};
+use super::unpack::{CHUNK, UnpackStep, is_archive_entry};
 use crate::error::Issue;
 use crate::error::Problem;
 use crate::limits::{Limit, Limits};
@@ -17,7 +17,7 @@ const MAX_BYTES: usize = 512 << 20;
 pub(super) struct Zip {
     /// `None` until the whole archive has arrived.
     entries: Option<VecDeque<Entry>>,
-    open: Option<OpenFile>,
+    current_file: Option<OpenFile>,
     /// How far the archive has been read.
     position: usize,
 }
@@ -53,38 +53,38 @@ impl Zip {
         input: &mut Buffer<'_>,
         output: &mut Buffer<'_>,
         limits: &Limits,
-    ) -> Result<Unpacked, Problem> {
-        if !input.has(MAX_BYTES + 1) {
-            return Ok(Unpacked::More);
+    ) -> Result<UnpackStep, Problem> {
+        if !input.ensure_available(MAX_BYTES + 1) {
+            return Ok(UnpackStep::More);
         }
         if !input.is_closed() {
             return Err(Issue::ZipTooLarge(MAX_BYTES as u64 >> 20).into());
         }
         let archive = input.unread();
         let Some(entries) = &mut self.entries else {
-            self.entries = Some(directory(archive, limits)?);
-            return Ok(Unpacked::More);
+            self.entries = Some(read_directory(archive, limits)?);
+            return Ok(UnpackStep::More);
         };
-        if let Some(file) = &mut self.open {
+        if let Some(file) = &mut self.current_file {
             let ended = file.extract(archive, output)?;
             self.position = self.position.max(file.content.data.start);
             if ended {
                 output.close();
-                self.open = None;
+                self.current_file = None;
             }
-            return Ok(Unpacked::More);
+            return Ok(UnpackStep::More);
         }
         Ok(match entries.pop_front() {
-            None => Unpacked::End,
-            Some(Entry::Skipped(name, why)) => Unpacked::Skipped { name, why },
+            None => UnpackStep::End,
+            Some(Entry::Skipped(name, reason)) => UnpackStep::Skipped { name, reason },
             Some(Entry::File(name, content)) => {
                 let size = content.size;
-                self.open = Some(OpenFile {
+                self.current_file = Some(OpenFile {
                     inflater: content.deflated.then(|| Decompress::new(false)),
                     crc: Crc::new(),
                     content,
                 });
-                Unpacked::File { name, size }
+                UnpackStep::File { name, size }
             }
         })
     }
@@ -96,7 +96,7 @@ impl OpenFile {
         let content = &mut self.content;
         let data = archive.get(content.data.clone()).ok_or(Problem::Damaged)?;
         let mut chunk = Vec::with_capacity(content.size.clamp(1, CHUNK as u64) as usize);
-        let (used, ended) = match &mut self.inflater {
+        let (consumed, ended) = match &mut self.inflater {
             Some(inflater) => {
                 let before = inflater.total_in();
                 let status = inflater.decompress_vec(data, &mut chunk, FlushDecompress::None);
@@ -108,19 +108,19 @@ impl OpenFile {
                 (chunk.len(), chunk.len() == data.len())
             }
         };
-        content.data.start += used;
+        content.data.start += consumed;
         self.crc.update(&chunk);
         output.append(&chunk);
         let is_intact = if ended {
             (output.received(), self.crc.sum()) == (content.size, content.checksum)
         } else {
-            output.received() <= content.size && used + chunk.len() > 0
+            output.received() <= content.size && consumed + chunk.len() > 0
         };
         is_intact.then_some(ended).ok_or(Problem::Damaged)
     }
 }
 
-fn directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Problem> {
+fn read_directory(bytes: &[u8], limits: &Limits) -> Result<VecDeque<Entry>, Problem> {
     let archive = ZipArchive::from_slice(bytes).map_err(|_| Problem::Damaged)?;
     let mut records = archive.entries();
     let mut entries = VecDeque::new();

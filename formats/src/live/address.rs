@@ -56,9 +56,11 @@ impl Base {
     pub fn parse(text: &str) -> Result<Base, InvalidBase> {
         let path = text.trim().trim_end_matches('/');
         let path = path.strip_prefix('/').unwrap_or(path);
-        let plain = |c: char| c.is_ascii_alphanumeric() || "-._~%@+,=:".contains(c);
+        let is_allowed_char = |c: char| c.is_ascii_alphanumeric() || "-._~%@+,=:".contains(c);
         let is_segment = |segment: &str| {
-            !segment.is_empty() && !segment.trim_matches('.').is_empty() && segment.chars().all(plain)
+            !segment.is_empty()
+                && !segment.trim_matches('.').is_empty()
+                && segment.chars().all(is_allowed_char)
         };
         if path.is_empty() {
             return Ok(Base::default());
@@ -72,22 +74,22 @@ impl Base {
     }
 
     /// The path of the server's version.
-    pub(super) fn version(&self) -> String {
+    pub(super) fn version_path(&self) -> String {
         format!("{}/version", self.0)
     }
 
     /// The discovery path of the core group.
-    pub(super) fn core(&self) -> String {
+    pub(super) fn core_path(&self) -> String {
         format!("{}/api", self.0)
     }
 
     /// The discovery path of all other groups.
-    pub(super) fn groups(&self) -> String {
+    pub(super) fn groups_path(&self) -> String {
         format!("{}/apis", self.0)
     }
 
     /// The discovery path of one group version.
-    pub(super) fn group_version(&self, group_version: &str) -> String {
+    pub(super) fn group_version_path(&self, group_version: &str) -> String {
         let root = if group_version.contains('/') {
             "apis"
         } else {
@@ -97,7 +99,7 @@ impl Base {
     }
 
     /// The path of one page of a list, in `namespace` or in all namespaces.
-    pub(super) fn list(
+    pub(super) fn list_path(
         &self,
         group_version: &str,
         namespace: Option<&Namespace>,
@@ -108,7 +110,7 @@ impl Base {
         let scope = namespace.map_or_else(String::new, |namespace| format!("namespaces/{namespace}/"));
         let mut path = format!(
             "{}/{scope}{}?limit={limit}",
-            self.group_version(group_version),
+            self.group_version_path(group_version),
             percent_encode(resource, "")
         );
         if let Some(token) = continue_token {
@@ -146,7 +148,7 @@ mod tests {
             (" /k8s/clusters/c-m-1/ ", "/k8s/clusters/c-m-1/version"),
             ("proxy", "/proxy/version"),
         ] {
-            assert_eq!(Base::parse(text).unwrap().version(), version, "{text}");
+            assert_eq!(Base::parse(text).unwrap().version_path(), version, "{text}");
         }
         for text in [
             "//other.example",
@@ -166,21 +168,21 @@ mod tests {
     fn list_paths_are_percent_encoded() {
         let base = Base::parse("/k").unwrap();
         assert_eq!(
-            base.list("v1", None, "pods", 500, None),
+            base.list_path("v1", None, "pods", 500, None),
             "/k/api/v1/pods?limit=500"
         );
         assert_eq!(
-            base.list("apps/v1", None, "deployments", 2, Some("a+b/c==&x")),
+            base.list_path("apps/v1", None, "deployments", 2, Some("a+b/c==&x")),
             "/k/apis/apps/v1/deployments?limit=2&continue=a%2Bb%2Fc%3D%3D%26x"
         );
         // Resource names come from the server and are not trusted.
         assert_eq!(
-            base.list("v1", None, "pods/../secrets?x", 1, None),
+            base.list_path("v1", None, "pods/../secrets?x", 1, None),
             "/k/api/v1/pods%2F..%2Fsecrets%3Fx?limit=1"
         );
         let shop = Namespace::parse(" shop ").unwrap();
         assert_eq!(
-            base.list("apps/v1", shop.as_ref(), "deployments", 500, None),
+            base.list_path("apps/v1", shop.as_ref(), "deployments", 500, None),
             "/k/apis/apps/v1/namespaces/shop/deployments?limit=500"
         );
     }

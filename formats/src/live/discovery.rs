@@ -12,7 +12,7 @@ pub(super) struct GroupVersion {
     /// Its resources, without subresources.
     pub(super) resources: Vec<ApiResource>,
     /// Why discovery of this group version failed, if it did. `resources` is then stale or empty.
-    pub(super) failed: Option<NotListed>,
+    pub(super) failure: Option<NotListed>,
 }
 
 impl GroupVersion {
@@ -29,7 +29,7 @@ pub(super) struct ApiResource {
     pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
     /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
-    pub(super) listed: bool,
+    pub(super) is_readable: bool,
     /// Whether the garbage collector monitors the resource, which requires the verbs `list`, `watch` and `delete`.
     pub(super) monitored: bool,
 }
@@ -126,12 +126,12 @@ struct GroupVersionName {
 struct ResourceList {
     group_version: String,
     #[serde(default)]
-    resources: Vec<PlainResource>,
+    resources: Vec<LegacyResource>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct PlainResource {
+struct LegacyResource {
     name: String,
     #[serde(default)]
     namespaced: bool,
@@ -152,13 +152,13 @@ pub(super) fn read_root(body: &[u8]) -> Option<RootDiscovery> {
                 let group = item.metadata.name;
                 item.versions
                     .into_iter()
-                    .map(move |version| aggregated(&group, version))
+                    .map(move |version| convert_aggregated_version(&group, version))
             });
             Some(RootDiscovery::Aggregated(group_versions.collect()))
         }
         "APIVersions" => Some(RootDiscovery::Names(root.versions)),
         "APIGroupList" => Some(RootDiscovery::Names(
-            root.groups.into_iter().flat_map(names_of).collect(),
+            root.groups.into_iter().flat_map(group_version_names).collect(),
         )),
         _ => None,
     }
@@ -184,7 +184,7 @@ pub(super) fn read_group_version(body: &[u8]) -> Option<GroupVersion> {
     Some(GroupVersion {
         name: list.group_version,
         resources,
-        failed: None,
+        failure: None,
     })
 }
 
@@ -202,13 +202,13 @@ impl ApiResource {
             kind,
             short_names,
             namespaced,
-            listed: has("list") && has("delete"),
+            is_readable: has("list") && has("delete"),
             monitored: has("list") && has("watch") && has("delete"),
         }
     }
 }
 
-fn aggregated(group: &str, version: VersionItem) -> GroupVersion {
+fn convert_aggregated_version(group: &str, version: VersionItem) -> GroupVersion {
     let name = if group.is_empty() {
         version.version
     } else {
@@ -231,12 +231,12 @@ fn aggregated(group: &str, version: VersionItem) -> GroupVersion {
     GroupVersion {
         name,
         resources,
-        failed: (version.freshness == "Stale").then_some(NotListed::Status(503)),
+        failure: (version.freshness == "Stale").then_some(NotListed::Status(503)),
     }
 }
 
 /// The group versions of a group, the preferred one first.
-fn names_of(group: Group) -> Vec<String> {
+fn group_version_names(group: Group) -> Vec<String> {
     let mut names: Vec<String> = group
         .versions
         .into_iter()
@@ -272,12 +272,12 @@ mod tests {
                 kind: "Deployment".into(),
                 short_names: vec!["deploy".into()],
                 namespaced: true,
-                listed: true,
+                is_readable: true,
                 monitored: true,
             }]
         );
-        assert_eq!(found[0].failed, None);
-        assert_eq!(found[1].failed, Some(NotListed::Status(503)));
+        assert_eq!(found[0].failure, None);
+        assert_eq!(found[1].failure, Some(NotListed::Status(503)));
     }
 
     #[test]
@@ -307,11 +307,11 @@ mod tests {
             {"name":"pods/log","singularName":"","namespaced":true,"kind":"Pod","verbs":["get"]},
             {"name":"bindings","singularName":"binding","namespaced":true,"kind":"Binding","verbs":["create"]}]}"#;
         let found = read_group_version(body).unwrap();
-        let listed: Vec<(&str, bool)> = found
+        let readable: Vec<(&str, bool)> = found
             .resources
             .iter()
-            .map(|item| (item.resource.as_str(), item.listed))
+            .map(|item| (item.resource.as_str(), item.is_readable))
             .collect();
-        assert_eq!(listed, [("pods", true), ("bindings", false)]);
+        assert_eq!(readable, [("pods", true), ("bindings", false)]);
     }
 }

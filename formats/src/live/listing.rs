@@ -12,7 +12,7 @@ pub(super) struct Listing {
     /// The last page's `remainingItemCount`.
     pub(super) remaining: u64,
     /// Listing all namespaces was forbidden, so the fallback namespace is listed.
-    pub(super) narrowed: bool,
+    pub(super) uses_fallback_namespace: bool,
     restarts: u8,
     /// `None` until the list is complete or has failed.
     pub(super) outcome: Option<Result<(), NotListed>>,
@@ -20,9 +20,9 @@ pub(super) struct Listing {
 
 /// What to do after a response.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum Next {
+pub(super) enum NextAction {
     /// Parse this page, and then call [`Listing::add_page`].
-    Page(Vec<u8>),
+    ParsePage(Vec<u8>),
     /// Request the next page.
     RequestPage,
     /// The list is complete or has failed.
@@ -34,7 +34,7 @@ const MAX_RESTARTS: u8 = 3;
 
 /// The list's own metadata.
 #[derive(Deserialize, Default)]
-struct ListHead {
+struct ListEnvelope {
     #[serde(default)]
     metadata: ListMeta,
 }
@@ -56,52 +56,52 @@ impl Listing {
         }
     }
 
-    pub(super) fn handle_reply(&mut self, reply: Reply) -> Next {
+    pub(super) fn handle_reply(&mut self, reply: Reply) -> NextAction {
         match reply {
             Reply::Answer {
                 status: 200, body, ..
-            } => Next::Page(body),
+            } => NextAction::ParsePage(body),
             // The continue token has expired.
             Reply::Answer { status: 410, .. } if self.restarts < MAX_RESTARTS => {
                 self.restarts += 1;
                 self.drafts.clear();
                 self.continue_token = None;
                 self.remaining = 0;
-                Next::RequestPage
+                NextAction::RequestPage
             }
-            Reply::Answer { status, .. } => self.fail(NotListed::of_status(status)),
+            Reply::Answer { status, .. } => self.fail(NotListed::from_status(status)),
             Reply::Unreachable => self.fail(NotListed::Unreachable),
         }
     }
 
     /// Adds the objects of a page.
-    pub(super) fn add_page(&mut self, body: &[u8], drafts: Vec<Draft>) -> Next {
-        let Ok(ListHead { metadata }) = serde_json::from_slice(body) else {
+    pub(super) fn add_page(&mut self, body: &[u8], drafts: Vec<Draft>) -> NextAction {
+        let Ok(ListEnvelope { metadata }) = serde_json::from_slice(body) else {
             return self.fail(NotListed::Unreadable);
         };
         let is_empty = drafts.is_empty();
         self.drafts.extend(drafts);
         self.remaining = metadata.remaining_item_count.unwrap_or(0);
-        let before = self.continue_token.take();
+        let previous_token = self.continue_token.take();
         self.continue_token = metadata.continue_token.filter(|token| !token.is_empty());
         if self.continue_token.is_none() {
             self.outcome = Some(Ok(()));
-            return Next::Done;
+            return NextAction::Done;
         }
         // Stop if the server keeps returning the same empty page.
-        if is_empty && before == self.continue_token {
+        if is_empty && previous_token == self.continue_token {
             return self.fail(NotListed::Unreadable);
         }
-        Next::RequestPage
+        NextAction::RequestPage
     }
 
     /// Ends the list and drops its objects, because a partial list would be mistaken for a complete one.
-    pub(super) fn fail(&mut self, why: NotListed) -> Next {
+    pub(super) fn fail(&mut self, reason: NotListed) -> NextAction {
         self.drafts = Vec::new();
         self.continue_token = None;
         self.remaining = 0;
-        self.outcome = Some(Err(why));
-        Next::Done
+        self.outcome = Some(Err(reason));
+        NextAction::Done
     }
 }
 
@@ -121,7 +121,10 @@ mod tests {
     fn pages_are_requested_until_the_token_is_empty() {
         let mut listing = Listing::default();
         let page = br#"{"metadata":{"continue":"abc","remainingItemCount":7},"items":[]}"#;
-        assert_eq!(listing.add_page(page, vec![Draft::default()]), Next::RequestPage);
+        assert_eq!(
+            listing.add_page(page, vec![Draft::default()]),
+            NextAction::RequestPage
+        );
         assert_eq!(
             (
                 listing.continue_token.as_deref(),
@@ -132,7 +135,7 @@ mod tests {
         );
         assert_eq!(
             listing.add_page(br#"{"metadata":{},"items":[]}"#, vec![Draft::default()]),
-            Next::Done
+            NextAction::Done
         );
         assert_eq!((listing.outcome, listing.drafts.len()), (Some(Ok(())), 2));
     }
@@ -142,19 +145,19 @@ mod tests {
         let mut listing = Listing::default();
         for _ in 0..MAX_RESTARTS {
             listing.add_page(br#"{"metadata":{"continue":"abc"}}"#, vec![Draft::default()]);
-            assert_eq!(listing.handle_reply(response(410)), Next::RequestPage);
+            assert_eq!(listing.handle_reply(response(410)), NextAction::RequestPage);
             assert_eq!(
                 (listing.drafts.len(), listing.continue_token.as_deref()),
                 (0, None)
             );
         }
-        assert_eq!(listing.handle_reply(response(410)), Next::Done);
+        assert_eq!(listing.handle_reply(response(410)), NextAction::Done);
         assert_eq!(listing.outcome, Some(Err(NotListed::ChangesTooFast)));
     }
 
     #[test]
     fn failed_list_drops_earlier_pages() {
-        for (reply, why) in [
+        for (reply, reason) in [
             (response(401), NotListed::Unauthorized),
             (response(403), NotListed::Forbidden),
             (response(404), NotListed::NotFound),
@@ -164,8 +167,8 @@ mod tests {
         ] {
             let mut listing = Listing::default();
             listing.add_page(br#"{"metadata":{"continue":"abc"}}"#, vec![Draft::default()]);
-            assert_eq!(listing.handle_reply(reply), Next::Done);
-            assert_eq!((listing.outcome, listing.drafts.len()), (Some(Err(why)), 0));
+            assert_eq!(listing.handle_reply(reply), NextAction::Done);
+            assert_eq!((listing.outcome, listing.drafts.len()), (Some(Err(reason)), 0));
         }
     }
 
@@ -173,8 +176,8 @@ mod tests {
     fn repeated_empty_page_fails_the_list() {
         let mut listing = Listing::default();
         let page = br#"{"metadata":{"continue":"abc"},"items":[]}"#;
-        assert_eq!(listing.add_page(page, Vec::new()), Next::RequestPage);
-        assert_eq!(listing.add_page(page, Vec::new()), Next::Done);
+        assert_eq!(listing.add_page(page, Vec::new()), NextAction::RequestPage);
+        assert_eq!(listing.add_page(page, Vec::new()), NextAction::Done);
         assert_eq!(listing.outcome, Some(Err(NotListed::Unreadable)));
     }
 }

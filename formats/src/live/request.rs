@@ -1,7 +1,8 @@
 /// A GET request for the caller to send.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
-    /// Pass this to [`LiveReader::handle_reply`](super::LiveReader::handle_reply) with the response.
+    /// The id of the request. Pass it to [`LiveReader::handle_reply`](super::LiveReader::handle_reply) with the
+    /// response.
     pub ticket: RequestId,
     /// The path and query, without a scheme or host.
     pub path: String,

@@ -11,9 +11,9 @@ pub(super) struct Resource {
     pub(super) short_names: Vec<String>,
     pub(super) namespaced: bool,
     /// Every group version that serves it, the preferred one first.
-    pub(super) served: Vec<String>,
+    pub(super) served_versions: Vec<String>,
     /// Whether the resource supports the verbs `list` and `delete`. Only such resources are read.
-    pub(super) listed: bool,
+    pub(super) is_readable: bool,
     /// Whether the garbage collector monitors the resource, which requires the verbs `list`, `watch` and `delete`.
     pub(super) monitored: bool,
 }
@@ -40,38 +40,40 @@ impl Resource {
 }
 
 /// Merges the resources of all group versions, so that each appears once.
-pub(super) fn resources(group_versions: &[GroupVersion]) -> Vec<Resource> {
+pub(super) fn merge_resources(group_versions: &[GroupVersion]) -> Vec<Resource> {
     let mut resources: Vec<Resource> = Vec::new();
     for group_version in group_versions {
         let group = group_version.group();
-        for served in &group_version.resources {
-            let same = |known: &&mut Resource| {
-                known.resource == served.resource
-                    && known.kind == served.kind
-                    && known
-                        .served
+        for discovered in &group_version.resources {
+            let is_same_resource = |existing: &&mut Resource| {
+                existing.resource == discovered.resource
+                    && existing.kind == discovered.kind
+                    && existing
+                        .served_versions
                         .first()
                         .is_some_and(|first| group_of_text(first) == group)
             };
             let name = group_version.name.clone();
-            match resources.iter_mut().find(same) {
+            match resources.iter_mut().find(is_same_resource) {
                 // Keep the preferred version, unless only this less preferred one can list the resource.
-                Some(known) if known.listed || !served.listed => known.served.push(name),
-                Some(known) => {
-                    known.group_version.clone_from(&name);
-                    known.listed = true;
-                    known.monitored |= served.monitored;
-                    known.served.push(name);
+                Some(existing) if existing.is_readable || !discovered.is_readable => {
+                    existing.served_versions.push(name)
+                }
+                Some(existing) => {
+                    existing.group_version.clone_from(&name);
+                    existing.is_readable = true;
+                    existing.monitored |= discovered.monitored;
+                    existing.served_versions.push(name);
                 }
                 None => resources.push(Resource {
                     group_version: name.clone(),
-                    resource: served.resource.clone(),
-                    kind: served.kind.clone(),
-                    short_names: served.short_names.clone(),
-                    namespaced: served.namespaced,
-                    served: vec![name],
-                    listed: served.listed,
-                    monitored: served.monitored,
+                    resource: discovered.resource.clone(),
+                    kind: discovered.kind.clone(),
+                    short_names: discovered.short_names.clone(),
+                    namespaced: discovered.namespaced,
+                    served_versions: vec![name],
+                    is_readable: discovered.is_readable,
+                    monitored: discovered.monitored,
                 }),
             }
         }
@@ -104,7 +106,7 @@ pub(super) fn register_kinds(
         let preferred = names.intern(&resource.group_version);
         let (group, kind) = (group_of(names, preferred), names.intern(&resource.kind));
         let mut versions: Vec<ServedVersion> = resource
-            .served
+            .served_versions
             .iter()
             .map(|text| ServedVersion {
                 api_version: names.intern(text),
@@ -117,7 +119,7 @@ pub(super) fn register_kinds(
             Scope::Cluster
         };
         let plural = names.intern(&resource.resource);
-        let Some(known) = kinds.find_by_group(group, kind) else {
+        let Some(existing_id) = kinds.find_by_group(group, kind) else {
             let custom = CustomKind {
                 group,
                 kind,
@@ -130,7 +132,7 @@ pub(super) fn register_kinds(
             kind.monitored = resource.monitored;
             return kinds.add(kind);
         };
-        let mut extended = kinds.get(known).clone();
+        let mut extended = kinds.get(existing_id).clone();
         let unserved = extended
             .versions
             .iter()

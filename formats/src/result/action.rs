@@ -24,11 +24,11 @@ pub(super) fn describe_action(cluster: &Cluster, action: &Action) -> String {
                 cluster.names.text(cluster.kinds.get(kind).resource)
             )
         }
-        _ => basic_action(cluster, action),
+        _ => describe_basic_action(cluster, action),
     }
 }
 
-fn basic_action(cluster: &Cluster, action: &Action) -> String {
+fn describe_basic_action(cluster: &Cluster, action: &Action) -> String {
     let text = |name: Name| cluster.names.text(name);
     match action {
         Action::Client(request) => {
@@ -46,12 +46,12 @@ fn basic_action(cluster: &Cluster, action: &Action) -> String {
         Action::Call { worker, answer: None } => worker_text("call", *worker),
         Action::Call {
             worker,
-            answer: Some(injected),
+            answer: Some(injected_error),
         } => {
             format!(
                 "{} answered {}",
                 worker_text("call", *worker),
-                crate::wire::reason(injected.reason)
+                crate::wire::reason(injected_error.reason)
             )
         }
         Action::Advance => "advance".to_owned(),
@@ -65,9 +65,9 @@ fn basic_action(cluster: &Cluster, action: &Action) -> String {
         }
         Action::Wake(Agent::CrdCleanup(key)) => format!("cleanup {}", ObjectRef::of_key(cluster, key)),
         Action::Wake(Agent::PodStart(key)) => format!("start {}", ObjectRef::of_key(cluster, key)),
-        Action::Fault(Fault::Lag { kind, by }) => {
+        Action::Fault(Fault::Lag { kind, by: delay }) => {
             format!(
-                "events of {} come {by} later",
+                "events of {} come {delay} later",
                 text(cluster.kinds.get(*kind).resource)
             )
         }
@@ -84,8 +84,8 @@ fn basic_action(cluster: &Cluster, action: &Action) -> String {
         },
         Action::Fault(Fault::Expectations(true)) => "expectations count".to_owned(),
         Action::Fault(Fault::Expectations(false)) => "expectations do not count".to_owned(),
-        Action::Nodes(action) => node_action(cluster, *action),
-        Action::Fault(Fault::Nodes(fault)) => node_fault(cluster, *fault),
+        Action::Nodes(action) => describe_node_action(cluster, *action),
+        Action::Fault(Fault::Nodes(fault)) => describe_node_fault(cluster, *fault),
         Action::Fault(Fault::RestartControllers) => "restart controllers".to_owned(),
         Action::Fault(Fault::Sleep(until)) => format!("sleep until {until}"),
         Action::Fault(Fault::Discovery(Some(_))) => "discovery fails".to_owned(),
@@ -98,7 +98,7 @@ fn basic_action(cluster: &Cluster, action: &Action) -> String {
     }
 }
 
-fn node_action(cluster: &Cluster, action: NodeAction) -> String {
+fn describe_node_action(cluster: &Cluster, action: NodeAction) -> String {
     match action {
         NodeAction::Deliver(informer) => format!("deliver all {}", informer_text(cluster, informer)),
         NodeAction::Heartbeats => "heartbeats".to_owned(),
@@ -146,10 +146,10 @@ pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
         | NodeChoice::Deletion(pod)
         | NodeChoice::Timer(pod) => format!("{}/{}", text(pod.namespace), text(pod.name)),
         NodeChoice::Zone(zone) => zone_name(zone, &cluster.names),
-        // `late` is a bit set of the zones that the pass visits last. List their numbers, counting from 1.
-        NodeChoice::EndPass(ZoneOrder::Late(late)) if late > 0 => {
+        // `late_zones` is a bit set of the zones that the pass visits last. List their numbers, counting from 1.
+        NodeChoice::EndPass(ZoneOrder::Late(late_zones)) if late_zones > 0 => {
             let zones: Vec<String> = (0..u64::BITS)
-                .filter(|zone| late >> zone & 1 == 1)
+                .filter(|zone| late_zones >> zone & 1 == 1)
                 .map(|zone| (zone + 1).to_string())
                 .collect();
             zones.join(", ")
@@ -158,7 +158,7 @@ pub fn choice_subject(cluster: &Cluster, choice: NodeChoice) -> String {
     }
 }
 
-fn node_fault(cluster: &Cluster, fault: NodeFault) -> String {
+fn describe_node_fault(cluster: &Cluster, fault: NodeFault) -> String {
     let text = |name: Name| cluster.names.text(name);
     let resource = |kind| text(cluster.kinds.get(kind).resource);
     match fault {
@@ -170,7 +170,7 @@ fn node_fault(cluster: &Cluster, fault: NodeFault) -> String {
         NodeFault::Lease { node, stops: false } => format!("lease of {} goes on", text(node)),
         NodeFault::Status { node, stops: true } => format!("status of {} stops", text(node)),
         NodeFault::Status { node, stops: false } => format!("status of {} goes on", text(node)),
-        NodeFault::Clock { node, behind } => format!("clock of {} is {behind} behind", text(node)),
+        NodeFault::Clock { node, behind: skew } => format!("clock of {} is {skew} behind", text(node)),
         NodeFault::Ready { node, ready } => format!("{} reports Ready {}", text(node), ready.text()),
         NodeFault::Cache { kind, stalls: true } => format!("cache of {} stalls", resource(kind)),
         NodeFault::Cache { kind, stalls: false } => format!("cache of {} goes on", resource(kind)),

@@ -57,17 +57,17 @@ impl CallResult {
             Verb::Delete(options) | Verb::DeleteCollection(options) => Some(options),
             _ => None,
         };
-        let required = match verb {
+        let uid_and_version = match verb {
             Verb::Patch(patch) => (patch.uid, patch.resource_version),
             _ => options.map_or((None, None), |options| (options.uid, options.resource_version)),
         };
         CallResult {
             at: at.to_string(),
-            by: actor(call.by),
+            by: actor_id(call.by),
             verb: wire::verb(verb),
             reference: reference(cluster, call),
             policy: options.and_then(|options| policy(cluster, options)),
-            preconditions: preconditions(cluster, required),
+            preconditions: preconditions(cluster, uid_and_version),
             code: call.response.code,
             reason: call.response.reason().map(wire::reason),
         }
@@ -85,8 +85,8 @@ fn policy(cluster: &Cluster, options: &DeleteOptions) -> Option<String> {
         .map(|policy| wire::policy(&cluster.names, policy).to_owned())
 }
 
-fn preconditions(cluster: &Cluster, required: (Option<Name>, Option<u64>)) -> Option<Preconditions> {
-    let (uid, resource_version) = required;
+fn preconditions(cluster: &Cluster, uid_and_version: (Option<Name>, Option<u64>)) -> Option<Preconditions> {
+    let (uid, resource_version) = uid_and_version;
     (uid.is_some() || resource_version.is_some()).then(|| Preconditions {
         uid: uid.map(|uid| cluster.names.text(uid).to_owned()),
         resource_version: resource_version.map(|version| version.to_string()),
@@ -123,7 +123,7 @@ fn reference(cluster: &Cluster, call: &Call) -> String {
 }
 
 /// The id of an actor in results.
-pub(super) fn actor(actor: Actor) -> &'static str {
+pub(super) fn actor_id(actor: Actor) -> &'static str {
     match actor {
         Actor::Client => "client",
         Actor::GarbageCollector => "garbagecollector",

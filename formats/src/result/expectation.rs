@@ -1,7 +1,7 @@
-use crate::forecast::fate_id;
+use crate::forecast::outcome_id;
 use crate::scenario::Expectation;
 use crate::text::{Lang, waits_for};
-use kubeloupe_core::analyse::{Fate, Observer, Verdict};
+use kubeloupe_core::analyse::{ObjectOutcome, Observer, Verdict};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::Time;
 use serde::Serialize;
@@ -29,85 +29,99 @@ pub(super) fn check_expectation(
     verdicts: &[Verdict],
     expectation: &Expectation,
 ) -> ExpectationResult {
-    let named: Vec<&Verdict> = verdicts
+    let candidates: Vec<&Verdict> = verdicts
         .iter()
         .filter(|verdict| expectation.object.matches(cluster, &verdict.object))
         .collect();
-    let untouched = || {
+    let existed_at_start = || {
         observer
-            .start()
+            .initial_objects()
             .iter()
             .any(|object| expectation.object.matches(cluster, object))
     };
     // For a created object, the expected time may also match its last write instead of its creation. Existing `v1`
     // scenario files rely on this.
-    let by_last_write = || {
-        let mut created = named.iter().filter(|verdict| verdict.fate == Fate::Created);
+    let match_last_write = || {
+        let mut created = candidates
+            .iter()
+            .filter(|verdict| verdict.fate == ObjectOutcome::Created);
         created.find_map(|verdict| {
             let at = observer.last_write(&verdict.object)?;
-            let actual = || format!("{}, last changed at {at}", describe(cluster, verdict));
-            holds(cluster, verdict, Some(at), expectation).then(actual)
+            let actual = || format!("{}, last changed at {at}", describe_verdict(cluster, verdict));
+            meets_expectation(cluster, verdict, Some(at), expectation).then(actual)
         })
     };
-    let matching = named
+    let matching = candidates
         .iter()
-        .find(|verdict| holds(cluster, verdict, verdict.at, expectation));
+        .find(|verdict| meets_expectation(cluster, verdict, verdict.at, expectation));
     let (ok, actual) = match matching
-        .map(|verdict| describe(cluster, verdict))
-        .or_else(by_last_write)
+        .map(|verdict| describe_verdict(cluster, verdict))
+        .or_else(match_last_write)
     {
         Some(actual) => (true, actual),
-        None if !named.is_empty() => {
-            let all: Vec<String> = named.iter().map(|verdict| describe(cluster, verdict)).collect();
-            (false, all.join("; "))
+        None if !candidates.is_empty() => {
+            let descriptions: Vec<String> = candidates
+                .iter()
+                .map(|verdict| describe_verdict(cluster, verdict))
+                .collect();
+            (false, descriptions.join("; "))
         }
-        None if untouched() => {
-            let ok = matches!(expectation.fate, None | Some(Fate::Untouched))
+        None if existed_at_start() => {
+            let ok = matches!(expectation.fate, None | Some(ObjectOutcome::Untouched))
                 && expectation.at.is_none()
                 && expectation.waits_for.is_empty();
-            (ok, fate_id(Fate::Untouched).to_owned())
+            (ok, outcome_id(ObjectOutcome::Untouched).to_owned())
         }
         None => (false, "no such object".to_owned()),
     };
     ExpectationResult {
         ok,
         reference: expectation.object.to_string(),
-        expected: expected(expectation),
+        expected: describe_expectation(expectation),
         actual,
     }
 }
 
-fn holds(cluster: &Cluster, verdict: &Verdict, at: Option<Time>, expectation: &Expectation) -> bool {
-    let fate = expectation.fate.is_none_or(|fate| fate == verdict.fate);
-    let at = expectation
+fn meets_expectation(
+    cluster: &Cluster,
+    verdict: &Verdict,
+    at: Option<Time>,
+    expectation: &Expectation,
+) -> bool {
+    let outcome_matches = expectation
+        .fate
+        .is_none_or(|outcome_matches| outcome_matches == verdict.fate);
+    let time_matches = expectation
         .at
         .is_none_or(|expected| at.is_some_and(|at| expected.holds(at)));
-    let waits = expectation.waits_for.iter().all(|expected| {
+    let blockers_match = expectation.waits_for.iter().all(|expected| {
         verdict
             .waits_for
             .iter()
-            .any(|waits| expected.matches(waits, &cluster.names))
+            .any(|blocker| expected.matches(blocker, &cluster.names))
     });
-    fate && at && waits
+    outcome_matches && time_matches && blockers_match
 }
 
-fn expected(expectation: &Expectation) -> String {
+fn describe_expectation(expectation: &Expectation) -> String {
     let mut parts: Vec<String> = Vec::new();
-    parts.extend(expectation.fate.map(|fate| fate_id(fate).to_owned()));
+    parts.extend(expectation.fate.map(|outcome| outcome_id(outcome).to_owned()));
     parts.extend(expectation.at.map(|at| format!("at {at}")));
     parts.extend(
         expectation
             .waits_for
             .iter()
-            .map(|waits| format!("waits for {waits}")),
+            .map(|blocker| format!("waits for {blocker}")),
     );
     parts.join(", ")
 }
 
-fn describe(cluster: &Cluster, verdict: &Verdict) -> String {
-    let mut parts = vec![fate_id(verdict.fate).to_owned()];
+fn describe_verdict(cluster: &Cluster, verdict: &Verdict) -> String {
+    let mut parts = vec![outcome_id(verdict.fate).to_owned()];
     parts.extend(verdict.at.map(|at| format!("at {at}")));
-    let waits = verdict.waits_for.iter();
-    parts.extend(waits.map(|waits| format!("waits for {}", waits_for(waits, &cluster.names, Lang::En))));
+    let blockers = verdict.waits_for.iter();
+    parts.extend(
+        blockers.map(|blocker| format!("waits for {}", waits_for(blocker, &cluster.names, Lang::En))),
+    );
     parts.join(", ")
 }

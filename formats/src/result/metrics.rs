@@ -111,7 +111,7 @@ impl MetricsResult {
             return metrics;
         };
         MetricsResult {
-            node_collector: zones(nodes, &world.cluster().names),
+            node_collector: zone_metrics(nodes, &world.cluster().names),
             pod_deletions: nodes.eviction().map(|eviction| eviction.deletions()),
             ..metrics
         }
@@ -159,7 +159,7 @@ impl From<QueueMetrics> for QueueResult {
     }
 }
 
-fn zones(nodes: &Nodes, names: &Names) -> Option<Vec<ZoneMetricsResult>> {
+fn zone_metrics(nodes: &Nodes, names: &Names) -> Option<Vec<ZoneMetricsResult>> {
     let zones = nodes.lifecycle()?.zones().iter();
     let results = zones.map(|zone| ZoneMetricsResult {
         zone: zone_text(zone.key, names),

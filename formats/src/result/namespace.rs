@@ -87,8 +87,8 @@ impl PassRecorder {
                     due: Some(due),
                     ..
                 } => {
-                    let known = self.0.iter_mut().find(|(known, _)| known == name);
-                    if let Some(pass) = known.and_then(|(_, passes)| passes.last_mut()) {
+                    let entry = self.0.iter_mut().find(|(namespace, _)| namespace == name);
+                    if let Some(pass) = entry.and_then(|(_, passes)| passes.last_mut()) {
                         pass.next = Some(due.to_string());
                     }
                 }
@@ -114,7 +114,7 @@ impl PassRecorder {
             estimate_seconds,
             next: None,
         };
-        let index = self.0.iter().position(|(known, _)| *known == item.name);
+        let index = self.0.iter().position(|(namespace, _)| *namespace == item.name);
         let index = index.unwrap_or_else(|| {
             self.0.push((item.name, Vec::new()));
             self.0.len() - 1
@@ -128,7 +128,7 @@ impl PassRecorder {
     /// Returns a result for every namespace that was synced or is terminating at the end.
     pub(crate) fn finish(&self, world: &World) -> Vec<NamespaceResult> {
         let cluster = world.cluster();
-        let stored = |name: Name| {
+        let find_namespace = |name: Name| {
             let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE)?;
             let mut namespaces = world.api().of_kind(kind);
             namespaces.find(|object| object.meta.name == name)
@@ -136,20 +136,33 @@ impl PassRecorder {
         let mut results: Vec<NamespaceResult> = self
             .0
             .iter()
-            .map(|(name, passes)| result(cluster, *name, stored(*name).map(AsRef::as_ref), passes.clone()))
+            .map(|(name, passes)| {
+                namespace_result(
+                    cluster,
+                    *name,
+                    find_namespace(*name).map(AsRef::as_ref),
+                    passes.clone(),
+                )
+            })
             .collect();
         let kind = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         let terminating = kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
         let terminating = terminating.filter(|object| object.meta.is_deleting());
-        for object in terminating.filter(|object| self.0.iter().all(|(known, _)| *known != object.meta.name))
+        for object in
+            terminating.filter(|object| self.0.iter().all(|(namespace, _)| *namespace != object.meta.name))
         {
-            results.push(result(cluster, object.meta.name, Some(object), Vec::new()));
+            results.push(namespace_result(
+                cluster,
+                object.meta.name,
+                Some(object),
+                Vec::new(),
+            ));
         }
         results
     }
 }
 
-fn result(
+fn namespace_result(
     cluster: &Cluster,
     name: Name,
     stored: Option<&Object>,

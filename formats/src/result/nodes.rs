@@ -60,11 +60,11 @@ pub(crate) fn node_results(cluster: &Cluster, effect: &Effect, at: Time) -> Vec<
     else {
         return Vec::new();
     };
-    let Some(new) = facts(after) else {
+    let Some(new) = node_facts(after) else {
         return Vec::new();
     };
     let empty = NodeFacts::default();
-    let old = before.as_deref().and_then(facts).unwrap_or(&empty);
+    let old = before.as_deref().and_then(node_facts).unwrap_or(&empty);
     let names = &cluster.names;
     let result = |change, taint, status| NodeResult {
         at: at.to_string(),
@@ -104,14 +104,14 @@ pub(crate) fn zone_result(cluster: &Cluster, effect: &Effect, at: Time) -> Optio
         return None;
     };
     let result =
-        |zone: ZoneKey, state: Option<ZoneState>, qps: Rate, counted: Option<(u32, u32)>| ZoneResult {
+        |zone: ZoneKey, state: Option<ZoneState>, qps: Rate, counts: Option<(u32, u32)>| ZoneResult {
             at: at.to_string(),
             zone: zone_text(zone, &cluster.names),
             state: state.map(ZoneState::text),
             // Convert through a string, so that the `f32` 0.1 is not widened to 0.10000000149011612.
             qps: parse_decimal(&qps.get().to_string()).unwrap_or(0.0),
-            not_ready: counted.map(|(not_ready, _)| not_ready),
-            size: counted.map(|(_, size)| size),
+            not_ready: counts.map(|(not_ready, _)| not_ready),
+            size: counts.map(|(_, size)| size),
         };
     Some(match *effect {
         NodeEffect::ZoneAdded { zone, qps } => result(zone, Some(ZoneState::Initial), qps, None),
@@ -133,7 +133,7 @@ pub(super) fn zone_text(zone: ZoneKey, names: &Names) -> String {
     zone.text(names).replace('\0', "")
 }
 
-fn facts(object: &Object) -> Option<&NodeFacts> {
+fn node_facts(object: &Object) -> Option<&NodeFacts> {
     match &object.facts {
         Facts::Node(facts) => Some(facts),
         _ => None,

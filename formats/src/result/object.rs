@@ -1,4 +1,4 @@
-use crate::forecast::{ObjectReport, WhyReport};
+use crate::forecast::{ExplanationStepReport, ObjectReport};
 use serde::Serialize;
 
 /// The outcome for one object, with its causes.
@@ -46,39 +46,39 @@ impl From<ObjectReport> for ObjectResult {
         let ObjectReport {
             reference,
             uid,
-            fate,
+            fate: outcome,
             at,
-            why,
+            why: causes,
             waits_for,
             assumes,
             ..
         } = report;
-        let why = why.into_iter().map(ReasonResult::from).collect();
+        let causes = causes.into_iter().map(ReasonResult::from).collect();
         ObjectResult {
             reference,
             uid,
-            fate,
+            fate: outcome,
             at,
-            why,
+            why: causes,
             waits_for,
             assumes,
         }
     }
 }
 
-impl From<WhyReport> for ReasonResult {
-    fn from(report: WhyReport) -> Self {
-        let WhyReport {
-            of,
+impl From<ExplanationStepReport> for ReasonResult {
+    fn from(report: ExplanationStepReport) -> Self {
+        let ExplanationStepReport {
+            of: owner,
             rule,
-            because,
+            because: description,
             refs,
             at,
         } = report;
         ReasonResult {
-            of,
+            of: owner,
             rule,
-            because,
+            because: description,
             refs,
             at,
         }

@@ -1,5 +1,5 @@
 use super::CallResult;
-use crate::text::{Lang, refusal_note, status_message};
+use crate::text::{Lang, rejection_note, status_message};
 use kubeloupe_core::apiserver::{Cluster, Field, Reason, Request, Status, Verb};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::Call;
@@ -47,7 +47,7 @@ impl RefusalResult {
             code,
             reason,
             message: status_message(cluster, &call.request, status),
-            rule: rule_of(&call.request, status),
+            rule: rejection_rule(&call.request, status),
         })
     }
 
@@ -56,7 +56,7 @@ impl RefusalResult {
         let reason = self
             .reason
             .map_or_else(String::new, |reason| format!(" {reason}"));
-        refusal_note(
+        rejection_note(
             lang,
             &self.at,
             &format!("{} {}", self.verb, self.reference),
@@ -68,7 +68,7 @@ impl RefusalResult {
 }
 
 /// The id of the rule under which the API server rejected the request.
-fn rule_of(request: &Request, status: &Status) -> &'static str {
+fn rejection_rule(request: &Request, status: &Status) -> &'static str {
     let is_create = matches!(request.verb, Verb::Create(_));
     let is_delete = matches!(request.verb, Verb::Delete(_) | Verb::DeleteCollection(_));
     if let Some(cause) = status.causes.first() {

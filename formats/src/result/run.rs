@@ -8,7 +8,7 @@ use crate::dump::Note;
 use crate::limits::{Limit, Limits};
 use crate::scenario::{NextStep, Scenario, ScenarioProgress, next_step};
 use crate::text::{Lang, describe_note, zone_name};
-use kubeloupe_core::analyse::{Cascade, Forecast, Observer, Question};
+use kubeloupe_core::analyse::{Cascade, Forecast, ForecastQuery, Observer};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::sim::EffectDetail;
 use kubeloupe_core::sim::{Action, Actor, Effect, Effects, Schedule, World};
@@ -37,9 +37,9 @@ pub struct ScenarioRun<'s> {
     steps: u64,
     end: Option<End>,
     /// The time of the most recent action from the scenario file.
-    acted_at: Time,
+    last_action_at: Time,
     calls: CappedList<CallResult>,
-    refused: CappedList<RefusalResult>,
+    rejections: CappedList<RefusalResult>,
     passes: PassRecorder,
     events: CappedList<EventResult>,
     nodes: CappedList<NodeResult>,
@@ -79,22 +79,22 @@ enum End {
     /// The cluster reached a steady state.
     Quiescent,
     /// The run reached its time limit or step limit.
-    CutOff,
+    LimitReached,
 }
 
 impl<'s> ScenarioRun<'s> {
     /// Creates a run without taking a step.
     pub fn new(scenario: &'s Scenario, options: RunOptions) -> Self {
-        Self::of(Cow::Borrowed(scenario), options)
+        Self::from_cow(Cow::Borrowed(scenario), options)
     }
 
     /// Like [`Self::new`], but takes ownership of the scenario.
     pub fn owned(scenario: Scenario, options: RunOptions) -> ScenarioRun<'static> {
-        ScenarioRun::of(Cow::Owned(scenario), options)
+        ScenarioRun::from_cow(Cow::Owned(scenario), options)
     }
 
-    fn of(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
-        let world = scenario.world_for(options.schedule, options.seed.unwrap_or(scenario.seed));
+    fn from_cow(scenario: Cow<'s, Scenario>, options: RunOptions) -> Self {
+        let world = scenario.world_with_schedule(options.schedule, options.seed.unwrap_or(scenario.seed));
         ScenarioRun {
             schedule: options.schedule.unwrap_or(scenario.schedule),
             scenario,
@@ -103,9 +103,9 @@ impl<'s> ScenarioRun<'s> {
             progress: ScenarioProgress::default(),
             steps: 0,
             end: None,
-            acted_at: Time::START,
+            last_action_at: Time::START,
             calls: CappedList::new(&options.limits),
-            refused: CappedList::new(&options.limits),
+            rejections: CappedList::new(&options.limits),
             passes: PassRecorder::default(),
             events: CappedList::new(&options.limits),
             nodes: CappedList::new(&options.limits),
@@ -138,10 +138,12 @@ impl<'s> ScenarioRun<'s> {
     /// Returns the result. A run that has not ended is reported as not quiescent.
     pub fn finish(&self) -> ScenarioResult {
         let mut result = scenario_result(&self.scenario, &self.world, &self.observer, &self.forecast());
-        let refused = self.refused.list.iter();
-        result.notes.extend(refused.map(|refusal| refusal.note(Lang::En)));
+        let rejections = self.rejections.list.iter();
+        result
+            .notes
+            .extend(rejections.map(|rejection| rejection.note(Lang::En)));
         result.notes.extend(self.avoided_taint_note());
-        result.refused.clone_from(&self.refused.list);
+        result.refused.clone_from(&self.rejections.list);
         result.namespaces = self.passes.finish(&self.world);
         result.calls.clone_from(&self.calls.list);
         result.events.clone_from(&self.events.list);
@@ -183,14 +185,14 @@ impl<'s> ScenarioRun<'s> {
     pub fn forecast(&self) -> Forecast {
         let quiescent = self.end == Some(End::Quiescent);
         Forecast {
-            question: Question {
+            question: ForecastQuery {
                 delete: Vec::new(),
                 cascade: Cascade::ApiDefault,
             },
             verdicts: self.observer.verdicts(&self.world, quiescent, None),
             // A request counts towards the end time even if it wrote nothing.
             end: if quiescent {
-                self.world.last_write().max(self.acted_at)
+                self.world.last_write().max(self.last_action_at)
             } else {
                 self.world.now()
             },
@@ -203,7 +205,7 @@ impl<'s> ScenarioRun<'s> {
 
     fn step(&mut self) {
         if self.steps >= self.scenario.max_steps {
-            self.end = Some(End::CutOff);
+            self.end = Some(End::LimitReached);
             return;
         }
         match next_step(
@@ -215,14 +217,18 @@ impl<'s> ScenarioRun<'s> {
         ) {
             NextStep::Own(action) => self.apply(&action),
             NextStep::Asked(action) => {
-                self.acted_at = self.world.now();
+                self.last_action_at = self.world.now();
                 self.apply(&action);
             }
             NextStep::End { sleep, quiescent } => {
                 if let Some(action) = sleep {
                     self.apply(&action);
                 }
-                self.end = Some(if quiescent { End::Quiescent } else { End::CutOff });
+                self.end = Some(if quiescent {
+                    End::Quiescent
+                } else {
+                    End::LimitReached
+                });
             }
         }
     }
@@ -231,7 +237,7 @@ impl<'s> ScenarioRun<'s> {
         let mut effects = Effects::default();
         if self.world.apply_with(action, &mut effects).is_err() {
             // Only a schedule that chooses an impossible action gets here. Report the state reached so far.
-            self.end = Some(End::CutOff);
+            self.end = Some(End::LimitReached);
             return;
         }
         let at = self.world.now();
@@ -246,7 +252,7 @@ impl<'s> ScenarioRun<'s> {
                         let result = CallResult::of(cluster, call, at);
                         let details = self.world.last_details();
                         let caller = details.iter().find_map(|detail| match *detail {
-                            (at, EffectDetail::Caller(name)) if at == index => Some(name),
+                            (effect_index, EffectDetail::Caller(name)) if effect_index == index => Some(name),
                             _ => None,
                         });
                         CallResult {
@@ -255,9 +261,9 @@ impl<'s> ScenarioRun<'s> {
                         }
                     });
                     if call.by == Actor::Client
-                        && let Some(refusal) = RefusalResult::of(cluster, call, at)
+                        && let Some(rejection) = RefusalResult::of(cluster, call, at)
                     {
-                        self.refused.push(|| refusal);
+                        self.rejections.push(|| rejection);
                     }
                 }
                 Effect::EventRecorded(record) => self.events.push(|| EventResult::of(cluster, record, at)),

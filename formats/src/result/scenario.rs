@@ -51,7 +51,7 @@ pub struct ScenarioResult {
     pub stored: Vec<Value>,
     /// Every request, in order.
     pub calls: Vec<CallResult>,
-    /// The actions of the scenario that the API server refused.
+    /// The actions of the scenario that the API server rejected.
     pub refused: Vec<RefusalResult>,
     /// Events that controllers recorded.
     pub events: Vec<EventResult>,

@@ -1,5 +1,5 @@
 use super::action::describe_action;
-use super::call::actor;
+use super::call::actor_id;
 use crate::reference::ObjectRef;
 use crate::reference::identity_reference;
 use crate::text::{Lang, node_effect_id, sentence, workload_key};
@@ -60,8 +60,8 @@ impl StepResult {
 
 impl EffectResult {
     pub fn of(cluster: &Cluster, effect: &Effect) -> Self {
-        let identity = |identity| Some(identity_reference(cluster, identity));
-        let item = |item: &Item| match item {
+        let identity_text = |identity| Some(identity_reference(cluster, identity));
+        let item_text = |item: &Item| match item {
             Item::Node { identity, .. } | Item::GraphChange { identity, .. } => {
                 identity_reference(cluster, identity)
             }
@@ -90,27 +90,37 @@ impl EffectResult {
                 None,
             ),
             Effect::Enqueued {
-                item: queued, rule, ..
-            } => ("enqueued", Some(*rule), Some(item(queued)), None),
-            Effect::Due { item: queued, .. } => ("due", None, Some(item(queued)), None),
-            Effect::Dequeued { item: queued, .. } => ("dequeued", None, Some(item(queued)), None),
-            Effect::Forgotten {
-                item: queued, rule, ..
-            } => ("forgotten", Some(*rule), Some(item(queued)), None),
-            Effect::NodeAdded { node, rule } => ("nodeAdded", Some(*rule), identity(node), None),
-            Effect::VirtualAdded { node, rule, .. } => ("virtualAdded", Some(*rule), identity(node), None),
-            Effect::NodeObserved { node, rule, .. } => ("nodeObserved", Some(*rule), identity(node), None),
-            Effect::NodeReidentified { node, rule, .. } => {
-                ("nodeReidentified", Some(*rule), identity(node), None)
+                item: queue_item,
+                rule,
+                ..
+            } => ("enqueued", Some(*rule), Some(item_text(queue_item)), None),
+            Effect::Due { item: queue_item, .. } => ("due", None, Some(item_text(queue_item)), None),
+            Effect::Dequeued { item: queue_item, .. } => {
+                ("dequeued", None, Some(item_text(queue_item)), None)
             }
-            Effect::NodeUpdated { node, rule, .. } => ("nodeUpdated", Some(*rule), identity(node), None),
-            Effect::NodeRemoved { node, rule } => ("nodeRemoved", Some(*rule), identity(node), None),
-            Effect::CacheAdded { owner, rule } => ("cacheAdded", Some(*rule), identity(owner), None),
-            Effect::CacheHit { owner, rule } => ("cacheHit", Some(*rule), identity(owner), None),
-            Effect::CacheEvicted { owner } => ("cacheEvicted", None, identity(owner), None),
-            Effect::Classified { item, rule, .. } => ("classified", Some(*rule), identity(item), None),
-            Effect::Decided { item, rule, .. } => ("decided", Some(*rule), identity(item), None),
-            Effect::EventRecorded(record) => ("eventRecorded", None, identity(&record.regarding), None),
+            Effect::Forgotten {
+                item: queue_item,
+                rule,
+                ..
+            } => ("forgotten", Some(*rule), Some(item_text(queue_item)), None),
+            Effect::NodeAdded { node, rule } => ("nodeAdded", Some(*rule), identity_text(node), None),
+            Effect::VirtualAdded { node, rule, .. } => {
+                ("virtualAdded", Some(*rule), identity_text(node), None)
+            }
+            Effect::NodeObserved { node, rule, .. } => {
+                ("nodeObserved", Some(*rule), identity_text(node), None)
+            }
+            Effect::NodeReidentified { node, rule, .. } => {
+                ("nodeReidentified", Some(*rule), identity_text(node), None)
+            }
+            Effect::NodeUpdated { node, rule, .. } => ("nodeUpdated", Some(*rule), identity_text(node), None),
+            Effect::NodeRemoved { node, rule } => ("nodeRemoved", Some(*rule), identity_text(node), None),
+            Effect::CacheAdded { owner, rule } => ("cacheAdded", Some(*rule), identity_text(owner), None),
+            Effect::CacheHit { owner, rule } => ("cacheHit", Some(*rule), identity_text(owner), None),
+            Effect::CacheEvicted { owner } => ("cacheEvicted", None, identity_text(owner), None),
+            Effect::Classified { item, rule, .. } => ("classified", Some(*rule), identity_text(item), None),
+            Effect::Decided { item, rule, .. } => ("decided", Some(*rule), identity_text(item), None),
+            Effect::EventRecorded(record) => ("eventRecorded", None, identity_text(&record.regarding), None),
             Effect::Workload(effect) => (
                 "workload",
                 Some(effect.rule),
@@ -133,7 +143,7 @@ impl EffectResult {
             effect_type,
             rule: rule.map(|rule| rule.0),
             reference,
-            by: by.map(actor),
+            by: by.map(actor_id),
             text: sentence(effect, &cluster.names, &cluster.kinds, Lang::En),
         }
     }

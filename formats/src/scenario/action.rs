@@ -3,12 +3,12 @@
 use super::derive::{Record, Variants, fail, readers, record, with_context, wrong_type};
 use super::fault::{DraftFault, OneFault};
 use super::fields::{
-    Interned, InternedList, OptionalBool, OptionalInteger, PlainString, Span, bounded, first_empty, one_of,
-    variant,
+    GoDuration, Interned, InternedList, OptionalBool, OptionalInteger, PlainString, first_empty,
+    read_bounded_integer, read_one_of, read_variant,
 };
-use crate::dump::{Collector, Document, Draft};
+use crate::dump::{Accumulator, Document, Draft};
 use crate::error::{Expected, Problem, Vocabulary};
-use crate::input::{Failed, MapReader, Seed, Token};
+use crate::input::{MapReader, ReadError, Seed, Token};
 use kubeloupe_core::apiserver::{DeleteOptions, PatchForm, Policy};
 use kubeloupe_core::object::{Duration, Name, Time};
 use serde::Deserialize;
@@ -47,7 +47,7 @@ pub(super) struct DraftTarget {
 pub(super) struct DraftPatch {
     pub(super) form: PatchForm,
     /// Whether the `status` subresource is patched.
-    pub(super) status: bool,
+    pub(super) is_status: bool,
     /// `metadata`, `spec` and `status`. Other fields are `null`.
     pub(super) body: Map<String, Value>,
 }
@@ -55,7 +55,7 @@ pub(super) struct DraftPatch {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 enum ActionField {
-    At(#[serde(with = "Span")] Duration),
+    At(#[serde(with = "GoDuration")] Duration),
     Create(#[serde(with = "Manifest")] Box<Draft>),
     Update(#[serde(with = "Manifest")] Box<Draft>),
     Delete(#[serde(deserialize_with = "record")] Delete),
@@ -66,7 +66,7 @@ enum ActionField {
 }
 
 /// Returns the only element of `verbs`. Fails if there is none, or more than one.
-pub(super) fn only_verb<T>(mut verbs: Vec<T>) -> Result<T, Failed> {
+pub(super) fn only_verb<T>(mut verbs: Vec<T>) -> Result<T, ReadError> {
     verbs
         .pop()
         .filter(|_| verbs.is_empty())
@@ -78,7 +78,7 @@ readers! {
         let (mut at, mut verbs) = (Time::START, Vec::new());
         let mut add = |_: &str, field| {
             match field {
-                ActionField::At(span) => at = Time::START + span,
+                ActionField::At(duration) => at = Time::START + duration,
                 ActionField::Create(object) => verbs.push(DraftVerb::Create(object)),
                 ActionField::Update(object) => verbs.push(DraftVerb::Update(object)),
                 ActionField::Delete(delete) => verbs.push(delete.into_verb()),
@@ -93,26 +93,26 @@ readers! {
         Ok(DraftAction { at, verb: only_verb(verbs)? })
     }
     Manifest(input) -> Draft {
-        let mut found = Collector::default();
-        with_context(|context| Document::new(context, &mut found).read(input))?;
-        let draft = found.drafts.pop().filter(|draft| found.drafts.is_empty() && draft.kind != Name::EMPTY);
+        let mut accumulator = Accumulator::default();
+        with_context(|context| Document::new(context, &mut accumulator).read(input))?;
+        let draft = accumulator.drafts.pop().filter(|draft| accumulator.drafts.is_empty() && draft.kind != Name::EMPTY);
         draft.ok_or_else(|| fail(Problem::NotAnObject))
     }
-    PolicyName(input) -> Policy { variant(input, Vocabulary::Policy, |name| PolicyDef::deserialize(name)) }
+    PolicyName(input) -> Policy { read_variant(input, Vocabulary::Policy, |name| PolicyDef::deserialize(name)) }
     PatchType(input) -> PatchForm {
-        variant(input, Vocabulary::PatchType, |name| PatchFormDef::deserialize(name))
+        read_variant(input, Vocabulary::PatchType, |name| PatchFormDef::deserialize(name))
     }
-    IsStatus(input) -> bool { Ok(one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
-    Replicas(input) -> Option<i32> { Ok(bounded(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
+    IsStatus(input) -> bool { Ok(read_one_of(input, Vocabulary::Subresource, SUBRESOURCES)? == "status") }
+    Replicas(input) -> Option<i32> { Ok(read_bounded_integer(input, 0, i32::MAX as u64)?.map(|count| count as i32)) }
     ScalableKind(input) -> Name {
-        let kind = one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
+        let kind = read_one_of(input, Vocabulary::SCALABLE_KIND, &["ReplicaSet", "Deployment", "StatefulSet"])?;
         with_context(|context| Ok(context.names.intern(kind)))
     }
     Metadata(input) -> Value { MetadataSeed.read(input) }
     /// Unlike `Option<Value>`, this distinguishes `null` from an absent field.
-    AnyValue(input) -> Value { Value::deserialize(input).map_err(Failed::custom) }
+    AnyValue(input) -> Value { Value::deserialize(input).map_err(ReadError::custom) }
     /// Skips a value that can hold secrets.
-    Redacted(input) -> Value { IgnoredAny::deserialize(input).map(|_| Value::Null).map_err(Failed::custom) }
+    Redacted(input) -> Value { IgnoredAny::deserialize(input).map(|_| Value::Null).map_err(ReadError::custom) }
 }
 
 #[derive(Default, Deserialize)]
@@ -302,7 +302,7 @@ impl Patch {
             .filter_map(|(key, value)| Some((key.to_owned(), value?)));
         let patch = DraftPatch {
             form: self.form,
-            status: self.is_status,
+            is_status: self.is_status,
             body: body.collect(),
         };
         DraftVerb::Patch(target, patch)
@@ -322,17 +322,17 @@ struct MetadataSeed;
 impl Seed for MetadataSeed {
     type Value = Value;
 
-    fn token(self, token: Token<'_>) -> Result<Value, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Value, ReadError> {
         Err(wrong_type(Expected::Mapping, token))
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
         let mut metadata = Map::new();
         while let Some(key) = map.key()? {
             let value = match &*key {
                 "annotations" => map.read(KeysSeed)?,
                 "managedFields" => map.ignore().map(|()| Value::Null)?,
-                _ => map.tree()?,
+                _ => map.read_json_value()?,
             };
             metadata.insert(key.into(), value);
         }
@@ -346,11 +346,11 @@ struct KeysSeed;
 impl Seed for KeysSeed {
     type Value = Value;
 
-    fn token(self, _: Token<'_>) -> Result<Value, Failed> {
+    fn token(self, _: Token<'_>) -> Result<Value, ReadError> {
         Ok(Value::Null)
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
         let mut keys = Map::new();
         while let Some(key) = map.key()? {
             keys.insert(key.into(), Value::Null);

@@ -5,10 +5,10 @@
 //! reads. The adapters here add what serde lacks: typed problems with a field path, limits, and `null` as an empty
 //! collection.
 
-use crate::dump::Collector;
-use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, nearest};
+use crate::dump::Accumulator;
+use crate::error::{Expected, Issue, LoadError, Place, Problem, Vocabulary, closest_match};
 use crate::input::{
-    Context, Documents, Failed, Input, MapReader, PendingError, Seed, Segment, SeqReader, Source, Token,
+    Context, Documents, Input, MapReader, PendingError, ReadError, Seed, Segment, SeqReader, Source, Token,
     excerpt, read_source,
 };
 use crate::limits::{Limit, Limits};
@@ -24,7 +24,7 @@ use std::{fmt, iter, mem};
 struct State {
     names: Names,
     limits: Limits,
-    /// The context's `yaml`, `workloads` and `keep_nodes`.
+    /// The context's `yaml`, `keep_workloads` and `keep_nodes`.
     options: (bool, bool, bool),
     error: PendingError,
     objects: Objects,
@@ -33,7 +33,7 @@ struct State {
 /// The content of the scenario's `objects` field.
 #[derive(Default)]
 pub(super) struct Objects {
-    pub(super) collector: Collector,
+    pub(super) accumulator: Accumulator,
     pub(super) count: u32,
 }
 
@@ -46,7 +46,7 @@ pub(super) fn with_state<T>(run: impl FnOnce(&mut Context<'_>, &mut Objects) -> 
     STATE.with_borrow_mut(|state| {
         let state = state.as_mut().expect("called inside read_document");
         let mut context = Context::new(&mut state.names, state.limits);
-        (context.yaml, context.workloads, context.keep_nodes) = state.options;
+        (context.yaml, context.keep_workloads, context.keep_nodes) = state.options;
         context.error = mem::take(&mut state.error);
         let result = run(&mut context, &mut state.objects);
         state.error = context.error;
@@ -58,33 +58,33 @@ pub(super) fn with_context<T>(run: impl FnOnce(&mut Context<'_>) -> T) -> T {
     with_state(|context, _| run(context))
 }
 
-pub(super) fn fail(problem: Problem) -> Failed {
+pub(super) fn fail(problem: Problem) -> ReadError {
     with_context(|context| context.fail(problem))
 }
 
-pub(super) fn wrong_type(expected: Expected, token: Token<'_>) -> Failed {
-    with_context(|context| context.wrong_type(expected, token.found()))
+pub(super) fn wrong_type(expected: Expected, token: Token<'_>) -> ReadError {
+    with_context(|context| context.wrong_type(expected, token.value_type()))
 }
 
-pub(super) fn check(limit: Limit, count: usize) -> Result<(), Failed> {
-    with_context(|context| context.check(limit, count))
+pub(super) fn check_limit(limit: Limit, count: usize) -> Result<(), ReadError> {
+    with_context(|context| context.check_limit(limit, count))
 }
 
 fn add_to_path(segment: Segment) {
     with_context(|context| context.add_to_path(segment));
 }
 
-type ReadInput<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), Failed>;
+type ReadInput<'r> = &'r mut dyn FnMut(Input<'_, '_>) -> Result<(), ReadError>;
 
 /// Passes the only document of `source` to `read`, and returns the objects that it lists.
 pub(super) fn read_document(
     source: Source<'_>,
     context: &mut Context<'_>,
     read: ReadInput<'_>,
-) -> Result<Collector, LoadError> {
+) -> Result<Accumulator, LoadError> {
     let mut objects = Objects::default();
-    objects.collector.begin_source(source.name);
-    objects.collector.begin_document(1);
+    objects.accumulator.begin_source(source.name);
+    objects.accumulator.begin_document(1);
     let mut reader = SingleDocument {
         context,
         objects,
@@ -97,9 +97,9 @@ pub(super) fn read_document(
             line,
             ..Place::default()
         };
-        return Err(LoadError::of_document(place, Issue::NoBreakSpace.into()));
+        return Err(LoadError::for_document(place, Issue::NoBreakSpace.into()));
     }
-    result.map(|()| reader.objects.collector)
+    result.map(|()| reader.objects.accumulator)
 }
 
 /// Finds the first line on which a no-break space follows the colon of a key. YAML reads such a line as a string
@@ -134,7 +134,7 @@ impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
         false
     }
 
-    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
         let context = &mut *self.context;
         if number > 1 {
             return Err(context.fail(Problem::SecondDocument));
@@ -142,7 +142,7 @@ impl<'n> Documents<'n> for SingleDocument<'_, 'n> {
         STATE.set(Some(State {
             names: mem::take(context.names),
             limits: context.limits,
-            options: (context.yaml, context.workloads, context.keep_nodes),
+            options: (context.yaml, context.keep_workloads, context.keep_nodes),
             error: PendingError::default(),
             objects: mem::take(&mut self.objects),
         }));
@@ -161,7 +161,7 @@ macro_rules! readers {
         pub(super) struct $name;
 
         impl $name {
-            pub(super) fn read<'de>($input: impl serde::Deserializer<'de>) -> Result<$type, Failed> $body
+            pub(super) fn read<'de>($input: impl serde::Deserializer<'de>) -> Result<$type, ReadError> $body
 
             pub(super) fn deserialize<'de, D: serde::Deserializer<'de>, T: From<$type>>(input: D) -> Result<T, D::Error> {
                 Self::read(input).map(T::from).map_err(serde::de::Error::custom)
@@ -185,9 +185,9 @@ pub(super) struct UnknownName(pub(super) &'static [&'static str]);
 
 impl UnknownName {
     /// Reports `name` as an unknown word of `vocabulary`, or as an unknown field if that is `None`.
-    pub(super) fn report(self, name: &str, vocabulary: Option<Vocabulary>) -> Failed {
+    pub(super) fn report(self, name: &str, vocabulary: Option<Vocabulary>) -> ReadError {
         let (name, known) = (excerpt(name), self.0);
-        let nearest = nearest(&name, known);
+        let nearest = closest_match(&name, known);
         fail(match vocabulary {
             None => Problem::UnknownField { name, nearest, known },
             Some(vocabulary) => Problem::UnknownWord {
@@ -226,13 +226,13 @@ impl Error for UnknownName {
 type Probe = MapAccessDeserializer<MapDeserializer<'static, iter::Once<(&'static str, ())>, UnknownName>>;
 
 /// The field or variant names that a derived `deserialize` function accepts.
-pub(super) fn names_of<T>(deserialize: fn(Probe) -> Result<T, UnknownName>) -> &'static [&'static str] {
+pub(super) fn accepted_names<T>(deserialize: fn(Probe) -> Result<T, UnknownName>) -> &'static [&'static str] {
     let probe = MapAccessDeserializer::new(MapDeserializer::new(iter::once(("", ()))));
     deserialize(probe).err().map_or(&[], |error| error.0)
 }
 
 /// A mapping that remembers its current key for the path of an error.
-struct Tracked<'de, A> {
+struct KeyTrackingMap<'de, A> {
     map: A,
     key: Option<Cow<'de, str>>,
     /// Whether `key` has yet to be passed to the derived type.
@@ -240,13 +240,13 @@ struct Tracked<'de, A> {
     vocabulary: Option<Vocabulary>,
 }
 
-impl<'de, A: MapReader<'de>> Tracked<'de, A> {
+impl<'de, A: MapReader<'de>> KeyTrackingMap<'de, A> {
     fn run<T>(
         map: A,
         vocabulary: Option<Vocabulary>,
-        read: impl FnOnce(&mut Self) -> Result<T, Failed>,
-    ) -> Result<T, Failed> {
-        let mut tracked = Tracked {
+        read: impl FnOnce(&mut Self) -> Result<T, ReadError>,
+    ) -> Result<T, ReadError> {
+        let mut tracked = KeyTrackingMap {
             map,
             key: None,
             peeked: false,
@@ -259,7 +259,7 @@ impl<'de, A: MapReader<'de>> Tracked<'de, A> {
         result
     }
 
-    fn peek(&mut self) -> Result<Option<Cow<'de, str>>, Failed> {
+    fn peek(&mut self) -> Result<Option<Cow<'de, str>>, ReadError> {
         if !mem::replace(&mut self.peeked, true) {
             // A syntax error after a value is not part of that field.
             self.key = None;
@@ -269,10 +269,10 @@ impl<'de, A: MapReader<'de>> Tracked<'de, A> {
     }
 }
 
-impl<'de, A: MapReader<'de>> MapAccess<'de> for Tracked<'de, A> {
-    type Error = Failed;
+impl<'de, A: MapReader<'de>> MapAccess<'de> for KeyTrackingMap<'de, A> {
+    type Error = ReadError;
 
-    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Failed> {
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, ReadError> {
         let Some(key) = self.peek()? else { return Ok(None) };
         self.peeked = false;
         let field = seed.deserialize(StrDeserializer::<UnknownName>::new(&key));
@@ -281,12 +281,12 @@ impl<'de, A: MapReader<'de>> MapAccess<'de> for Tracked<'de, A> {
             .map_err(|error| error.report(&key, self.vocabulary))
     }
 
-    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, Failed> {
-        self.map.next_value_seed(seed).map_err(Failed::custom)
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, ReadError> {
+        self.map.next_value_seed(seed).map_err(ReadError::custom)
     }
 }
 
-fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, Failed> {
+fn empty_if_null<T: Default>(token: Token<'_>, expected: Expected) -> Result<T, ReadError> {
     match token {
         Token::Null => Ok(T::default()),
         other => Err(wrong_type(expected, other)),
@@ -309,18 +309,18 @@ struct RecordSeed<T>(PhantomData<T>);
 impl<T: Record> Seed for RecordSeed<T> {
     type Value = T;
 
-    fn token(self, token: Token<'_>) -> Result<T, Failed> {
+    fn token(self, token: Token<'_>) -> Result<T, ReadError> {
         empty_if_null(token, Expected::Mapping)
     }
 
-    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<T, Failed> {
-        Tracked::run(map, T::KEYS, |map| {
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<T, ReadError> {
+        KeyTrackingMap::run(map, T::KEYS, |map| {
             T::deserialize(MapAccessDeserializer::new(map))
         })
     }
 }
 
-pub(super) fn read_record<'de, T: Record>(input: impl Deserializer<'de>) -> Result<T, Failed> {
+pub(super) fn read_record<'de, T: Record>(input: impl Deserializer<'de>) -> Result<T, ReadError> {
     let record = RecordSeed::<T>(PhantomData).read(input)?;
     match record.missing() {
         Some(field) => Err(fail(Problem::MissingField(field))),
@@ -337,18 +337,18 @@ pub(super) fn record<'de, D: Deserializer<'de>, T: Record>(input: D) -> Result<T
 /// vocabulary is used as in [`Record::KEYS`].
 pub(super) struct Variants<'f, T>(
     pub(super) Option<Vocabulary>,
-    pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), Failed>,
+    pub(super) &'f mut dyn FnMut(&str, T) -> Result<(), ReadError>,
 );
 
 impl<T: DeserializeOwned> Seed for Variants<'_, T> {
     type Value = ();
 
-    fn token(self, token: Token<'_>) -> Result<(), Failed> {
+    fn token(self, token: Token<'_>) -> Result<(), ReadError> {
         empty_if_null(token, Expected::Mapping)
     }
 
-    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<(), Failed> {
-        Tracked::run(map, self.0, |map| {
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<(), ReadError> {
+        KeyTrackingMap::run(map, self.0, |map| {
             while let Some(key) = map.peek()? {
                 (self.1)(&key, T::deserialize(MapAccessDeserializer::new(&mut *map))?)?;
             }
@@ -360,19 +360,19 @@ impl<T: DeserializeOwned> Seed for Variants<'_, T> {
 /// Reads a mapping with arbitrary keys. The function `key` parses each key, and also receives the entry's position,
 /// counted from 1.
 pub(super) struct Entries<K, S> {
-    pub(super) key: fn(&str, usize) -> Result<K, Failed>,
+    pub(super) key: fn(&str, usize) -> Result<K, ReadError>,
     pub(super) value: S,
 }
 
 impl<K, V, S: Copy + for<'de> DeserializeSeed<'de, Value = V>> Seed for Entries<K, S> {
     type Value = Vec<(K, V)>;
 
-    fn token(self, token: Token<'_>) -> Result<Self::Value, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Self::Value, ReadError> {
         empty_if_null(token, Expected::Mapping)
     }
 
-    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, Failed> {
-        Tracked::run(map, None, |map| {
+    fn mapping<'de>(self, map: impl MapReader<'de>) -> Result<Self::Value, ReadError> {
+        KeyTrackingMap::run(map, None, |map| {
             let mut entries = Vec::new();
             while let Some(key) = map.key()? {
                 entries.push((
@@ -391,19 +391,19 @@ pub(super) struct ListOf<S>(pub(super) S, pub(super) Limit);
 impl<T, S: Copy + for<'de> DeserializeSeed<'de, Value = T>> Seed for ListOf<S> {
     type Value = Vec<T>;
 
-    fn token(self, token: Token<'_>) -> Result<Vec<T>, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Vec<T>, ReadError> {
         empty_if_null(token, Expected::List)
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Vec<T>, Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Vec<T>, ReadError> {
         let mut elements = Vec::new();
         loop {
-            let next = list.next_element_seed(self.0).map_err(Failed::custom);
+            let next = list.next_element_seed(self.0).map_err(ReadError::custom);
             match next.inspect_err(|_| add_to_path(Segment::Index(elements.len())))? {
                 Some(element) => elements.push(element),
                 None => return Ok(elements),
             }
-            check(self.1, elements.len())?;
+            check_limit(self.1, elements.len())?;
         }
     }
 }

@@ -14,13 +14,13 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
     }
     let mut total: i64 = 0;
     while !rest.is_empty() {
-        let number = rest.find(|c: char| c != '.' && !c.is_ascii_digit())?;
-        let (digits, after) = rest.split_at(number);
-        let unit = after
+        let number_len = rest.find(|c: char| c != '.' && !c.is_ascii_digit())?;
+        let (digits, after) = rest.split_at(number_len);
+        let unit_len = after
             .find(|c: char| c == '.' || c.is_ascii_digit())
             .unwrap_or(after.len());
-        let (unit, after) = after.split_at(unit);
-        total = total.checked_add(scaled(digits, unit_ns(unit)?)?)?;
+        let (unit, after) = after.split_at(unit_len);
+        total = total.checked_add(multiply_decimal(digits, unit_ns(unit)?)?)?;
         rest = after;
     }
     Some(Duration(total * sign))
@@ -39,18 +39,18 @@ fn unit_ns(unit: &str) -> Option<i64> {
 }
 
 /// Multiplies `unit` by the decimal number in `digits`.
-fn scaled(digits: &str, unit: i64) -> Option<i64> {
+fn multiply_decimal(digits: &str, unit: i64) -> Option<i64> {
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     if (whole.is_empty() && fraction.is_empty()) || fraction.contains('.') {
         return None;
     }
     let whole: i64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
     let mut total = whole.checked_mul(unit)?;
-    let mut place = unit;
+    let mut place_value = unit;
     for digit in fraction.bytes() {
         // Digits below a nanosecond are dropped.
-        place /= 10;
-        total = total.checked_add(place.checked_mul(i64::from(digit - b'0'))?)?;
+        place_value /= 10;
+        total = total.checked_add(place_value.checked_mul(i64::from(digit - b'0'))?)?;
     }
     Some(total)
 }

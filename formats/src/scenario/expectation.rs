@@ -1,13 +1,13 @@
 //! The `expect` field.
 
 use super::derive::{ListOf, Record, fail, read_record, readers, wrong_type};
-use super::fields::{parsed, unreadable, variant};
+use super::fields::{invalid_value, read_variant, read_with_parser};
 use super::parse_duration;
 use crate::error::{Expected, Problem, Vocabulary};
-use crate::input::{Failed, Seed, SeqReader, Token};
+use crate::input::{ReadError, Seed, SeqReader, Token};
 use crate::limits::Limit;
 use crate::reference::ObjectRef;
-use kubeloupe_core::analyse::{Fate, WaitsFor};
+use kubeloupe_core::analyse::{ObjectOutcome, WaitsFor};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names, Time};
 use serde::Deserialize;
@@ -17,7 +17,8 @@ use std::fmt;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Expectation {
     pub object: ObjectRef,
-    pub fate: Option<Fate>,
+    /// The expected outcome, if one is specified.
+    pub fate: Option<ObjectOutcome>,
     /// When the outcome must occur.
     pub at: Option<Comparison>,
     /// What the object must be waiting for at the end of the run. The expectation also holds if the object has other
@@ -76,10 +77,10 @@ impl Comparison {
         ]
         .into_iter()
         .find_map(|(sign, operator)| Some((operator, text.strip_prefix(sign)?)))?;
-        let span = parse_duration(rest.trim())?;
+        let duration = parse_duration(rest.trim())?;
         Some(Comparison {
             operator,
-            time: Time::START + span,
+            time: Time::START + duration,
         })
     }
 
@@ -117,23 +118,23 @@ impl ExpectedWait {
             "namespace content" => return Some(ExpectedWait::NamespaceContent),
             _ => {}
         }
-        let after = |prefix: &str| {
+        let text_after = |prefix: &str| {
             text.strip_prefix(prefix)
                 .map(str::trim)
                 .filter(|rest| !rest.is_empty())
         };
-        if let Some(name) = after("finalizer ") {
+        if let Some(name) = text_after("finalizer ") {
             return Some(ExpectedWait::Finalizer(name.to_owned()));
         }
-        if let Some(kind) = after("kind ") {
+        if let Some(kind) = text_after("kind ") {
             return Some(ExpectedWait::Kind(kind.to_owned()));
         }
         ObjectRef::parse(text).map(ExpectedWait::Object)
     }
 
-    /// Whether `waits` meets this expectation.
-    pub fn matches(&self, waits: &WaitsFor, names: &Names) -> bool {
-        match (self, waits) {
+    /// Whether `blocker` meets this expectation.
+    pub fn matches(&self, blocker: &WaitsFor, names: &Names) -> bool {
+        match (self, blocker) {
             (ExpectedWait::Finalizer(expected), WaitsFor::Finalizer(name)) => names.text(*name) == expected,
             (ExpectedWait::Kubelet, WaitsFor::Kubelet | WaitsFor::SilentNode(_)) => true,
             (ExpectedWait::NamespaceContent, WaitsFor::NamespaceContent) => true,
@@ -186,8 +187,9 @@ impl Record for Expect {}
 pub(super) struct DraftExpectation {
     #[serde(rename = "ref", with = "Reference")]
     object: Option<ObjectRef>,
-    #[serde(with = "FateName")]
-    fate: Option<Fate>,
+    /// The expected outcome.
+    #[serde(with = "OutcomeName")]
+    fate: Option<ObjectOutcome>,
     #[serde(with = "TimeBound")]
     at: Option<Comparison>,
     #[serde(with = "Waits")]
@@ -197,8 +199,8 @@ pub(super) struct DraftExpectation {
 impl Record for DraftExpectation {}
 
 #[derive(Deserialize)]
-#[serde(remote = "Fate", rename_all = "lowercase")]
-pub(super) enum FateDef {
+#[serde(remote = "ObjectOutcome", rename_all = "lowercase")]
+pub(super) enum OutcomeDef {
     Deleted,
     Orphaned,
     Kept,
@@ -217,9 +219,9 @@ readers! {
         let object = object.ok_or_else(|| fail(Problem::MissingField("ref")))?;
         Ok(Expectation { object, fate, at, waits_for })
     }
-    Reference(input) -> ObjectRef { parsed(input, Expected::Reference, ObjectRef::parse) }
-    FateName(input) -> Fate { variant(input, Vocabulary::Fate, |name| FateDef::deserialize(name)) }
-    TimeBound(input) -> Comparison { parsed(input, Expected::Comparison, Comparison::parse) }
+    Reference(input) -> ObjectRef { read_with_parser(input, Expected::Reference, ObjectRef::parse) }
+    OutcomeName(input) -> ObjectOutcome { read_variant(input, Vocabulary::Fate, |name| OutcomeDef::deserialize(name)) }
+    TimeBound(input) -> Comparison { read_with_parser(input, Expected::Comparison, Comparison::parse) }
     Waits(input) -> Vec<ExpectedWait> { WaitsSeed.read(input) }
 }
 
@@ -229,15 +231,15 @@ struct WaitsSeed;
 impl Seed for WaitsSeed {
     type Value = Vec<ExpectedWait>;
 
-    fn token(self, token: Token<'_>) -> Result<Self::Value, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Self::Value, ReadError> {
         let Token::Text(text) = token else {
             return Err(wrong_type(Expected::WaitsFor, token));
         };
-        let waits = ExpectedWait::parse(text).ok_or_else(|| unreadable(Expected::WaitsFor, &text))?;
-        Ok(vec![waits])
+        let blocker = ExpectedWait::parse(text).ok_or_else(|| invalid_value(Expected::WaitsFor, &text))?;
+        Ok(vec![blocker])
     }
 
-    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, Failed> {
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<Self::Value, ReadError> {
         Ok(ListOf(&Waits, Limit::Expectations).list(list)?.concat())
     }
 }

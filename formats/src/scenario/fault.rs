@@ -1,11 +1,11 @@
 //! The `fault` action.
 
 use super::action::only_verb;
-use super::derive::{Record, Variants, names_of, readers, record};
-use super::fields::{Interned, InternedList, OptionalInteger, Span, first_empty};
+use super::derive::{Record, Variants, accepted_names, readers, record};
+use super::fields::{GoDuration, Interned, InternedList, OptionalInteger, first_empty};
 use super::node_fault::DraftNodeFault;
 use crate::error::Vocabulary;
-use crate::input::{Failed, Seed};
+use crate::input::{ReadError, Seed};
 use kubeloupe_core::object::{Duration, Name};
 use serde::Deserialize;
 
@@ -21,17 +21,18 @@ pub(super) enum DraftFault {
     #[serde(alias = "clockBack", alias = "kubeletReports", alias = "apiErrors")]
     Node(#[serde(deserialize_with = "record")] DraftNodeFault),
     RestartControllers(#[serde(deserialize_with = "record")] NoFields),
-    DiscoveryFails(#[serde(deserialize_with = "record")] Discovery),
+    DiscoveryFails(#[serde(deserialize_with = "record")] DiscoveryFault),
     DiscoveryRecovers(#[serde(deserialize_with = "record")] NoFields),
     MonitorFails(#[serde(deserialize_with = "record")] Monitor),
     MonitorRecovers(#[serde(deserialize_with = "record")] Monitor),
-    LagEvents(#[serde(deserialize_with = "record")] Lag),
-    LoseEvents(#[serde(deserialize_with = "record")] Loss),
+    LagEvents(#[serde(deserialize_with = "record")] EventLag),
+    LoseEvents(#[serde(deserialize_with = "record")] LostEvents),
     LoseNextAdd(#[serde(deserialize_with = "record")] Watch),
     LoseNextDeletion(#[serde(deserialize_with = "record")] Watch),
     Relist(#[serde(deserialize_with = "record")] Watch),
     Quota(#[serde(deserialize_with = "record")] Quota),
     IgnoreExpectations(#[serde(deserialize_with = "record")] NoFields),
+    /// Undoes `IgnoreExpectations`, so that the workload controllers use their expectations again.
     HeedExpectations(#[serde(deserialize_with = "record")] NoFields),
 }
 
@@ -40,8 +41,8 @@ readers! {
         let mut faults = Vec::new();
         let mut add = |key: &str, mut fault| {
             if let DraftFault::Node(draft) = &mut fault {
-                let name = names_of(DraftFault::deserialize).iter().find(|name| **name == key);
-                draft.complete(name.copied().unwrap_or_default())?;
+                let name = accepted_names(DraftFault::deserialize).iter().find(|name| **name == key);
+                draft.set_key_and_validate(name.copied().unwrap_or_default())?;
             }
             faults.push(fault);
             Ok(())
@@ -63,12 +64,12 @@ impl Record for NoFields {}
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct Discovery {
+pub(super) struct DiscoveryFault {
     #[serde(with = "InternedList")]
     pub(super) group_versions: Vec<Name>,
 }
 
-impl Record for Discovery {
+impl Record for DiscoveryFault {
     fn missing(&self) -> Option<&'static str> {
         self.group_versions.is_empty().then_some("groupVersions")
     }
@@ -92,14 +93,15 @@ impl Record for Monitor {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct Lag {
+pub(super) struct EventLag {
     #[serde(with = "Interned")]
     pub(super) kind: Name,
-    #[serde(with = "Span")]
+    /// How long the events are delayed.
+    #[serde(with = "GoDuration")]
     pub(super) by: Duration,
 }
 
-impl Record for Lag {
+impl Record for EventLag {
     fn missing(&self) -> Option<&'static str> {
         first_empty(&[("kind", self.kind)])
     }
@@ -107,14 +109,14 @@ impl Record for Lag {
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
-pub(super) struct Loss {
+pub(super) struct LostEvents {
     #[serde(with = "Interned")]
     pub(super) kind: Name,
     #[serde(with = "Count")]
     pub(super) count: Option<u32>,
 }
 
-impl Record for Loss {
+impl Record for LostEvents {
     fn missing(&self) -> Option<&'static str> {
         first_empty(&[("kind", self.kind)])
     }

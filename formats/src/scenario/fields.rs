@@ -3,7 +3,7 @@
 use super::derive::{ListOf, UnknownName, readers, with_context, wrong_type};
 use super::parse_duration;
 use crate::error::{Expected, Vocabulary};
-use crate::input::{Bool, BoundedInteger, Failed, Integer, OwnedString, Seed, Text, Token};
+use crate::input::{Bool, BoundedInteger, Integer, OwnedString, ReadError, Seed, Text, Token};
 use crate::limits::Limit;
 use kubeloupe_core::object::{Duration, Name};
 use serde::Deserializer;
@@ -21,23 +21,23 @@ readers! {
     OptionalBool(input) -> Option<bool> { with_context(|context| Bool { context }.read(input)) }
     OptionalInteger(input) -> Option<i64> { with_context(|context| Integer { context }.read(input)) }
     /// A Go duration, or a number of seconds.
-    Span(input) -> Duration { Scalar(&span_of).read(input) }
+    GoDuration(input) -> Duration { Scalar(&duration_from_token).read(input) }
 }
 
 /// Reads a scalar with a function.
-pub(super) struct Scalar<'f, T>(pub(super) &'f dyn Fn(Token<'_>) -> Result<T, Failed>);
+pub(super) struct Scalar<'f, T>(pub(super) &'f dyn Fn(Token<'_>) -> Result<T, ReadError>);
 
 impl<T> Seed for Scalar<'_, T> {
     type Value = T;
 
-    fn token(self, token: Token<'_>) -> Result<T, Failed> {
+    fn token(self, token: Token<'_>) -> Result<T, ReadError> {
         (self.0)(token)
     }
 }
 
 /// The error for a `value` that cannot be parsed as the `expected` type, or is out of its range.
-pub(super) fn unreadable(expected: Expected, value: &dyn Display) -> Failed {
-    with_context(|context| context.unreadable(expected, &value.to_string()))
+pub(super) fn invalid_value(expected: Expected, value: &dyn Display) -> ReadError {
+    with_context(|context| context.invalid_value(expected, &value.to_string()))
 }
 
 /// The first of the required fields that is empty.
@@ -48,41 +48,48 @@ pub(super) fn first_empty(fields: &[(&'static str, Name)]) -> Option<&'static st
         .map(|field| field.0)
 }
 
-pub(super) fn parsed<'de, T>(
+pub(super) fn read_with_parser<'de, T>(
     input: impl Deserializer<'de>,
     expected: Expected,
     parse: fn(&str) -> Option<T>,
-) -> Result<T, Failed> {
+) -> Result<T, ReadError> {
     let text = PlainString::read(input)?;
-    parse(&text).ok_or_else(|| unreadable(expected, &text))
+    parse(&text).ok_or_else(|| invalid_value(expected, &text))
 }
 
-pub(super) fn bounded<'de>(input: impl Deserializer<'de>, min: u64, max: u64) -> Result<Option<u64>, Failed> {
+pub(super) fn read_bounded_integer<'de>(
+    input: impl Deserializer<'de>,
+    min: u64,
+    max: u64,
+) -> Result<Option<u64>, ReadError> {
     with_context(|context| BoundedInteger { context, min, max }.read(input))
 }
 
 /// Reads an integer that fits in `T` and is at least `min`.
-pub(super) fn integer<'de, T: TryFrom<i64>>(input: impl Deserializer<'de>, min: i64) -> Result<T, Failed> {
+pub(super) fn read_integer<'de, T: TryFrom<i64>>(
+    input: impl Deserializer<'de>,
+    min: i64,
+) -> Result<T, ReadError> {
     let value = OptionalInteger::read(input)?.ok_or_else(|| wrong_type(Expected::Integer, Token::Null))?;
     let valid = T::try_from(value).ok().filter(|_| value >= min);
-    valid.ok_or_else(|| unreadable(Expected::Integer, &value))
+    valid.ok_or_else(|| invalid_value(Expected::Integer, &value))
 }
 
 /// Reads a unit variant of a derived enum.
-pub(super) fn variant<'de, T>(
+pub(super) fn read_variant<'de, T>(
     input: impl Deserializer<'de>,
     vocabulary: Vocabulary,
     deserialize: fn(StrDeserializer<'_, UnknownName>) -> Result<T, UnknownName>,
-) -> Result<T, Failed> {
-    keyword(input, vocabulary, |name| deserialize(StrDeserializer::new(name)))
+) -> Result<T, ReadError> {
+    read_keyword(input, vocabulary, |name| deserialize(StrDeserializer::new(name)))
 }
 
-pub(super) fn one_of<'de>(
+pub(super) fn read_one_of<'de>(
     input: impl Deserializer<'de>,
     vocabulary: Vocabulary,
     known: &'static [&'static str],
-) -> Result<&'static str, Failed> {
-    keyword(input, vocabulary, |name| {
+) -> Result<&'static str, ReadError> {
+    read_keyword(input, vocabulary, |name| {
         known
             .iter()
             .copied()
@@ -91,11 +98,11 @@ pub(super) fn one_of<'de>(
     })
 }
 
-fn keyword<'de, T>(
+fn read_keyword<'de, T>(
     input: impl Deserializer<'de>,
     vocabulary: Vocabulary,
     find: impl Fn(&str) -> Result<T, UnknownName>,
-) -> Result<T, Failed> {
+) -> Result<T, ReadError> {
     Scalar(&|token| match token {
         Token::Text(name) => find(name).map_err(|error| error.report(name, Some(vocabulary))),
         other => Err(wrong_type(Expected::Text, other)),
@@ -103,9 +110,9 @@ fn keyword<'de, T>(
     .read(input)
 }
 
-pub(super) fn span_of(token: Token<'_>) -> Result<Duration, Failed> {
+pub(super) fn duration_from_token(token: Token<'_>) -> Result<Duration, ReadError> {
     const MAX_SECONDS: f64 = 9.0e9;
-    let (span, found): (Option<Duration>, &dyn Display) = match &token {
+    let (duration, found): (Option<Duration>, &dyn Display) = match &token {
         Token::Text(text) => (parse_duration(text), text),
         Token::Unsigned(seconds) => (i64::try_from(*seconds).ok().map(Duration::from_secs), seconds),
         Token::Signed(seconds) => (Some(Duration::from_secs(*seconds)), seconds),
@@ -115,6 +122,7 @@ pub(super) fn span_of(token: Token<'_>) -> Result<Duration, Failed> {
         }
         _ => return Err(wrong_type(Expected::Duration, token)),
     };
-    span.filter(|span| *span >= Duration::ZERO)
-        .ok_or_else(|| unreadable(Expected::Duration, found))
+    duration
+        .filter(|duration| *duration >= Duration::ZERO)
+        .ok_or_else(|| invalid_value(Expected::Duration, found))
 }

@@ -1,16 +1,16 @@
 //! Reads a scenario file and the dumps that it lists.
 
 use super::action::{DraftAction, OneAction};
-use super::derive::{Variants, check, read_document};
+use super::derive::{Variants, check_limit, read_document};
 use super::fault::Monitor;
-use super::flags::{Flags, set};
+use super::flags::{Flags, set_if_some};
 use super::resolve::{resolve, resolve_action};
 use super::schema::{DeclaredKind, Field};
 use super::{Expectation, Loader, Scenario, Until};
-use crate::dump::{Collector, read_into};
+use crate::dump::{Accumulator, read_into};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
-use crate::input::{Context, Failed, Seed, Source};
+use crate::input::{Context, ReadError, Seed, Source};
 use crate::limits::{Limit, Limits};
 use crate::version_choice::VersionChoice;
 use kubeloupe_core::controllers::ControllerSet;
@@ -24,7 +24,7 @@ pub(super) struct File {
     pub(super) title: String,
     pub(super) config: Config,
     /// The Kubernetes version, switches and feature gates.
-    pub(super) choice: VersionChoice,
+    pub(super) version_choice: VersionChoice,
     pub(super) seed: Option<u64>,
     pub(super) schedule: Option<Schedule>,
     pub(super) kinds: Vec<DeclaredKind>,
@@ -35,7 +35,7 @@ pub(super) struct File {
     pub(super) until: Option<Until>,
     pub(super) max_steps: Option<u64>,
     pub(super) expectations: Vec<Expectation>,
-    pub(super) collector: Collector,
+    pub(super) accumulator: Accumulator,
     has_format_version: bool,
     controllers: Option<Vec<&'static str>>,
     snapshot: bool,
@@ -54,7 +54,7 @@ pub(super) fn read(
     let limits = limits.for_scenario();
     let mut context = Context::new(&mut names, limits);
     // Keep all fields, because `controllers` may come after `objects`.
-    context.workloads = true;
+    context.keep_workloads = true;
     context.keep_nodes = true;
     let mut file = File::read(source, &mut context)?;
     if file.controllers.is_some() || file.snapshot {
@@ -70,7 +70,7 @@ pub(super) fn read(
     if !allow_reconcilers {
         file.config.disable_reconcilers();
     }
-    context.workloads = file.config.runs_workloads() && !file.snapshot;
+    context.keep_workloads = file.config.runs_workloads() && !file.snapshot;
     context.keep_nodes = file.config.nodes.is_on() || file.config.runs_reconcilers() && !file.snapshot;
     let place = Place {
         source: source.name.to_owned(),
@@ -78,13 +78,13 @@ pub(super) fn read(
         ..Place::default()
     };
     if !file.has_format_version {
-        return Err(LoadError::of_document(place, Problem::MissingField("kubeloupe")));
+        return Err(LoadError::for_document(place, Problem::MissingField("kubeloupe")));
     }
-    file.choice = file.choice.then(version);
+    file.version_choice = file.version_choice.merged_with(version);
     read_files(&mut context, &mut file, loader, source.bytes.len() as u64, &place)?;
-    let settles = file.settle;
+    let should_settle = file.settle;
     let mut scenario = resolve(file, names, place, limits)?;
-    if settles {
+    if should_settle {
         super::settle::settle(&mut scenario);
     }
     Ok(scenario)
@@ -103,11 +103,11 @@ pub(super) fn read_action(
     );
     let cluster = world.cluster_mut();
     let mut context = Context::new(Arc::make_mut(&mut cluster.names), limits);
-    context.workloads = workloads;
+    context.keep_workloads = workloads;
     context.keep_nodes = keep_nodes;
     let mut action = None;
     read_document(source, &mut context, &mut |input| {
-        OneAction::read(input).map(|read| action = Some(read))
+        OneAction::read(input).map(|draft| action = Some(draft))
     })?;
     let place = Place {
         source: source.name.to_owned(),
@@ -115,7 +115,7 @@ pub(super) fn read_action(
     };
     match action {
         Some(action) => resolve_action(action, world, epoch, place),
-        None => Err(LoadError::of_document(place, Problem::OneVerb)),
+        None => Err(LoadError::for_document(place, Problem::OneVerb)),
     }
 }
 
@@ -135,19 +135,19 @@ fn read_files(
     place: &Place,
 ) -> Result<(), LoadError> {
     for (index, name) in std::mem::take(&mut file.files).into_iter().enumerate() {
-        let failed = |problem| LoadError::of_field(place.clone(), format!("files[{index}]"), problem);
+        let file_error = |problem| LoadError::for_field(place.clone(), format!("files[{index}]"), problem);
         let content = loader(&name).map_err(|reason| {
-            failed(Problem::File {
+            file_error(Problem::File {
                 name: name.clone(),
                 reason,
             })
         })?;
         bytes = bytes.saturating_add(content.len() as u64);
-        let value = context.limits.get(Limit::InputBytes);
-        if bytes > value {
-            return Err(failed(Problem::Limit {
+        let max_bytes = context.limits.get(Limit::InputBytes);
+        if bytes > max_bytes {
+            return Err(file_error(Problem::Limit {
                 limit: Limit::InputBytes,
-                value,
+                value: max_bytes,
             }));
         }
         read_into(
@@ -156,7 +156,7 @@ fn read_files(
                 bytes: &content,
             },
             context,
-            &mut file.collector,
+            &mut file.accumulator,
         )?;
     }
     Ok(())
@@ -166,9 +166,9 @@ impl File {
     /// Parses a scenario file. If a JSON file repeats a key, the file is parsed again without the overridden entries.
     fn read(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         Self::read_once(source, context).or_else(|error| {
-            let repeats =
+            let has_duplicate_key =
                 matches!(&error.problem, Problem::Syntax(text) if text.starts_with("duplicate field"));
-            let bytes = &repeats
+            let bytes = &has_duplicate_key
                 .then(|| super::repeated_keys::blank_overridden(source.bytes))
                 .flatten()
                 .ok_or(error)?;
@@ -178,38 +178,38 @@ impl File {
 
     fn read_once(source: Source<'_>, context: &mut Context<'_>) -> Result<Self, LoadError> {
         let mut file = File::default();
-        file.collector = read_document(source, context, &mut |input| {
+        file.accumulator = read_document(source, context, &mut |input| {
             Variants(None, &mut |_, field| file.add(field)).read(input)
         })?;
         Ok(file)
     }
 
-    fn add(&mut self, field: Field) -> Result<(), Failed> {
+    fn add(&mut self, field: Field) -> Result<(), ReadError> {
         match field {
             Field::Kubeloupe(()) => self.has_format_version = true,
             Field::Title(title) => self.title = title,
-            Field::Kubernetes(minor) => self.choice.minor = Some(minor),
-            Field::Switches(switches) => self.choice.switches.extend(without_nulls(switches)),
-            Field::FeatureGates(gates) => self.choice.gates.extend(without_nulls(gates)),
+            Field::Kubernetes(minor) => self.version_choice.minor = Some(minor),
+            Field::Switches(switches) => self.version_choice.switches.extend(without_nulls(switches)),
+            Field::FeatureGates(gates) => self.version_choice.gates.extend(without_nulls(gates)),
             Field::Seed(seed) => self.seed = seed,
             Field::Schedule(schedule) => self.schedule = Some(schedule),
-            Field::StepByRequest(on) => self.config.set_step_by_request(on == Some(true)),
+            Field::StepByRequest(enabled) => self.config.set_step_by_request(enabled == Some(true)),
             Field::Controllers(names) => self.controllers = Some(names),
             Field::Snapshot(snapshot) => self.snapshot = snapshot == Some(true),
             Field::Settle(settle) => self.settle = settle == Some(true),
             Field::Flags(flags) => self.flags.push(flags),
             Field::Latency(latency) => {
-                set(&mut self.config.watch_latency, latency.watch);
-                set(&mut self.config.api_latency, latency.api);
-                set(&mut self.config.pod_start, latency.pod_start.map(Some));
+                set_if_some(&mut self.config.watch_latency, latency.watch);
+                set_if_some(&mut self.config.api_latency, latency.api);
+                set_if_some(&mut self.config.pod_start, latency.pod_start.map(Some));
             }
             Field::Finalizers(finalizers) => {
                 let list = &mut self.config.finalizer_controllers;
-                for (name, after) in finalizers {
-                    list.retain(|(known, _)| *known != name);
-                    list.push((name, after));
+                for (name, delay) in finalizers {
+                    list.retain(|(existing, _)| *existing != name);
+                    list.push((name, delay));
                 }
-                check(Limit::Finalizers, list.len())?;
+                check_limit(Limit::Finalizers, list.len())?;
             }
             Field::Kinds(kinds) => self.kinds.extend(kinds),
             Field::UnsyncedMonitors(monitors) => self.unsynced_monitors.extend(monitors),
@@ -231,5 +231,7 @@ impl File {
 
 /// Drops the settings whose value is `null`, so that they keep the Kubernetes version's default.
 fn without_nulls<K>(settings: Vec<(K, Option<bool>)>) -> impl Iterator<Item = (K, bool)> {
-    settings.into_iter().filter_map(|(key, on)| Some((key, on?)))
+    settings
+        .into_iter()
+        .filter_map(|(key, enabled)| Some((key, enabled?)))
 }

@@ -1,9 +1,9 @@
 //! The `generate` field: zones of identical nodes with pods.
 
-use super::derive::{Record, check, read_record, readers};
-use super::fields::{OptionalBool, bounded, integer};
+use super::derive::{Record, check_limit, read_record, readers};
+use super::fields::{OptionalBool, read_bounded_integer, read_integer};
 use crate::epoch::Epoch;
-use crate::input::Failed;
+use crate::input::ReadError;
 use crate::limits::Limit;
 use crate::snapshot::nodes::{default_tolerations, ready_node, ready_pod};
 use crate::wire::workload_facts;
@@ -34,6 +34,7 @@ impl Default for Topology {
     }
 }
 
+/// The value of `generate` as parsed, before defaults are applied.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct DraftTopology {
@@ -64,13 +65,13 @@ impl DraftTopology {
 }
 
 readers! {
-    Zones(input) -> Option<u64> { bounded(input, 1, 26) }
-    Positive(input) -> u32 { integer(input, 1) }
-    NonNegative(input) -> u32 { integer(input, 0) }
+    Zones(input) -> Option<u64> { read_bounded_integer(input, 1, 26) }
+    Positive(input) -> u32 { read_integer(input, 1) }
+    NonNegative(input) -> u32 { read_integer(input, 0) }
     Generate(input) -> Topology {
         let topology = read_record::<DraftTopology>(input)?.resolve();
-        check(Limit::Nodes, topology.nodes() as usize)?;
-        check(Limit::Objects, topology.object_count() as usize)?;
+        check_limit(Limit::Nodes, topology.nodes() as usize)?;
+        check_limit(Limit::Objects, topology.object_count() as usize)?;
         Ok(topology)
     }
 }
@@ -98,19 +99,19 @@ impl Topology {
 
     /// Creates the Nodes, the ReplicaSets and then the pods, lazily, so that the caller can pause between them.
     pub fn objects(self, names: &mut Names, kinds: &Kinds) -> impl Iterator<Item = Object> {
-        let [default, app, apps, apps_v1, replica_set, pod] =
+        let [default_namespace, app_label, apps, apps_v1, replica_set, pod] =
             ["default", "app", "apps", "apps/v1", "ReplicaSet", "Pod"].map(|text| names.intern(text));
         let [node_kind, set_kind, pod_kind] =
             [(Name::EMPTY, Name::NODE), (apps, replica_set), (Name::EMPTY, pod)]
                 .map(|(group, kind)| kinds.find_by_group(group, kind));
         let (node_facts, pod_facts) = (ready_node(), ready_pod(names, self.toleration_seconds));
-        let width = self.nodes_per_zone.to_string().len().max(2);
-        let mut nodes = Vec::new();
+        let digit_count = self.nodes_per_zone.to_string().len().max(2);
+        let mut node_names = Vec::new();
         // The labels and owner references that each ReplicaSet gives to its pods.
-        let mut sets: Vec<(List<_>, List<_>)> = Vec::new();
+        let mut pod_metadata_by_set: Vec<(List<_>, List<_>)> = Vec::new();
         (0..self.object_count()).map_while(move |index| {
             let mut meta = ObjectMeta {
-                namespace: default,
+                namespace: default_namespace,
                 resource_version: u64::from(index) + 1,
                 creation_timestamp: Some(Time::START),
                 ..ObjectMeta::default()
@@ -121,14 +122,17 @@ impl Topology {
                     ('a'..='z').nth((index / self.nodes_per_zone) as usize)?
                 );
                 meta.namespace = Name::EMPTY;
-                meta.name = names.intern(&format!("{zone}-{:0width$}", index % self.nodes_per_zone + 1));
+                meta.name = names.intern(&format!(
+                    "{zone}-{:0digit_count$}",
+                    index % self.nodes_per_zone + 1
+                ));
                 meta.labels = vec![(Name::ZONE_LABEL, names.intern(&zone))].into();
-                nodes.push(meta.name);
+                node_names.push(meta.name);
                 (node_kind?, node_facts.clone())
             } else if index < self.nodes() + self.replica_set_count() {
-                let name = format!("app-{}", sets.len() + 1);
+                let name = format!("app-{}", pod_metadata_by_set.len() + 1);
                 meta.name = names.intern(&name);
-                meta.labels = vec![(app, meta.name)].into();
+                meta.labels = vec![(app_label, meta.name)].into();
                 let owner = OwnerReference {
                     api_version: apps_v1,
                     kind: replica_set,
@@ -137,17 +141,26 @@ impl Topology {
                     controller: Some(true),
                     ..OwnerReference::default()
                 };
-                sets.push((meta.labels.clone(), vec![owner].into()));
+                pod_metadata_by_set.push((meta.labels.clone(), vec![owner].into()));
                 (
                     set_kind?,
-                    workload_facts(names, kinds, set_kind?, Epoch::DEFAULT, &self.replica_set(&name))?,
+                    workload_facts(
+                        names,
+                        kinds,
+                        set_kind?,
+                        Epoch::DEFAULT,
+                        &self.replica_set_json(&name),
+                    )?,
                 )
             } else {
                 let index = index - self.nodes() - self.replica_set_count();
-                let (mut facts, slot) = (pod_facts.clone()?, index % self.pods_per_node);
-                facts.node = nodes[(index / self.pods_per_node) as usize];
-                meta.name = names.intern(&format!("{}-pod-{}", names.text(facts.node), slot + 1));
-                (meta.labels, meta.owner_references) = sets.get(slot as usize).cloned().unwrap_or_default();
+                let (mut facts, index_on_node) = (pod_facts.clone()?, index % self.pods_per_node);
+                facts.node = node_names[(index / self.pods_per_node) as usize];
+                meta.name = names.intern(&format!("{}-pod-{}", names.text(facts.node), index_on_node + 1));
+                (meta.labels, meta.owner_references) = pod_metadata_by_set
+                    .get(index_on_node as usize)
+                    .cloned()
+                    .unwrap_or_default();
                 (pod_kind?, Facts::Pod(facts))
             };
             meta.uid = meta.name;
@@ -155,9 +168,9 @@ impl Topology {
         })
     }
 
-    fn replica_set(self, name: &str) -> serde_json::Value {
+    fn replica_set_json(self, name: &str) -> serde_json::Value {
         let (labels, count) = (json!({ "app": name }), self.nodes());
-        let pod = json!({
+        let pod_spec = json!({
             "containers": [{ "name": "app", "image": "app:1" }],
             "tolerations": default_tolerations(self.toleration_seconds)
         });
@@ -165,7 +178,7 @@ impl Topology {
             "spec": {
                 "replicas": count,
                 "selector": { "matchLabels": labels },
-                "template": { "metadata": { "labels": labels }, "spec": pod }
+                "template": { "metadata": { "labels": labels }, "spec": pod_spec }
             },
             "status": {
                 "replicas": count, "fullyLabeledReplicas": count, "readyReplicas": count, "availableReplicas": count

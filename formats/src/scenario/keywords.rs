@@ -1,6 +1,6 @@
 use super::action::{Delete, Patch, PatchFormDef, PolicyDef, Preconditions, SUBRESOURCES};
-use super::derive::names_of;
-use super::expectation::{DraftExpectation, Expect, FateDef};
+use super::derive::accepted_names;
+use super::expectation::{DraftExpectation, Expect, OutcomeDef};
 use super::fault::Monitor;
 use super::flags::Flags;
 use super::schema::{DeclaredKind, Field, FinalizerController, ScheduleDef};
@@ -10,24 +10,24 @@ use serde::Deserialize;
 /// The field names and keywords of scenario files, except those of individual faults.
 pub fn keywords() -> impl Iterator<Item = &'static str> {
     let lists = [
-        names_of(Field::deserialize),
-        names_of(super::generate::DraftTopology::deserialize),
-        names_of(super::node_settings::NodeSettings::deserialize),
-        names_of(FinalizerController::deserialize),
-        names_of(DeclaredKind::deserialize),
-        names_of(Monitor::deserialize),
-        names_of(Delete::deserialize),
-        names_of(Preconditions::deserialize),
-        names_of(Patch::deserialize),
-        names_of(PatchFormDef::deserialize),
+        accepted_names(Field::deserialize),
+        accepted_names(super::generate::DraftTopology::deserialize),
+        accepted_names(super::node_settings::NodeSettings::deserialize),
+        accepted_names(FinalizerController::deserialize),
+        accepted_names(DeclaredKind::deserialize),
+        accepted_names(Monitor::deserialize),
+        accepted_names(Delete::deserialize),
+        accepted_names(Preconditions::deserialize),
+        accepted_names(Patch::deserialize),
+        accepted_names(PatchFormDef::deserialize),
         SUBRESOURCES,
-        names_of(PolicyDef::deserialize),
-        names_of(ScheduleDef::deserialize),
-        names_of(Expect::deserialize),
-        names_of(DraftExpectation::deserialize),
+        accepted_names(PolicyDef::deserialize),
+        accepted_names(ScheduleDef::deserialize),
+        accepted_names(Expect::deserialize),
+        accepted_names(DraftExpectation::deserialize),
         ControllerSet::known_names(),
-        names_of(Flags::deserialize),
-        names_of(FateDef::deserialize),
+        accepted_names(Flags::deserialize),
+        accepted_names(OutcomeDef::deserialize),
     ];
     lists.into_iter().flatten().copied()
 }

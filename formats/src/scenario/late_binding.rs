@@ -1,5 +1,5 @@
 //! Resolves the actions whose request depends on the state of the cluster when they run: each [`ExtendedAction`], and
-//! two forms of Pod name.
+//! two ways to refer to a Pod through its ReplicaSet.
 //!
 //! `replicaset/NAME/INDEX` is one of the [`active_pods`] of that ReplicaSet. `replicaset/NAME/deleted` is its most
 //! recently deleted Pod whose deletion the workload controllers have not yet observed.
@@ -28,10 +28,10 @@ pub fn active_pods<'w>(world: &'w World, owner: &Object) -> Vec<&'w Arc<Object>>
 
 /// Resolves `scale` and references to Pods in one of a scenario's actions. [`next_step`](super::next_step) calls this.
 ///
-/// A reference that matches nothing is left as it is, so that the API server refuses the request.
+/// A reference that matches nothing is left unchanged, so that the API server rejects the request.
 pub fn bind_action(world: &World, action: &Action) -> Action {
-    let mut bound = action.clone();
-    if let Action::Client(request) = &mut bound {
+    let mut bound_action = action.clone();
+    if let Action::Client(request) = &mut bound_action {
         match action.kind(&world.cluster().names) {
             ActionKind::Extended {
                 action: ExtendedAction::Scale(replicas),
@@ -44,7 +44,7 @@ pub fn bind_action(world: &World, action: &Action) -> Action {
             _ => bind_pod(world, request),
         };
     }
-    bound
+    bound_action
 }
 
 fn bind_scale(world: &World, request: &mut Request, replicas: i32) -> Option<()> {
@@ -66,7 +66,7 @@ fn bind_pod(world: &World, request: &mut Request) -> Option<()> {
         Verb::Create(create) => &mut create.object.meta.name,
         _ => &mut request.target.name,
     };
-    let (owner, which) = cluster
+    let (owner_name, index_or_deleted) = cluster
         .names
         .text(*name)
         .strip_prefix("replicaset/")?
@@ -74,16 +74,16 @@ fn bind_pod(world: &World, request: &mut Request) -> Option<()> {
     let owner = world.api().get(&ObjectKey {
         kind: cluster.kind_named(REPLICA_SET)?,
         namespace,
-        name: cluster.names.find(owner)?,
+        name: cluster.names.find(owner_name)?,
     })?;
-    let pod = if which == "deleted" {
+    let pod = if index_or_deleted == "deleted" {
         let watcher = Watcher::Workloads;
         let events = world.informers().get(InformerId { watcher, kind })?.pending();
-        let deleted =
+        let delete_events =
             events.filter(|(_, event)| event.change == Change::Deleted && controls(owner, &event.object));
-        &deleted.last()?.1.object
+        &delete_events.last()?.1.object
     } else {
-        *active_pods(world, owner).get(which.parse::<usize>().ok()?)?
+        *active_pods(world, owner).get(index_or_deleted.parse::<usize>().ok()?)?
     };
     *name = pod.meta.name;
     Some(())

@@ -63,12 +63,13 @@ pub struct Scenario {
     pub namespaces_assumed: bool,
     /// The actions, sorted by time.
     pub actions: Vec<TimedAction>,
+    /// When the run ends.
     pub until: Until,
     /// The run stops after this many steps.
     pub max_steps: u64,
     /// The expected outcome.
     pub expectations: Vec<Expectation>,
-    /// What the reader assumed, generated or skipped.
+    /// Notes about what was assumed, generated or skipped while reading the scenario.
     pub notes: Vec<Note>,
     /// The wall-clock time of simulated time 0.
     pub epoch: Epoch,
@@ -77,20 +78,20 @@ pub struct Scenario {
 impl Scenario {
     /// Creates the initial world.
     pub fn world(&self, seed: u64) -> World {
-        self.world_with(self.config.clone(), seed)
+        self.world_with_config(self.config.clone(), seed)
     }
 
     /// Like [`Self::world`], for a run that may override the scenario's schedule.
     #[doc(hidden)]
-    pub fn world_for(&self, schedule: Option<Schedule>, seed: u64) -> World {
+    pub fn world_with_schedule(&self, schedule: Option<Schedule>, seed: u64) -> World {
         let mut config = self.config.clone();
         if let Some(schedule) = schedule {
             config.set_random_taint_order(schedule == Schedule::Random);
         }
-        self.world_with(config, seed)
+        self.world_with_config(config, seed)
     }
 
-    fn world_with(&self, config: Config, seed: u64) -> World {
+    fn world_with_config(&self, config: Config, seed: u64) -> World {
         if config.is_snapshot() {
             let Snapshot {
                 mut world, objects, ..

@@ -1,9 +1,9 @@
 //! Node and zone faults.
 
 use super::derive::{Record, fail, readers};
-use super::fields::{Interned, Keyword, PlainString, Span, integer, one_of, variant};
+use super::fields::{GoDuration, Interned, Keyword, PlainString, read_integer, read_one_of, read_variant};
 use crate::error::{Problem, Vocabulary};
-use crate::input::Failed;
+use crate::input::ReadError;
 use kubeloupe_core::apiserver::Reason;
 use kubeloupe_core::nodes::RefusedVerb;
 use kubeloupe_core::object::{ConditionStatus, Duration, Name};
@@ -20,7 +20,8 @@ pub(super) struct DraftNodeFault {
     pub(super) zone: Option<String>,
     #[serde(with = "Interned")]
     pub(super) node: Name,
-    #[serde(with = "Span")]
+    /// For `clockBack`: how far the node's clock is set back.
+    #[serde(with = "GoDuration")]
     pub(super) by: Option<Duration>,
     #[serde(with = "KindName")]
     pub(super) kind: Option<Keyword>,
@@ -30,11 +31,13 @@ pub(super) struct DraftNodeFault {
     pub(super) verb: Option<RefusedVerb>,
     #[serde(with = "Interned")]
     pub(super) name: Name,
-    #[serde(with = "Times")]
+    /// For `apiErrors`: the number of requests that fail.
+    #[serde(with = "PositiveCount")]
     pub(super) times: Option<u32>,
     #[serde(with = "ReasonName")]
     pub(super) reason: Option<Reason>,
-    #[serde(with = "Times")]
+    /// For a fault that names a zone: the maximum number of its nodes that are affected.
+    #[serde(with = "PositiveCount")]
     pub(super) count: Option<u32>,
 }
 
@@ -52,9 +55,9 @@ impl DraftNodeFault {
     }
 
     /// Sets the fault's key and checks that its required fields are present.
-    pub(super) fn complete(&mut self, fault: &'static str) -> Result<(), Failed> {
+    pub(super) fn set_key_and_validate(&mut self, fault: &'static str) -> Result<(), ReadError> {
         self.fault = fault;
-        let missing = match fault {
+        let missing_field = match fault {
             "zoneOutage" | "zoneRecovers" => self.zone.is_none().then_some("zone"),
             "apiErrors" if self.verb.is_none() => Some("verb"),
             "apiErrors" | "cacheStalls" | "cacheResumes" => self.kind.is_none().then_some("kind"),
@@ -63,7 +66,7 @@ impl DraftNodeFault {
             "kubeletReports" if self.ready.is_none() => Some("ready"),
             _ => None,
         };
-        missing.map_or(Ok(()), |field| Err(fail(Problem::MissingField(field))))
+        missing_field.map_or(Ok(()), |field| Err(fail(Problem::MissingField(field))))
     }
 }
 
@@ -88,11 +91,11 @@ enum ReasonDef {
 }
 
 readers! {
-    KindName(input) -> Keyword { one_of(input, Vocabulary::Fault, &["Node", "Lease", "Pod"]) }
+    KindName(input) -> Keyword { read_one_of(input, Vocabulary::Fault, &["Node", "Lease", "Pod"]) }
     Readiness(input) -> ConditionStatus {
-        one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::parse)
+        read_one_of(input, Vocabulary::Fault, &["True", "False"]).map(ConditionStatus::parse)
     }
-    VerbName(input) -> RefusedVerb { variant(input, Vocabulary::Fault, |name| VerbDef::deserialize(name)) }
-    ReasonName(input) -> Reason { variant(input, Vocabulary::Fault, |name| ReasonDef::deserialize(name)) }
-    Times(input) -> u32 { integer(input, 1) }
+    VerbName(input) -> RefusedVerb { read_variant(input, Vocabulary::Fault, |name| VerbDef::deserialize(name)) }
+    ReasonName(input) -> Reason { read_variant(input, Vocabulary::Fault, |name| ReasonDef::deserialize(name)) }
+    PositiveCount(input) -> u32 { read_integer(input, 1) }
 }

@@ -1,10 +1,10 @@
 //! The `nodes` field.
 
 use super::derive::{Record, readers};
-use super::fields::{OptionalBool, Span, unreadable};
-use super::flags::set;
+use super::fields::{GoDuration, OptionalBool, invalid_value};
+use super::flags::set_if_some;
 use crate::error::Expected;
-use crate::input::Failed;
+use crate::input::ReadError;
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::Config;
 use serde::Deserialize;
@@ -28,15 +28,15 @@ impl NodeSettings {
     pub(super) fn apply(self, config: &mut Config) {
         config.set_taint_during_pass(self.taint_during_pass);
         let config = &mut config.nodes;
-        set(&mut config.renew_interval, self.lease_renew_interval);
-        set(&mut config.report_interval, self.status_report_interval);
-        set(&mut config.found_running, self.from_dump);
+        set_if_some(&mut config.renew_interval, self.lease_renew_interval);
+        set_if_some(&mut config.report_interval, self.status_report_interval);
+        set_if_some(&mut config.found_running, self.from_dump);
     }
 }
 
 readers! {
     Interval(input) -> Duration {
-        let interval = Span::read(input)?;
-        (interval > Duration::ZERO).then_some(interval).ok_or_else(|| unreadable(Expected::Duration, &interval))
+        let interval = GoDuration::read(input)?;
+        (interval > Duration::ZERO).then_some(interval).ok_or_else(|| invalid_value(Expected::Duration, &interval))
     }
 }

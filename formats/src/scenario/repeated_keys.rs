@@ -20,13 +20,17 @@ pub(super) fn blank_overridden(json: &[u8]) -> Option<Vec<u8>> {
                 let mut strings = Deserializer::from_slice(&json[start..]).into_iter::<String>();
                 let key = strings.next()?.ok()?;
                 offset = start + strings.byte_offset();
-                if let [_, .., (entries, latest)] = &mut objects[..]
+                if let [_, .., (entry_offsets, latest_by_key)] = &mut objects[..]
                     && json[offset..].trim_ascii_start().starts_with(b":")
                 {
-                    entries.push(start);
-                    if let Some(earlier) = latest.insert(key, entries.len() - 1) {
-                        let entry = blanked[entries[earlier]..entries[earlier + 1]].iter_mut();
-                        entry.filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+                    entry_offsets.push(start);
+                    if let Some(overridden_index) = latest_by_key.insert(key, entry_offsets.len() - 1) {
+                        let entry_bytes = blanked
+                            [entry_offsets[overridden_index]..entry_offsets[overridden_index + 1]]
+                            .iter_mut();
+                        entry_bytes
+                            .filter(|byte| **byte != b'\n')
+                            .for_each(|byte| *byte = b' ');
                     }
                 }
             }

@@ -3,20 +3,21 @@
 use super::Until;
 use super::action::{DraftAction, OneAction};
 use super::derive::{
-    Entries, ListOf, Record, check, fail, read_record, readers, record, with_context, with_state, wrong_type,
+    Entries, ListOf, Record, check_limit, fail, read_record, readers, record, with_context, with_state,
+    wrong_type,
 };
 use super::expectation::Expect;
 use super::fault::Monitor;
 use super::fields::{
-    Interned, Keyword, OptionalBool, PlainString, Scalar, Span, bounded, first_empty, one_of, parsed,
-    span_of, variant,
+    GoDuration, Interned, Keyword, OptionalBool, PlainString, Scalar, duration_from_token, first_empty,
+    read_bounded_integer, read_one_of, read_variant, read_with_parser,
 };
 use super::flags::Flags;
 use super::generate::{Generate, Topology};
 use super::node_settings::NodeSettings;
 use crate::dump::Document;
 use crate::error::{Expected, Vocabulary};
-use crate::input::{Failed, Seed, Token};
+use crate::input::{ReadError, Seed, Token};
 use crate::limits::Limit;
 use crate::version_choice::{parse_gate, parse_supported_minor, parse_switch};
 use kubeloupe_core::controllers::ControllerSet;
@@ -40,6 +41,7 @@ pub(super) enum Field {
     StepByRequest(#[serde(with = "OptionalBool")] Option<bool>),
     Controllers(#[serde(with = "Controllers")] Vec<Keyword>),
     Snapshot(#[serde(with = "OptionalBool")] Option<bool>),
+    /// Whether the controllers create missing objects, such as a Deployment's pods, before the scenario starts.
     Settle(#[serde(with = "OptionalBool")] Option<bool>),
     Flags(#[serde(deserialize_with = "record")] Flags),
     Latency(#[serde(deserialize_with = "record")] Latency),
@@ -68,11 +70,11 @@ pub(super) enum ScheduleDef {
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct Latency {
-    #[serde(with = "Span")]
+    #[serde(with = "GoDuration")]
     pub(super) watch: Option<Duration>,
-    #[serde(with = "Span")]
+    #[serde(with = "GoDuration")]
     pub(super) api: Option<Duration>,
-    #[serde(with = "Span")]
+    #[serde(with = "GoDuration")]
     pub(super) pod_start: Option<Duration>,
 }
 
@@ -82,7 +84,8 @@ impl Record for Latency {}
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub(super) struct FinalizerController {
-    #[serde(with = "Span")]
+    /// The delay before the finalizer is removed.
+    #[serde(with = "GoDuration")]
     after: Duration,
 }
 
@@ -111,21 +114,21 @@ impl Record for DeclaredKind {
 }
 
 readers! {
-    FormatVersion(input) -> () { parsed(input, Expected::FormatVersion, |text| (text == "v1").then_some(())) }
-    Minor(input) -> u32 { Scalar(&minor).read(input) }
+    FormatVersion(input) -> () { read_with_parser(input, Expected::FormatVersion, |text| (text == "v1").then_some(())) }
+    Minor(input) -> u32 { Scalar(&minor_from_token).read(input) }
     Switches(input) -> Vec<(Switch, Option<bool>)> {
         Entries { key: |name, _| parse_switch(name).map_err(fail), value: &OptionalBool }.read(input)
     }
     Gates(input) -> Vec<(Gate, Option<bool>)> {
         Entries { key: |name, _| parse_gate(name).map_err(fail), value: &OptionalBool }.read(input)
     }
-    RandomSeed(input) -> Option<u64> { bounded(input, 0, u64::MAX) }
+    RandomSeed(input) -> Option<u64> { read_bounded_integer(input, 0, u64::MAX) }
     ScheduleName(input) -> Schedule {
-        variant(input, Vocabulary::Schedule, |name| ScheduleDef::deserialize(name))
+        read_variant(input, Vocabulary::Schedule, |name| ScheduleDef::deserialize(name))
     }
     Controllers(input) -> Vec<Keyword> { ListOf(&OneController, Limit::Actions).read(input) }
-    OneController(input) -> Keyword { one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
-    Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: finalizer, value: &Delay }.read(input) }
+    OneController(input) -> Keyword { read_one_of(input, Vocabulary::Controller, ControllerSet::known_names()) }
+    Finalizers(input) -> Vec<(Name, Duration)> { Entries { key: intern_finalizer, value: &Delay }.read(input) }
     Delay(input) -> Duration { Ok(read_record::<FinalizerController>(input)?.after) }
     Kinds(input) -> Vec<DeclaredKind> { ListOf(&OneKind, Limit::Actions).read(input) }
     OneKind(input) -> DeclaredKind { read_record(input) }
@@ -135,16 +138,16 @@ readers! {
     OneObject(input) -> () {
         with_state(|context, objects| {
             objects.count = objects.count.saturating_add(1);
-            Document::element(context, &mut objects.collector, objects.count).read(input)
+            Document::element(context, &mut objects.accumulator, objects.count).read(input)
         })
     }
     FileNames(input) -> Vec<String> { ListOf(&PlainString, Limit::Actions).read(input) }
     Actions(input) -> Vec<DraftAction> { ListOf(&OneAction, Limit::Actions).read(input) }
-    End(input) -> Until { Scalar(&until).read(input) }
-    Steps(input) -> Option<u64> { bounded(input, 0, with_context(|context| context.limits.get(Limit::Steps))) }
+    End(input) -> Until { Scalar(&until_from_token).read(input) }
+    Steps(input) -> Option<u64> { read_bounded_integer(input, 0, with_context(|context| context.limits.get(Limit::Steps))) }
 }
 
-fn minor(token: Token<'_>) -> Result<u32, Failed> {
+fn minor_from_token(token: Token<'_>) -> Result<u32, ReadError> {
     match token {
         Token::Text(text) => parse_supported_minor(text).map_err(fail),
         // Reject an unquoted version, because the number 1.30 would be read as 1.3.
@@ -152,16 +155,16 @@ fn minor(token: Token<'_>) -> Result<u32, Failed> {
     }
 }
 
-fn until(token: Token<'_>) -> Result<Until, Failed> {
+fn until_from_token(token: Token<'_>) -> Result<Until, ReadError> {
     match token {
         Token::Text("quiescent") => Ok(Until::Quiescent),
-        other => Ok(Until::Time(Time::START + span_of(other)?)),
+        other => Ok(Until::Time(Time::START + duration_from_token(other)?)),
     }
 }
 
 /// Checks a key of `finalizers`, and the `count` of keys, against the limits. Returns the interned key.
-fn finalizer(name: &str, count: usize) -> Result<Name, Failed> {
-    check(Limit::NameBytes, name.len())?;
-    check(Limit::Finalizers, count)?;
+fn intern_finalizer(name: &str, count: usize) -> Result<Name, ReadError> {
+    check_limit(Limit::NameBytes, name.len())?;
+    check_limit(Limit::Finalizers, count)?;
     Ok(with_context(|context| context.names.intern(name)))
 }

@@ -11,21 +11,30 @@ const MAX_STEPS: usize = 50_000;
 
 /// Runs the scenario without its actions, and makes the resulting objects its initial ones.
 pub(super) fn settle(scenario: &mut Scenario) {
-    let mut set_up = Scenario {
+    let mut setup_scenario = Scenario {
         actions: Vec::new(),
         ..scenario.clone()
     };
     // Start pods without delay. The scenario's own run starts again at time 0, so any later timestamp written while
     // settling would then lie in the future.
-    let config = &mut set_up.config;
+    let config = &mut setup_scenario.config;
     config.pod_start = config.pod_start.map(|_| Duration(0));
     // Taint eviction stays on, because Pods get their default tolerations only with a node controller.
     (config.nodes.lifecycle, config.nodes.heartbeats) = (false, false);
-    let (mut world, mut progress) = (set_up.world(set_up.seed), ScenarioProgress::default());
+    let (mut world, mut progress) = (
+        setup_scenario.world(setup_scenario.seed),
+        ScenarioProgress::default(),
+    );
     for _ in 0..MAX_STEPS {
-        let eviction = world.nodes().and_then(|nodes| nodes.eviction()?.next_due());
-        let only_evictions_remain = eviction.is_some() && world.next_due() == eviction;
-        match next_step(&set_up, Until::Quiescent, &world, Schedule::Fair, &mut progress) {
+        let next_eviction = world.nodes().and_then(|nodes| nodes.eviction()?.next_due());
+        let only_evictions_remain = next_eviction.is_some() && world.next_due() == next_eviction;
+        match next_step(
+            &setup_scenario,
+            Until::Quiescent,
+            &world,
+            Schedule::Fair,
+            &mut progress,
+        ) {
             NextStep::Own(Action::Advance) if only_evictions_remain => break,
             NextStep::Own(action) if world.apply_silently(&action).is_ok() => {}
             NextStep::Own(_) | NextStep::Asked(_) | NextStep::End { .. } => break,
@@ -33,10 +42,16 @@ pub(super) fn settle(scenario: &mut Scenario) {
     }
     // Put the objects that the scenario lists before the created ones, because diagrams lay out objects in this order.
     let api = world.api();
-    let listed: kubeloupe_core::Set<_> = set_up.objects.iter().map(|object| object.key()).collect();
-    let kept = set_up.objects.iter().filter_map(|object| api.get(&object.key()));
-    let created = api.objects().filter(|object| !listed.contains(&object.key()));
-    scenario.objects = kept.chain(created).cloned().collect();
+    let listed_keys: kubeloupe_core::Set<_> =
+        setup_scenario.objects.iter().map(|object| object.key()).collect();
+    let listed_objects = setup_scenario
+        .objects
+        .iter()
+        .filter_map(|object| api.get(&object.key()));
+    let created_objects = api
+        .objects()
+        .filter(|object| !listed_keys.contains(&object.key()));
+    scenario.objects = listed_objects.chain(created_objects).cloned().collect();
     scenario.cluster = world.cluster().clone();
     // Also copy the fields that controllers wrote, such as a Pod's volumes, which are stored outside the `Object`.
     let names = Arc::make_mut(&mut scenario.cluster.names);

@@ -46,39 +46,42 @@ pub fn next_step(
             None => progress.started = true,
         }
     }
-    let pending = scenario.actions.get(progress.acted);
-    if let Some(TimedAction { action, .. }) = pending.filter(|timed| timed.at <= world.now()) {
+    let next_action = scenario.actions.get(progress.acted);
+    if let Some(TimedAction { action, .. }) =
+        next_action.filter(|timed_action| timed_action.at <= world.now())
+    {
         progress.acted += 1;
         return NextStep::Asked(super::bind_action(world, action));
     }
-    let pending = pending.map(|timed| timed.at);
+    let next_action_time = next_action.map(|timed_action| timed_action.at);
     let until = match until {
         Until::Quiescent => None,
         Until::Time(time) => Some(time),
     };
-    let next = world.next(schedule);
-    let due = match next {
+    let next_world_action = world.next(schedule);
+    let next_timer = match next_world_action {
         Some(Action::Advance) => world.next_due(),
         Some(action) => return NextStep::Own(action),
         // While waiting for the next action, stop at each timer, because idle nodes still send heartbeats.
-        None if pending.is_some() && world.nodes().is_some() => world.next_due(),
+        None if next_action_time.is_some() && world.nodes().is_some() => world.next_due(),
         None => None,
     };
-    let is_idle = next.is_none() && pending.is_none();
+    let is_idle = next_world_action.is_none() && next_action_time.is_none();
     // Advance the clock to the next timer, the next action or the end, whichever comes first.
     // A time of `None` means never.
-    let is_later =
-        |time: Option<Time>, than: Option<Time>| than.is_some_and(|than| time.is_none_or(|time| than < time));
-    if is_later(due, until) && is_later(pending, until) {
+    let is_later = |time: Option<Time>, other: Option<Time>| {
+        other.is_some_and(|other| time.is_none_or(|time| other < time))
+    };
+    if is_later(next_timer, until) && is_later(next_action_time, until) {
         let until = until.unwrap_or_default();
         progress.ended = true;
         NextStep::End {
             sleep: (until > world.now()).then_some(Action::Fault(Fault::Sleep(until))),
             quiescent: is_idle,
         }
-    } else if is_later(due, pending) {
-        NextStep::Own(Action::Fault(Fault::Sleep(pending.unwrap_or_default())))
-    } else if due.is_some() {
+    } else if is_later(next_timer, next_action_time) {
+        NextStep::Own(Action::Fault(Fault::Sleep(next_action_time.unwrap_or_default())))
+    } else if next_timer.is_some() {
         NextStep::Own(Action::Advance)
     } else {
         NextStep::End {

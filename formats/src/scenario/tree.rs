@@ -2,7 +2,7 @@
 
 use super::derive::read_document;
 use crate::error::{LoadError, Place};
-use crate::input::{Context, Failed, MapReader, Seed, SeqReader, Source, Token};
+use crate::input::{Context, MapReader, ReadError, Seed, SeqReader, Source, Token};
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 use serde::Deserialize;
@@ -36,21 +36,21 @@ struct FailAt<'p>(&'p str);
 impl Seed for FailAt<'_> {
     type Value = ();
 
-    fn token(self, _: Token<'_>) -> Result<(), Failed> {
-        Err(Failed::default())
+    fn token(self, _: Token<'_>) -> Result<(), ReadError> {
+        Err(ReadError::default())
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<(), ReadError> {
         if let Some((index, rest)) = self.0.strip_prefix('[').and_then(|path| path.split_once(']'))
             && let Ok(index) = index.parse::<usize>()
             && (0..index).all(|_| matches!(list.next_element(), Ok(Some(IgnoredAny))))
         {
             list.read(FailAt(rest))?;
         }
-        Err(Failed::default())
+        Err(ReadError::default())
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
         let path = self.0.trim_start_matches('.');
         while !path.is_empty()
             && let Some(key) = map.key()?
@@ -60,6 +60,6 @@ impl Seed for FailAt<'_> {
                 _ => map.ignore()?,
             }
         }
-        Err(Failed::default())
+        Err(ReadError::default())
     }
 }

@@ -1,6 +1,6 @@
 //! Kinds, Namespaces and owners that a dump implies without containing them.
 
-use crate::dump::{CustomKind, group_of, plural_of};
+use crate::dump::{CustomKind, group_of, guess_plural};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::hash::safe_decode;
@@ -16,11 +16,11 @@ use std::sync::Arc;
 /// Only a dump with APIServices can show that a kind is not served. It does so if the kind's group version has no
 /// APIService, or if the dump has CRDs of the kind's group and none of them defines the kind.
 pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) {
-    let defined = objects.iter().filter_map(|object| match object.facts {
+    let crd_groups = objects.iter().filter_map(|object| match object.facts {
         Facts::Crd(facts) => Some(cluster.kinds.get(facts.defines?).group),
         _ => None,
     });
-    let defined: Set<Name> = defined.collect();
+    let crd_groups: Set<Name> = crd_groups.collect();
     let api_services = objects
         .iter()
         .filter(|object| cluster.is_kind(object.kind, API_SERVICE));
@@ -30,10 +30,10 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
     // `v1.` is the APIService of the core group, so it is present whenever APIServices were dumped.
     let dump_is_conclusive = |api_version: &str, group: Name| {
         let name = api_version.rsplit('/').collect::<Vec<_>>().join(".");
-        api_services.contains("v1.") && (defined.contains(&group) || !api_services.contains(&name))
+        api_services.contains("v1.") && (crd_groups.contains(&group) || !api_services.contains(&name))
     };
     let kinds = cluster.kinds.ids().map(|id| cluster.kinds.get(id));
-    let built_in: Set<Name> = kinds
+    let built_in_groups: Set<Name> = kinds
         .filter(|kind| kind.known_from == KindSource::BuiltIn)
         .map(|kind| kind.group)
         .collect();
@@ -44,49 +44,55 @@ pub(super) fn serve_owner_kinds(cluster: &mut Cluster, objects: &[Arc<Object>]) 
             .filter(|object| (object.meta.namespace == Name::EMPTY) == (scope == Scope::Cluster));
         for owner in dependents.flat_map(|object| &object.meta.owner_references) {
             let (api_version, kind) = (owner.api_version, owner.kind);
-            let failing = cluster
+            let discovery_fails = cluster
                 .discovery_failure
                 .as_ref()
                 .is_some_and(|failure| failure.affects(api_version));
-            if failing || kind == Name::EMPTY || cluster.kinds.known(api_version, kind).is_some() {
+            if discovery_fails || kind == Name::EMPTY || cluster.kinds.known(api_version, kind).is_some() {
                 continue;
             }
             let names = Arc::make_mut(&mut cluster.names);
             let group = group_of(names, api_version);
-            if built_in.contains(&group)
+            if built_in_groups.contains(&group)
                 || !names.text(group).contains('.')
                 || dump_is_conclusive(names.text(api_version), group)
             {
                 continue;
             }
-            let mut served = match cluster
+            let mut served_kind = match cluster
                 .kinds
                 .find_by_group(group, kind)
                 .map(|id| cluster.kinds.get(id))
             {
-                Some(known) if known.known_from == KindSource::Objects => known.clone(),
+                Some(existing_kind) if existing_kind.known_from == KindSource::Objects => {
+                    existing_kind.clone()
+                }
                 Some(_) => continue,
                 None => CustomKind {
                     group,
                     kind,
-                    resource: plural_of(names, kind),
+                    resource: guess_plural(names, kind),
                     scope,
                     versions: Vec::new(),
                     known_from: KindSource::Objects,
                 }
                 .into_kind(),
             };
-            served.versions.push(ServedVersion {
+            served_kind.versions.push(ServedVersion {
                 api_version,
                 served: true,
             });
-            Arc::make_mut(&mut cluster.kinds).add(served);
+            Arc::make_mut(&mut cluster.kinds).add(served_kind);
         }
     }
 }
 
-/// Adds an active Namespace to `added` for each namespace that `objects` use but that has no Namespace object.
-pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], added: &mut Vec<Arc<Object>>) {
+/// Adds an active Namespace to `placeholders` for each namespace that `objects` use but that has no Namespace object.
+pub(super) fn add_namespaces(
+    cluster: &mut Cluster,
+    objects: &[Arc<Object>],
+    placeholders: &mut Vec<Arc<Object>>,
+) {
     let Some(kind) = cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE) else {
         return;
     };
@@ -94,21 +100,21 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
         spec_finalizers: List::from_iter([Name::KUBERNETES]),
         ..NamespaceFacts::default()
     }));
-    for owner in added.iter_mut().filter(|owner| owner.kind == kind) {
+    for owner in placeholders.iter_mut().filter(|owner| owner.kind == kind) {
         Arc::make_mut(owner).facts = facts.clone();
     }
     let namespaces = objects
         .iter()
-        .chain(added.iter())
+        .chain(placeholders.iter())
         .filter(|object| object.kind == kind);
-    let mut known: Set<Name> = namespaces
+    let mut known_namespaces: Set<Name> = namespaces
         .map(|object| object.meta.name)
         .chain([Name::EMPTY])
         .collect();
     for name in objects
         .iter()
         .map(|object| object.meta.namespace)
-        .filter(|name| known.insert(*name))
+        .filter(|name| known_namespaces.insert(*name))
     {
         let names = Arc::make_mut(&mut cluster.names);
         let uid = names.intern(&format!("assumed-namespace-{}", names.text(name)));
@@ -118,7 +124,7 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
             resource_version: 1,
             ..ObjectMeta::default()
         };
-        added.push(Arc::new(Object {
+        placeholders.push(Arc::new(Object {
             kind,
             meta,
             facts: facts.clone(),
@@ -126,9 +132,13 @@ pub(super) fn add_namespaces(cluster: &mut Cluster, objects: &[Arc<Object>], add
     }
 }
 
-/// Makes a Deployment the owner of each placeholder ReplicaSet in `added` that is named `<deployment>-<hash>`, so that
+/// Makes a Deployment the owner of each ReplicaSet in `placeholders` that is named `<deployment>-<hash>`, so that
 /// deleting the Deployment cascades to the pods.
-pub(super) fn link_replica_sets(cluster: &Cluster, objects: &[Arc<Object>], added: &mut [Arc<Object>]) {
+pub(super) fn link_replica_sets(
+    cluster: &Cluster,
+    objects: &[Arc<Object>],
+    placeholders: &mut [Arc<Object>],
+) {
     let deployments = objects
         .iter()
         .filter(|object| cluster.is_kind(object.kind, ("apps", "Deployment")));
@@ -140,7 +150,7 @@ pub(super) fn link_replica_sets(cluster: &Cluster, objects: &[Arc<Object>], adde
             )
         })
         .collect();
-    for set in added
+    for set in placeholders
         .iter_mut()
         .filter(|object| cluster.is_kind(object.kind, ("apps", "ReplicaSet")))
     {

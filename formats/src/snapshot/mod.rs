@@ -13,7 +13,7 @@ pub use nodes::NodeSnapshot;
 
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::assumed_owners;
-use kubeloupe_core::apiserver::{Cluster, HeldRequest};
+use kubeloupe_core::apiserver::{Cluster, FailingRequest};
 use kubeloupe_core::controllers::Gaps;
 use kubeloupe_core::controllers::kinds::NODE;
 use kubeloupe_core::job::{Pace, complete};
@@ -34,21 +34,21 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Prepares `objects` for simulation. `listed` has the kinds that were listed completely, so that an object of such
-    /// a kind does not exist unless it is in `objects`.
+    /// Prepares `objects` for simulation. `listed_kinds` has the kinds that were listed completely, so that an object
+    /// of such a kind does not exist unless it is in `objects`.
     ///
     /// Unless [`Config::is_snapshot`] is true, this only adds placeholders for owners whose kinds were not dumped.
     pub fn new(
         cluster: Cluster,
         objects: Vec<Arc<Object>>,
-        listed: &Set<KindId>,
+        listed_kinds: &Set<KindId>,
         config: Config,
         seed: u64,
     ) -> Self {
         complete(Self::in_slices(
             cluster,
             objects,
-            listed,
+            listed_kinds,
             config,
             seed,
             &mut Pace::default(),
@@ -59,24 +59,24 @@ impl Snapshot {
     pub async fn in_slices(
         mut cluster: Cluster,
         mut objects: Vec<Arc<Object>>,
-        listed: &Set<KindId>,
+        listed_kinds: &Set<KindId>,
         mut config: Config,
         seed: u64,
         pace: &mut Pace,
     ) -> Self {
         let is_snapshot = config.is_snapshot();
-        if is_snapshot && listed.is_empty() {
+        if is_snapshot && listed_kinds.is_empty() {
             implied::serve_owner_kinds(&mut cluster, &objects);
         }
         pace.spend(objects.len()).await;
         let mut obstacles = Vec::new();
         if is_snapshot {
-            let view = view::View::new(&cluster, objects.iter(), listed);
+            let view = view::View::new(&cluster, objects.iter(), listed_kinds);
             pace.spend(objects.len()).await;
             obstacles = obstacles::find(&view);
             pace.spend(objects.len()).await;
             for node in view.list(NODE) {
-                if view.ready(node)["status"] == "Unknown" {
+                if view.ready_condition(node)["status"] == "Unknown" {
                     config.silent_nodes.insert(node.meta.name);
                 }
                 pace.spend(view::FIELD_PARSING_COST).await;
@@ -84,47 +84,49 @@ impl Snapshot {
             // If a webhook rejects the final DELETE of a pod, do not also treat its kubelet as unresponsive.
             for (pod, _) in obstacles
                 .iter()
-                .flat_map(|obstacle| &obstacle.holds)
-                .filter(|(_, held)| *held == HeldRequest::Delete)
+                .flat_map(|obstacle| &obstacle.blocked_requests)
+                .filter(|(_, request)| *request == FailingRequest::Delete)
             {
                 config.unconfirmed_pods.remove(&pod.meta.uid);
             }
         }
-        let mut added = assumed_owners(&cluster, &objects);
+        let mut placeholders = assumed_owners(&cluster, &objects);
         pace.spend(objects.len()).await;
         if is_snapshot {
-            implied::link_replica_sets(&cluster, &objects, &mut added);
-            implied::add_namespaces(&mut cluster, &objects, &mut added);
+            implied::link_replica_sets(&cluster, &objects, &mut placeholders);
+            implied::add_namespaces(&mut cluster, &objects, &mut placeholders);
         }
-        added.retain(|object| !listed.contains(&object.kind));
-        let assumed: Set<Name> = added.iter().map(|object| object.meta.uid).collect();
-        objects.append(&mut added);
+        placeholders.retain(|object| !listed_kinds.contains(&object.kind));
+        let assumed_uids: Set<Name> = placeholders.iter().map(|object| object.meta.uid).collect();
+        objects.append(&mut placeholders);
         pace.spend(objects.len()).await;
         let mut gaps = Gaps::default();
-        if is_snapshot && (config.makes_pods() || config.runs_reconcilers()) {
-            gaps = workloads::prepare(&mut cluster, &mut objects, listed, pace).await;
+        if is_snapshot && (config.manages_replica_sets() || config.runs_reconcilers()) {
+            gaps = workloads::prepare(&mut cluster, &mut objects, listed_kinds, pace).await;
             gaps.stalled = stalled::stalled_pods(&cluster, &objects);
             pace.spend(objects.len()).await;
         }
         let mut world = World::new(config, cluster, seed);
         if is_snapshot {
-            gaps.assumed.clone_from(&assumed);
-            gaps.listed.clone_from(listed);
+            gaps.assumed.clone_from(&assumed_uids);
+            gaps.listed.clone_from(listed_kinds);
             world.set_gaps(gaps);
         }
         for obstacle in &obstacles {
-            for (object, requests) in &obstacle.holds {
+            for (object, request) in &obstacle.blocked_requests {
                 world.hold(
                     object.key(),
-                    *requests,
-                    obstacle.source().map(|source| source.key()),
+                    *request,
+                    obstacle
+                        .webhook_configuration()
+                        .map(|configuration| configuration.key()),
                 );
             }
         }
         Snapshot {
             world,
             objects,
-            assumed,
+            assumed: assumed_uids,
         }
     }
 }

@@ -33,12 +33,12 @@ impl NodeSnapshot {
         epoch: Epoch,
         objects: impl Iterator<Item = &'a Object> + Clone,
     ) -> Self {
-        let lacks = |kind, field| {
+        let all_lack_field = |kind, field| {
             let kind = names
                 .find(kind)
                 .and_then(|kind| kinds.find_by_group(Name::EMPTY, kind));
-            let mut of_kind = objects.clone().filter(|object| Some(object.kind) == kind);
-            !of_kind.any(|object| {
+            let mut objects_of_kind = objects.clone().filter(|object| Some(object.kind) == kind);
+            !objects_of_kind.any(|object| {
                 is_prepared(object)
                     || names
                         .fields(object.meta.uid)
@@ -46,8 +46,8 @@ impl NodeSnapshot {
             })
         };
         NodeSnapshot {
-            assumes_ready: lacks("Node", r#""conditions":[{"#),
-            assumes_tolerations: lacks("Pod", r#""tolerations":[{"#),
+            assumes_ready: all_lack_field("Node", r#""conditions":[{"#),
+            assumes_tolerations: all_lack_field("Pod", r#""tolerations":[{"#),
             epoch,
             details: Map::default(),
         }
@@ -77,16 +77,16 @@ impl NodeSnapshot {
                 }))
             }
             ("", "Node", _) if self.assumes_ready => Some(ready_node()),
-            ("", "Node", _) => Some(self.node(&fields(names, object), names)),
+            ("", "Node", _) => Some(self.read_node_facts(&fields(names, object), names)),
             ("coordination.k8s.io", "Lease", Facts::None) => Some(Facts::Lease(LeaseFacts {
-                renew_time: self.time(&fields(names, object)["spec"]["renewTime"]),
+                renew_time: self.parse_time(&fields(names, object)["spec"]["renewTime"]),
             })),
             _ => None,
         }
     }
 
-    fn node(&self, fields: &Value, names: &mut Names) -> Facts {
-        let time = |value| self.time(value).map(Time::as_stored);
+    fn read_node_facts(&self, fields: &Value, names: &mut Names) -> Facts {
+        let time = |value| self.parse_time(value).map(Time::as_stored);
         let taints = items(&fields["spec"]["taints"]).iter().map(|taint| Taint {
             key: names.intern(string(&taint["key"])),
             value: names.intern(string(&taint["value"])),
@@ -110,7 +110,7 @@ impl NodeSnapshot {
         }))
     }
 
-    fn time(&self, value: &Value) -> Option<Time> {
+    fn parse_time(&self, value: &Value) -> Option<Time> {
         Some(self.epoch.time(parse_timestamp(value.as_str()?).ok()??))
     }
 }

@@ -1,11 +1,11 @@
 //! Finds the deletions that a snapshot shows to be blocked by something that is not simulated. The simulated
-//! controllers would complete these deletions, so each affected object gets a *hold*: the API server fails the requests
-//! that would complete its deletion.
+//! controllers would complete these deletions, so the simulated API server is set to fail the requests that would
+//! complete them.
 
 use super::view::{View, items, string};
-pub(crate) use super::webhooks::{Backend, Webhook};
+pub(crate) use super::webhooks::{BackendFailure, Webhook};
 use kubeloupe_core::Set;
-use kubeloupe_core::apiserver::HeldRequest;
+use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::kinds::{ATTACHMENT, JOB, NAMESPACE, POD, VOLUME};
 use kubeloupe_core::object::{
     ConditionFact, ConditionMessage, Duration, Facts, KindId, KindSource, Name, Object, ResourceCount, Time,
@@ -14,7 +14,7 @@ use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 /// How long a deletion can wait for a built-in controller or a storage driver before it counts as stuck.
-pub(crate) const OVERDUE: Duration = Duration::from_secs(300);
+pub(crate) const STUCK_THRESHOLD: Duration = Duration::from_secs(300);
 
 pub(crate) const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
@@ -23,7 +23,7 @@ pub(crate) const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 pub(crate) struct Obstacle {
     pub(crate) kind: ObstacleKind,
     /// The affected objects, each with the type of request that fails for it.
-    pub(crate) holds: Vec<(Arc<Object>, HeldRequest)>,
+    pub(crate) blocked_requests: Vec<(Arc<Object>, FailingRequest)>,
 }
 
 #[derive(Clone, Debug)]
@@ -32,14 +32,14 @@ pub(crate) enum ObstacleKind {
     /// A namespace reports an error other than a failed webhook call.
     ContentError,
     /// A namespace reports content of these resources, which were not dumped.
-    UnseenContent(Vec<ResourceCount>),
+    UndumpedContent(Vec<ResourceCount>),
     /// A released volume, a VolumeAttachment or a stopped pod still has a finalizer that a simulated controller would remove.
     StalledController,
 }
 
 impl Obstacle {
     /// The webhook configuration that causes the obstacle, if any. Deleting it removes the obstacle.
-    pub(crate) fn source(&self) -> Option<&Arc<Object>> {
+    pub(crate) fn webhook_configuration(&self) -> Option<&Arc<Object>> {
         match &self.kind {
             ObstacleKind::Webhook(webhook) => webhook.configuration.as_ref(),
             _ => None,
@@ -48,11 +48,11 @@ impl Obstacle {
 }
 
 pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
-    let mut found = super::webhooks::find(view);
-    let mut add = |kind, object: &Arc<Object>, held| {
-        found.push(Obstacle {
+    let mut obstacles = super::webhooks::find(view);
+    let mut add = |kind, object: &Arc<Object>, request| {
+        obstacles.push(Obstacle {
             kind,
-            holds: vec![(object.clone(), held)],
+            blocked_requests: vec![(object.clone(), request)],
         })
     };
     // Map a kind to its group and resource. Without a CRD the resource name is a guess, so use `None`, which stands for
@@ -64,10 +64,10 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             (kind.known_from != KindSource::Objects).then_some(kind.resource),
         )
     };
-    let listed: Set<_> = view.listed.iter().map(|kind| resource(*kind)).collect();
+    let listed_resources: Set<_> = view.listed_kinds.iter().map(|kind| resource(*kind)).collect();
     let terminating = view.list(NAMESPACE).filter(|object| object.meta.is_deleting());
     let terminating: Set<Name> = terminating.map(|object| object.meta.name).collect();
-    let dumped: Set<_> = view
+    let dumped_resources: Set<_> = view
         .objects()
         .filter(|object| !terminating.is_empty() && terminating.contains(&object.meta.namespace))
         .map(|object| (object.meta.namespace, resource(object.kind)))
@@ -85,33 +85,40 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
         .collect();
     for namespace in view.list(NAMESPACE).filter(|object| object.meta.is_deleting()) {
         if content_error(view, namespace)
-            .is_some_and(|error| super::webhooks::named_in(error).next().is_none())
+            .is_some_and(|error| super::webhooks::webhook_names_in_error(error).next().is_none())
         {
             add(
                 ObstacleKind::ContentError,
                 namespace,
-                HeldRequest::ContentDeletion,
+                FailingRequest::ContentDeletion,
             );
         }
         let all_finalizers_dumped = remaining_finalizers(namespace)
             .all(|finalizer| dumped_finalizers.contains(&(namespace.meta.name, finalizer)));
-        let has = |resource| listed.contains(&resource) || dumped.contains(&(namespace.meta.name, resource));
-        let is_dumped = |count: &&ResourceCount| {
-            has((count.group, Some(count.resource))) || all_finalizers_dumped && has((count.group, None))
+        let has_resource = |resource| {
+            listed_resources.contains(&resource)
+                || dumped_resources.contains(&(namespace.meta.name, resource))
         };
-        let unseen: Vec<_> = remaining_resources(namespace)
+        let is_dumped = |count: &&ResourceCount| {
+            has_resource((count.group, Some(count.resource)))
+                || all_finalizers_dumped && has_resource((count.group, None))
+        };
+        let undumped_resources: Vec<_> = remaining_resources(namespace)
             .filter(|count| !is_dumped(count))
             .copied()
             .collect();
-        if !unseen.is_empty() {
+        if !undumped_resources.is_empty() {
             add(
-                ObstacleKind::UnseenContent(unseen),
+                ObstacleKind::UndumpedContent(undumped_resources),
                 namespace,
-                HeldRequest::Finalize,
+                FailingRequest::Finalize,
             );
         }
     }
-    for volume in view.list(VOLUME).filter(|object| age(object) >= OVERDUE) {
+    for volume in view
+        .list(VOLUME)
+        .filter(|object| deletion_age(object) >= STUCK_THRESHOLD)
+    {
         if matches!(
             view.fields(volume)["status"]["phase"].as_str(),
             Some("Released" | "Failed")
@@ -119,62 +126,65 @@ pub(crate) fn find(view: &View<'_>) -> Vec<Obstacle> {
             add(
                 ObstacleKind::StalledController,
                 volume,
-                HeldRequest::ControllerUpdate,
+                FailingRequest::ControllerUpdate,
             );
         }
     }
-    let stopped = view
+    let stopped_pods = view
         .list(POD)
         .filter(|pod| pod.meta.grace_period_is_zero() && retrying_job(view, pod).is_none());
-    for object in stopped
+    for object in stopped_pods
         .chain(view.list(ATTACHMENT))
-        .filter(|object| age(object) >= OVERDUE)
+        .filter(|object| deletion_age(object) >= STUCK_THRESHOLD)
     {
         add(
             ObstacleKind::StalledController,
             object,
-            HeldRequest::ControllerUpdate,
+            FailingRequest::ControllerUpdate,
         );
     }
-    found
+    obstacles
 }
 
 /// Returns the pod's Job if the namespace is terminating and the Job is waiting to retry the pod's completion index.
 /// The Job keeps its finalizer on the pod until a replacement exists, but the namespace rejects new pods (CTL-28).
 pub(crate) fn retrying_job<'a>(view: &View<'a>, pod: &Object) -> Option<&'a Arc<Object>> {
     let (owner, namespace) = (controller_of(pod)?, view.text(pod.meta.namespace));
-    view.named(NAMESPACE, "", namespace)
+    view.get_by_name(NAMESPACE, "", namespace)
         .filter(|namespace| namespace.meta.is_deleting())?;
-    let job = view.named(JOB, namespace, view.text(owner.name))?;
-    let (fields, pod) = (view.fields(job), view.fields(pod));
-    let failures = string(&pod["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"]);
-    let has_retries = failures.parse().unwrap_or(0) < fields["spec"]["backoffLimitPerIndex"].as_u64()?;
-    let is_running = items(&fields["status"]["conditions"])
+    let job = view.get_by_name(JOB, namespace, view.text(owner.name))?;
+    let (job_fields, pod_fields) = (view.fields(job), view.fields(pod));
+    let failures =
+        string(&pod_fields["metadata"]["annotations"]["batch.kubernetes.io/job-index-failure-count"]);
+    let has_retries = failures.parse().unwrap_or(0) < job_fields["spec"]["backoffLimitPerIndex"].as_u64()?;
+    let is_running = items(&job_fields["status"]["conditions"])
         .iter()
-        .all(|one| one["status"] != "True" || one["type"] == "Suspended");
+        .all(|condition| condition["status"] != "True" || condition["type"] == "Suspended");
     (job.meta.uid == owner.uid && !job.meta.is_deleting() && has_retries && is_running).then_some(job)
 }
 
 /// The time from the object's `deletionTimestamp` to the snapshot. It is negative if that timestamp is still in the
 /// future, and zero if the object has none.
-pub(crate) fn age(object: &Object) -> Duration {
+pub(crate) fn deletion_age(object: &Object) -> Duration {
     object
         .meta
         .deletion_timestamp
-        .map_or(Duration::ZERO, |at| Time::START - at)
+        .map_or(Duration::ZERO, |timestamp| Time::START - timestamp)
 }
 
 /// The conditions of a Namespace that are true.
-pub(crate) fn conditions(namespace: &Object) -> impl Iterator<Item = &ConditionFact> {
-    let all = match &namespace.facts {
+pub(crate) fn true_conditions(namespace: &Object) -> impl Iterator<Item = &ConditionFact> {
+    let conditions = match &namespace.facts {
         Facts::Namespace(facts) => &facts.conditions[..],
         _ => &[],
     };
-    all.iter().filter(|condition| condition.status == Name::TRUE)
+    conditions
+        .iter()
+        .filter(|condition| condition.status == Name::TRUE)
 }
 
 fn remaining_resources(namespace: &Object) -> impl Iterator<Item = &ResourceCount> {
-    conditions(namespace).flat_map(|condition| match &condition.message {
+    true_conditions(namespace).flat_map(|condition| match &condition.message {
         ConditionMessage::Remaining(counts) => &counts[..],
         _ => &[],
     })
@@ -182,7 +192,7 @@ fn remaining_resources(namespace: &Object) -> impl Iterator<Item = &ResourceCoun
 
 /// The finalizers that, according to a Namespace's conditions, remain on the objects in it.
 pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = Name> {
-    let counts = conditions(namespace).flat_map(|condition| match &condition.message {
+    let counts = true_conditions(namespace).flat_map(|condition| match &condition.message {
         ConditionMessage::Finalizers(counts) => &counts[..],
         _ => &[],
     });
@@ -192,7 +202,7 @@ pub(crate) fn remaining_finalizers(namespace: &Object) -> impl Iterator<Item = N
 /// The error with which the API server rejected the deletion of a namespace's content. Messages about remaining content
 /// are parsed into other variants, so they do not match.
 pub(super) fn content_error<'a>(view: &View<'a>, namespace: &Object) -> Option<&'a str> {
-    conditions(namespace).find_map(|condition| match condition.message {
+    true_conditions(namespace).find_map(|condition| match condition.message {
         ConditionMessage::Text(text) if condition.kind == Name::NAMESPACE_DELETION_CONTENT_FAILURE => {
             Some(view.text(text))
         }

@@ -36,14 +36,17 @@ impl SimulatedGraph {
 
     /// Compares a real graph with this one.
     pub fn compare(&self, real: &DotGraph) -> GraphDiff {
-        diff(real, &DotGraph::of(&self.world.cluster().names, &self.nodes))
+        diff(
+            real,
+            &DotGraph::from_nodes(&self.world.cluster().names, &self.nodes),
+        )
     }
 
     pub fn cluster(&self) -> &Cluster {
         self.world.cluster()
     }
 
-    /// What the dump's reader assumed, generated or skipped.
+    /// Notes about what was assumed, generated or skipped while reading the dump.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }

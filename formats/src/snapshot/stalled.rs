@@ -35,19 +35,22 @@ pub(super) fn stalled_pods(cluster: &Cluster, objects: &[Arc<Object>]) -> Map<Na
         let Some(owner) = controller_of(pod).filter(|_| !failed_nodes.contains(&facts.node)) else {
             continue;
         };
-        let known = stalled.entry(owner.name).or_default();
-        if !known.iter().any(|known| have_same_template(cluster, pod, known)) {
+        let template_pods = stalled.entry(owner.name).or_default();
+        if !template_pods
+            .iter()
+            .any(|other| have_same_template(cluster, pod, other))
+        {
             let status = &fields(&cluster.names, pod)["status"];
             let has_reason = items(&status["conditions"])
                 .iter()
                 .any(|condition| condition["reason"].is_string());
-            known.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));
+            template_pods.extend((has_reason || status["containerStatuses"].is_array()).then(|| pod.clone()));
         }
     }
     if !stalled.is_empty() {
         for pod in objects.iter().filter(|pod| is_healthy(pod)) {
-            if let Some(known) = controller_of(pod).and_then(|owner| stalled.get_mut(&owner.name)) {
-                known.retain(|known| !have_same_template(cluster, pod, known));
+            if let Some(template_pods) = controller_of(pod).and_then(|owner| stalled.get_mut(&owner.name)) {
+                template_pods.retain(|other| !have_same_template(cluster, pod, other));
             }
         }
     }

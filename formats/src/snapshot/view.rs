@@ -34,7 +34,7 @@ pub(crate) fn string(value: &Value) -> &str {
 pub(crate) struct View<'a> {
     pub(crate) cluster: &'a Cluster,
     /// The kinds for which the snapshot has every object in the cluster.
-    pub(crate) listed: &'a Set<KindId>,
+    pub(crate) listed_kinds: &'a Set<KindId>,
     pub(crate) by_kind: Map<KindId, Vec<&'a Arc<Object>>>,
     /// An index for each kind, built on first use.
     by_key: Map<KindId, OnceLock<Map<ObjectKey, &'a Arc<Object>>>>,
@@ -44,7 +44,7 @@ impl<'a> View<'a> {
     pub(crate) fn new(
         cluster: &'a Cluster,
         objects: impl Iterator<Item = &'a Arc<Object>>,
-        listed: &'a Set<KindId>,
+        listed_kinds: &'a Set<KindId>,
     ) -> Self {
         let mut by_kind: Map<KindId, Vec<_>> = Map::default();
         for object in objects {
@@ -52,7 +52,7 @@ impl<'a> View<'a> {
         }
         View {
             cluster,
-            listed,
+            listed_kinds,
             by_key: by_kind.keys().map(|kind| (*kind, OnceLock::new())).collect(),
             by_kind,
         }
@@ -81,7 +81,12 @@ impl<'a> View<'a> {
         by_key.get(&key).copied()
     }
 
-    pub(crate) fn named(&self, kind: GroupKind, namespace: &str, name: &str) -> Option<&'a Arc<Object>> {
+    pub(crate) fn get_by_name(
+        &self,
+        kind: GroupKind,
+        namespace: &str,
+        name: &str,
+    ) -> Option<&'a Arc<Object>> {
         let names = &self.cluster.names;
         self.get(ObjectKey {
             kind: self.cluster.kind_named(kind)?,
@@ -90,7 +95,7 @@ impl<'a> View<'a> {
         })
     }
 
-    pub(crate) fn is(&self, object: &Object, kind: GroupKind) -> bool {
+    pub(crate) fn is_kind(&self, object: &Object, kind: GroupKind) -> bool {
         self.cluster.is_kind(object.kind, kind)
     }
 
@@ -103,7 +108,7 @@ impl<'a> View<'a> {
     }
 
     /// The `Ready` condition of a Node or pod; `null` if it has none.
-    pub(crate) fn ready(&self, object: &Object) -> Value {
+    pub(crate) fn ready_condition(&self, object: &Object) -> Value {
         let fields = self.fields(object);
         items(&fields["status"]["conditions"])
             .iter()

@@ -26,63 +26,63 @@ use std::sync::Arc;
 pub(super) async fn prepare(
     cluster: &mut Cluster,
     objects: &mut [Arc<Object>],
-    listed: &Set<KindId>,
+    listed_kinds: &Set<KindId>,
     pace: &mut Pace,
 ) -> Gaps {
-    let [pod, replica_set, deployment, stateful_set] = [
+    let [pod_kind, replica_set_kind, deployment_kind, stateful_set_kind] = [
         ("", "Pod"),
         ("apps", "ReplicaSet"),
         ("apps", "Deployment"),
         ("apps", "StatefulSet"),
     ]
     .map(|kind| cluster.kind_named(kind));
-    let templated = fields_read().filter(|(_, path)| path.starts_with("spec.template"));
-    let pod_owners: Set<KindId> = templated
+    let template_fields = fields_read().filter(|(_, path)| path.starts_with("spec.template"));
+    let pod_owner_kinds: Set<KindId> = template_fields
         .filter_map(|(kind, _)| cluster.kind_named(kind))
-        .filter(|kind| Some(*kind) != deployment)
+        .filter(|kind| Some(*kind) != deployment_kind)
         .collect();
-    let node = cluster.kind_named(("", "Node"));
+    let node_kind = cluster.kind_named(("", "Node"));
     let names = Arc::make_mut(&mut cluster.names);
-    for node in objects.iter_mut().filter(|object| Some(object.kind) == node) {
+    for node in objects.iter_mut().filter(|object| Some(object.kind) == node_kind) {
         Arc::make_mut(node).facts = node_facts(names, node);
         pace.spend(FIELD_PARSING_COST).await;
     }
     let mut gaps = Gaps::default();
 
-    let pods = prepare_pods(names, objects, pace).await;
-    if pods.is_empty() && !pod.is_some_and(|kind| listed.contains(&kind)) {
+    let pod_counts = prepare_pods(names, objects, pace).await;
+    if pod_counts.is_empty() && !pod_kind.is_some_and(|kind| listed_kinds.contains(&kind)) {
         gaps.missing_pods = objects.iter().map(|object| object.meta.namespace).collect();
     }
     // The ReplicaSets of each Deployment, keyed by its UID. An incomplete ReplicaSet is `None`.
     let mut replica_sets: Map<Name, Vec<Option<Arc<ReplicaSetFacts>>>> = Map::default();
     for object in objects
         .iter_mut()
-        .filter(|object| pod_owners.contains(&object.kind))
+        .filter(|object| pod_owner_kinds.contains(&object.kind))
     {
         pace.spend(2 * FIELD_PARSING_COST).await;
         let (uid, fields) = (object.meta.uid, fields(names, object));
         let (spec, status) = (&fields["spec"], &fields["status"]);
-        let present = pods.get(&uid).copied().unwrap_or(0);
-        let counted = ["replicas", "currentNumberScheduled", "active"]
+        let dumped_count = pod_counts.get(&uid).copied().unwrap_or(0);
+        let status_count = ["replicas", "currentNumberScheduled", "active"]
             .iter()
             .find_map(|field| status[field].as_u64());
-        let desired = spec["replicas"].as_u64();
-        let missing = present
-            < counted
-                .or(desired)
+        let desired_count = spec["replicas"].as_u64();
+        let pods_are_missing = dumped_count
+            < status_count
+                .or(desired_count)
                 .unwrap_or(u64::from(status["conditions"].is_null()));
         // A ReplicaSet with fewer pods than replicas is assumed to be blocked by something that is not simulated, such
         // as a quota.
-        let blocked = Some(object.kind) != stateful_set && present < desired.unwrap_or(0);
-        let mut complete = !missing && !blocked && spec["template"].is_object();
+        let is_blocked = Some(object.kind) != stateful_set_kind && dumped_count < desired_count.unwrap_or(0);
+        let mut is_complete = !pods_are_missing && !is_blocked && spec["template"].is_object();
         let mut volumes = items(&spec["template"]["spec"]["volumes"]).iter();
         let is_claim =
             |volume: &Value| volume["persistentVolumeClaim"].is_object() || volume["ephemeral"].is_object();
-        if missing && (volumes.any(is_claim) || spec["volumeClaimTemplates"][0].is_object()) {
+        if pods_are_missing && (volumes.any(is_claim) || spec["volumeClaimTemplates"][0].is_object()) {
             gaps.missing_pods.insert(object.meta.namespace);
         }
-        if Some(object.kind) == replica_set {
-            let facts = complete
+        if Some(object.kind) == replica_set_kind {
+            let facts = is_complete
                 .then(|| read_replica_set(&mut reader(names, uid), &fields).ok())
                 .flatten();
             let facts = facts
@@ -94,17 +94,17 @@ pub(super) async fn prepare(
                         .is_some_and(|selector| selector.matches(&facts.spec.template.labels))
                 })
                 .map(Arc::new);
-            complete = facts.is_some();
+            is_complete = facts.is_some();
             if let Some(owner) = controller_of(object) {
                 replica_sets.entry(owner.uid).or_default().push(facts.clone());
             }
             Arc::make_mut(object).facts = facts.map_or(Facts::None, Facts::ReplicaSet);
         }
-        gaps.incomplete.extend((!complete).then_some(uid));
+        gaps.incomplete.extend((!is_complete).then_some(uid));
     }
     for object in objects
         .iter_mut()
-        .filter(|object| Some(object.kind) == deployment)
+        .filter(|object| Some(object.kind) == deployment_kind)
     {
         pace.spend(2 * FIELD_PARSING_COST).await;
         let sets: Option<Vec<_>> = replica_sets
@@ -139,7 +139,7 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
         *counts
             .entry(controller_of(pod).map_or(Name::EMPTY, |owner| owner.uid))
             .or_default() += 1;
-        let known = details.len();
+        let cached_count = details.len();
         let detail = details.entry(names.fields_name(pod.meta.uid)).or_insert_with(|| {
             let fields = fields(names, pod);
             let detail = read_pod(&mut reader(names, Name::EMPTY), &fields).ok()?.detail?;
@@ -151,12 +151,13 @@ async fn prepare_pods(names: &mut Names, objects: &mut [Arc<Object>], pace: &mut
         if let Facts::Pod(facts) = &mut Arc::make_mut(pod).facts {
             facts.detail.clone_from(detail);
         }
-        pace.spend(2 + FIELD_PARSING_COST * (details.len() - known)).await;
+        pace.spend(2 + FIELD_PARSING_COST * (details.len() - cached_count))
+            .await;
     }
     counts
 }
 
-/// What the scheduler reads of a Node.
+/// The fields of a Node that the scheduler reads.
 fn node_facts(names: &mut Names, node: &Object) -> Facts {
     let spec = &fields(names, node)["spec"];
     let taints = spec["taints"].as_array().into_iter().flatten().map(|taint| {
@@ -180,14 +181,14 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
     let fields = Some(fields(names, object)).filter(|fields| fields["spec"]["template"].is_object())?;
     let facts = read_deployment(&mut reader(names, Name::EMPTY), &fields).ok()?;
     let mut facts = with_defaults(names, facts);
-    let value = |pairs: &[(Name, Name)], key: &str| {
+    let lookup = |pairs: &[(Name, Name)], key: &str| {
         pairs
             .iter()
             .find(|pair| names.text(pair.0) == key)
             .map(|pair| names.text(pair.1))
     };
     let revision = |annotations: &[(Name, Name)]| {
-        value(annotations, "deployment.kubernetes.io/revision")?
+        lookup(annotations, "deployment.kubernetes.io/revision")?
             .parse::<u64>()
             .ok()
     };
@@ -201,7 +202,7 @@ fn deployment_facts(names: &mut Names, object: &Object, sets: &[Arc<ReplicaSetFa
     }
     let labels = &current.spec.template.labels;
     let mut state = Fnv1a(
-        value(labels, "pod-template-hash")
+        lookup(labels, "pod-template-hash")
             .and_then(safe_decode)
             .unwrap_or_default(),
     );

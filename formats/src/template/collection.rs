@@ -10,7 +10,7 @@ use kubeloupe_core::hash::Value;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::sorted::sort_by_key;
 
-/// What [`TemplateReader::finish_into`](super::TemplateReader::finish_into) collects.
+/// The output of [`TemplateReader::finish_into`](super::TemplateReader::finish_into).
 #[derive(Debug, Default)]
 pub struct Templates {
     objects: Vec<TemplateObject>,
@@ -27,7 +27,7 @@ impl Templates {
         &self.objects
     }
 
-    /// What the reader skipped or assumed.
+    /// Notes about what was skipped or assumed while reading.
     pub fn notes(&self) -> &[Note] {
         &self.notes
     }
@@ -51,7 +51,7 @@ impl Templates {
 
     /// The minor version of the newest kubelet, if it is newer than every supported version.
     #[doc(hidden)]
-    pub fn newer_cluster(&self) -> Option<u32> {
+    pub fn unsupported_kubelet_minor(&self) -> Option<u32> {
         self.newest_kubelet.filter(|&minor| minor > NEWEST_MINOR)
     }
 
@@ -82,9 +82,9 @@ impl Templates {
         if text(&["kind"]) == "Node" {
             let minor = parse_minor(text(&["status", "nodeInfo", "kubeletVersion"]));
             self.newest_kubelet = self.newest_kubelet.max(minor);
-        } else if let Some(found) = TemplateObject::of(object, source) {
-            self.lineages.push(Lineage::of(object, &found));
-            self.objects.push(found);
+        } else if let Some(template_object) = TemplateObject::from_value(object, source) {
+            self.lineages.push(Lineage::from_object(object, &template_object));
+            self.objects.push(template_object);
         }
     }
 
@@ -94,7 +94,7 @@ impl Templates {
     }
 
     /// Keeps the objects that remain after these watch events. Each event is paired with the index of its object.
-    pub(super) fn replay(&mut self, events: &[(usize, WatchEvent)]) {
+    pub(super) fn apply_watch_events(&mut self, events: &[(usize, WatchEvent)]) {
         if events.is_empty() {
             return;
         }
@@ -103,8 +103,8 @@ impl Templates {
             .iter()
             .map(|object| (object.reference(), &object.uid));
         let remains = remaining_after(&keys.collect::<Vec<_>>(), events);
-        let all = self.objects.drain(..).zip(self.lineages.drain(..)).zip(remains);
-        (self.objects, self.lineages) = all
+        let entries = self.objects.drain(..).zip(self.lineages.drain(..)).zip(remains);
+        (self.objects, self.lineages) = entries
             .filter_map(|(entry, remains)| remains.then_some(entry))
             .unzip();
     }

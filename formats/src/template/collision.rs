@@ -1,7 +1,7 @@
 //! Constructs a pod template whose hash collides with a given one.
 
 use super::object::TemplateObject;
-use super::report::version;
+use super::report::format_version;
 use crate::json::to_json;
 use kubeloupe_core::hash::analyse::{COLLISION_ANNOTATION, CollisionSearch, SearchState};
 use kubeloupe_core::hash::{
@@ -25,6 +25,7 @@ pub struct CollisionReport {
     pub(super) annotation: &'static str,
     /// The value of that annotation.
     pub(super) value: String,
+    /// The image of the second template's first container.
     pub(super) image: String,
     /// The ReplicaSet name of the first template, which the second would also get.
     pub(super) first: String,
@@ -46,26 +47,26 @@ impl CollisionReport {
         minor: u32,
     ) -> Result<Option<CollisionReport>, HashError> {
         let template = object.template.clone()?.without_hash_label();
-        let changed = with_image(&template, image)?;
-        let mut search = CollisionSearch::new(&template, &changed, object.form, minor)?;
-        let found = match search.run(u32::MAX)? {
-            SearchState::Found(found) => found,
+        let new_template = with_image(&template, image)?;
+        let mut search = CollisionSearch::new(&template, &new_template, object.form, minor)?;
+        let collision = match search.run(u32::MAX)? {
+            SearchState::Found(collision) => collision,
             SearchState::Searching { .. } | SearchState::Exhausted => return Ok(None),
         };
-        let name =
+        let name_for_hash =
             |hash: &str| replica_set_name(object.deployment(), hash, truncates_replica_set_names(minor));
-        let second_hash = prepare(&found.template, object.form, minor)?.hash(Some(1));
-        let json = go_json(found.template.value(), Integers::Exact);
+        let second_hash = prepare(&collision.template, object.form, minor)?.hash(Some(1));
+        let json = go_json(collision.template.value(), Integers::Exact);
         Ok(Some(CollisionReport {
             kubeloupe: "v1",
-            kubernetes: version(minor),
+            kubernetes: format_version(minor),
             reference: object.reference(),
-            hash: found.hash.encoded(),
+            hash: collision.hash.encoded(),
             annotation: COLLISION_ANNOTATION,
-            value: found.value,
+            value: collision.value,
             image: image.to_owned(),
-            first: name(&found.hash.encoded()),
-            second: name(&second_hash.encoded()),
+            first: name_for_hash(&collision.hash.encoded()),
+            second: name_for_hash(&second_hash.encoded()),
             template: serde_json::from_str(&json).unwrap_or_default(),
         }))
     }

@@ -1,12 +1,12 @@
 //! Finds the objects with pod templates in documents.
 
 use super::collection::Templates;
-use crate::dump::{Collector, FileSkipReason, WatchEvent, bundle_resource, is_cut_off};
+use crate::dump::{Accumulator, FileSkipReason, WatchEvent, bundle_resource, is_cut_off};
 use crate::error::Issue;
 use crate::error::{self, Expected, LoadError, Problem};
 use crate::input::{
-    Checkpoint, Context, Documents, Failed, Input, MapReader, OneValue, Seed, Segment, SeqReader, Serde,
-    SourceDiagnostic, Token,
+    Checkpoint, Context, Documents, Input, MapReader, ReadError, Seed, Segment, SeqReader, SerdeAdapter,
+    SingleValueMap, SourceDiagnostic, Token,
 };
 use crate::limits::Limit;
 use crate::wire::number::go_float;
@@ -41,16 +41,16 @@ const BUNDLE_KINDS: [&str; 8] = [
 
 type Fields = Vec<(Box<str>, Value)>;
 
-/// What has been read so far.
+/// The results of reading up to the current position.
 #[derive(Default)]
 pub(super) struct ReaderState {
     pub(super) templates: Templates,
     /// The collector of the dump reader, used here only for its notes and watch events.
-    pub(super) log: Collector,
+    pub(super) accumulator: Accumulator,
     /// The document that is being streamed field by field.
-    open: Option<PartialDocument>,
+    partial_document: Option<PartialDocument>,
     /// Items without a kind, in a list whose own kind may follow them.
-    untyped: Vec<Fields>,
+    kindless_items: Vec<Fields>,
 }
 
 /// Receives the documents of the input.
@@ -64,77 +64,77 @@ impl<'n> Documents<'n> for TemplateSink<'_, 'n> {
         self.context
     }
 
-    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        self.state.log.begin_document(number);
+    fn document(&mut self, number: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
+        self.state.accumulator.begin_document(number);
         Document::new(self.context, self.state, None).read(input)
     }
 
     fn begin(&mut self, number: u32, _: bool) -> bool {
-        self.state.log.begin_document(number);
-        self.state.open = Some(PartialDocument::new(self.context, self.state));
+        self.state.accumulator.begin_document(number);
+        self.state.partial_document = Some(PartialDocument::new(self.context, self.state));
         true
     }
 
-    fn field(&mut self, key: &str, map: &mut OneValue<Input<'_, '_>>) -> Result<(), Failed> {
-        let Some(mut open) = self.state.open.take() else {
+    fn field(&mut self, key: &str, map: &mut SingleValueMap<Input<'_, '_>>) -> Result<(), ReadError> {
+        let Some(mut document) = self.state.partial_document.take() else {
             return map.ignore();
         };
-        let outcome = open.field(self.context, self.state, key, map);
-        self.state.open = Some(open);
+        let outcome = document.read_field(self.context, self.state, key, map);
+        self.state.partial_document = Some(document);
         outcome
     }
 
-    fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), Failed> {
-        let assumed_kind = self.state.open.as_mut().map(|open| {
-            open.items = Some(u64::from(index) + 1);
-            open.item_kind().to_owned()
+    fn element(&mut self, index: u32, input: Input<'_, '_>) -> Result<(), ReadError> {
+        let assumed_kind = self.state.partial_document.as_mut().map(|document| {
+            document.item_count = Some(u64::from(index) + 1);
+            document.item_kind().to_owned()
         });
         Document::new(self.context, self.state, assumed_kind).read(input)
     }
 
-    fn end(&mut self) -> Result<(), Failed> {
-        match self.state.open.take() {
-            Some(open) => open.close(self.context, self.state, None),
+    fn end(&mut self) -> Result<(), ReadError> {
+        match self.state.partial_document.take() {
+            Some(document) => document.close(self.context, self.state, None),
             None => Ok(()),
         }
     }
 
     fn report(&mut self, line: u64, diagnostic: SourceDiagnostic) {
-        self.state.log.report(line, diagnostic);
+        self.state.accumulator.report(line, diagnostic);
     }
 
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             objects: self.state.templates.objects().len(),
-            pending: self.state.untyped.len(),
-            ..self.state.log.checkpoint()
+            pending: self.state.kindless_items.len(),
+            ..self.state.accumulator.checkpoint()
         }
     }
 
     fn restore(&mut self, checkpoint: &Checkpoint) {
-        self.state.log.restore(checkpoint);
+        self.state.accumulator.restore(checkpoint);
         self.state.templates.truncate(checkpoint.objects);
-        self.state.untyped.truncate(checkpoint.pending);
+        self.state.kindless_items.truncate(checkpoint.pending);
     }
 
     fn begin_source(&mut self, name: &str) {
-        self.state.log.begin_source(name);
+        self.state.accumulator.begin_source(name);
     }
 
     fn end_source(&mut self, start: &Checkpoint) -> Result<(), Problem> {
-        self.state.log.end_source(start)
+        self.state.accumulator.end_source(start)
     }
 
     fn end_archive(&mut self, name: &str, start: &Checkpoint) -> Result<(), LoadError> {
-        self.state.log.end_archive(name, start)
+        self.state.accumulator.end_archive(name, start)
     }
 
     fn skip_file(&mut self, error: LoadError) {
-        self.state.log.skip_file(error);
+        self.state.accumulator.skip_file(error);
     }
 
-    fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
-        self.state.log.note_skipped_file(name, why);
+    fn note_skipped_file(&mut self, name: String, reason: FileSkipReason) {
+        self.state.accumulator.note_skipped_file(name, reason);
     }
 }
 
@@ -144,13 +144,13 @@ struct PartialDocument {
     /// The remaining budget under [`Limit::TemplateValues`].
     value_budget: u64,
     /// The number of items, if this is a list.
-    items: Option<u64>,
+    item_count: Option<u64>,
     /// Whether it has an `object` field, as a watch event does.
     has_object: bool,
     /// The number of templates that had been found when this document began.
     first_template: usize,
-    /// The length of `ReaderState::untyped` when this document began.
-    first_untyped: usize,
+    /// The length of `ReaderState::kindless_items` when this document began.
+    first_kindless_item: usize,
 }
 
 impl PartialDocument {
@@ -158,10 +158,10 @@ impl PartialDocument {
         PartialDocument {
             fields: Vec::new(),
             value_budget: context.limits.get(Limit::TemplateValues),
-            items: None,
+            item_count: None,
             has_object: false,
             first_template: state.templates.objects().len(),
-            first_untyped: state.untyped.len(),
+            first_kindless_item: state.kindless_items.len(),
         }
     }
 
@@ -179,16 +179,16 @@ impl PartialDocument {
         self.text("kind").strip_suffix("List").unwrap_or_default()
     }
 
-    fn field<'de>(
+    fn read_field<'de>(
         &mut self,
         context: &mut Context<'_>,
         state: &mut ReaderState,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         if key == "items" {
             let kind = self.item_kind().to_owned();
-            self.items = Some(map.read(Items(Document::new(context, state, Some(kind))))?);
+            self.item_count = Some(map.read(Items(Document::new(context, state, Some(kind))))?);
         } else if key == "object" && self.get("apiVersion").is_none() {
             self.has_object = true;
             map.read(Document::new(context, state, None))?;
@@ -213,39 +213,39 @@ impl PartialDocument {
         context: &mut Context<'_>,
         state: &mut ReaderState,
         assumed_kind: Option<String>,
-    ) -> Result<(), Failed> {
-        if let Some(event) = WatchEvent::of_type(self.text("type")).filter(|_| self.has_object) {
+    ) -> Result<(), ReadError> {
+        if let Some(event) = WatchEvent::from_type(self.text("type")).filter(|_| self.has_object) {
             let has_template = state.templates.objects().len() == self.first_template + 1;
             state
-                .log
-                .watch_event(has_template.then_some(self.first_template), event);
+                .accumulator
+                .record_watch_event(has_template.then_some(self.first_template), event);
             return Ok(());
         }
         let (api_version, kind) = (self.text("apiVersion"), self.text("kind"));
-        if let Some(items) = self.items {
+        if let Some(item_count) = self.item_count {
             if context.yaml && assumed_kind.is_none() && is_cut_off(api_version, kind) {
                 return Err(context.fail(Issue::ListCutOff.into()));
             }
-            self.close_list(state, items);
+            self.close_list(state, item_count);
         } else if kind == "Status" && self.text("status") == "Failure" {
-            state.log.status(self.text("message"));
+            state.accumulator.record_status(self.text("message"));
             return Ok(());
         }
         match assumed_kind.filter(|_| self.get("kind").is_none()) {
-            Some(kind) if kind.is_empty() => state.untyped.push(self.fields),
+            Some(kind) if kind.is_empty() => state.kindless_items.push(self.fields),
             Some(kind) => {
                 self.fields.push(("kind".into(), Value::text(&kind)));
                 state.add(self.fields);
             }
             None => state.add(self.fields),
         }
-        context.check(
+        context.check_limit(
             Limit::Objects,
-            state.templates.objects().len() + state.untyped.len(),
+            state.templates.objects().len() + state.kindless_items.len(),
         )
     }
 
-    fn close_list(&self, state: &mut ReaderState, items: u64) {
+    fn close_list(&self, state: &mut ReaderState, item_count: u64) {
         let metadata = |name| self.get("metadata").and_then(|metadata| metadata.get(name));
         let text = |name| metadata(name).and_then(Value::as_text).unwrap_or_default();
         let remaining = match metadata("remainingItemCount") {
@@ -253,33 +253,35 @@ impl PartialDocument {
             _ => 0,
         };
         let list = (self.text("kind"), text("resourceVersion").parse().unwrap_or(0));
-        state
-            .log
-            .page(list, items, (!text("continue").is_empty()).then_some(remaining));
-        state.assign_kind(self.first_untyped, self.item_kind());
+        state.accumulator.record_page(
+            list,
+            item_count,
+            (!text("continue").is_empty()).then_some(remaining),
+        );
+        state.assign_kind(self.first_kindless_item, self.item_kind());
     }
 }
 
 impl ReaderState {
     fn add(&mut self, fields: Fields) {
         let object = Value::from(fields);
-        let before = self.templates.objects().len();
-        self.templates.add(&object, self.log.source_name());
-        if self.templates.objects().len() > before || object.get("kind").is_some() {
-            self.log.list_seen();
+        let previous_count = self.templates.objects().len();
+        self.templates.add(&object, self.accumulator.source_name());
+        if self.templates.objects().len() > previous_count || object.get("kind").is_some() {
+            self.accumulator.count_list();
         }
     }
 
-    /// Assigns `kind` to the items of `untyped` from index `first` on, and adds them. If `kind` is empty, it is
-    /// inferred from the file's path in a support bundle.
+    /// Assigns `kind` to the `kindless_items` from index `first` on, and adds them. If `kind` is empty, it is inferred
+    /// from the file's path in a support bundle.
     fn assign_kind(&mut self, first: usize, kind: &str) {
-        let resource = bundle_resource(self.log.source_name()).unwrap_or_default();
+        let resource = bundle_resource(self.accumulator.source_name()).unwrap_or_default();
         let singular = resource.strip_suffix('s').unwrap_or_default();
-        let of_path = BUNDLE_KINDS
+        let kind_from_path = BUNDLE_KINDS
             .into_iter()
             .find(|kind| kind.eq_ignore_ascii_case(singular));
-        let kind = Some(kind).filter(|kind| !kind.is_empty()).or(of_path);
-        for mut fields in self.untyped.split_off(first) {
+        let kind = Some(kind).filter(|kind| !kind.is_empty()).or(kind_from_path);
+        for mut fields in self.kindless_items.split_off(first) {
             fields.extend(kind.map(|kind| ("kind".into(), Value::text(kind))));
             self.add(fields);
         }
@@ -307,23 +309,23 @@ impl<'c, 'n> Document<'c, 'n> {
 impl Seed for Document<'_, '_> {
     type Value = ();
 
-    fn token(self, _: Token<'_>) -> Result<(), Failed> {
+    fn token(self, _: Token<'_>) -> Result<(), ReadError> {
         Ok(())
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), Failed> {
-        let mut open = PartialDocument::new(self.context, self.state);
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<(), ReadError> {
+        let mut document = PartialDocument::new(self.context, self.state);
         while let Some(key) = map.key()? {
-            if let Err(error) = open.field(self.context, self.state, &key, &mut map) {
+            if let Err(error) = document.read_field(self.context, self.state, &key, &mut map) {
                 self.context.add_to_path(Segment::Field(key.into()));
                 return Err(error);
             }
         }
-        open.close(self.context, self.state, self.assumed_kind)
+        document.close(self.context, self.state, self.assumed_kind)
     }
 
-    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), Failed> {
-        let first = self.state.untyped.len();
+    fn list<'de>(self, list: impl SeqReader<'de>) -> Result<(), ReadError> {
+        let first = self.state.kindless_items.len();
         let kind = self.assumed_kind.unwrap_or_default();
         Items(Document::new(self.context, self.state, Some(kind))).list(list)?;
         self.state.assign_kind(first, "");
@@ -337,19 +339,23 @@ struct Items<'c, 'n>(Document<'c, 'n>);
 impl Seed for Items<'_, '_> {
     type Value = u64;
 
-    fn token(self, _: Token<'_>) -> Result<u64, Failed> {
+    fn token(self, _: Token<'_>) -> Result<u64, ReadError> {
         Ok(0)
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<u64, Failed> {
-        let Items(item) = self;
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<u64, ReadError> {
+        let Items(item_seed) = self;
         let mut index = 0;
         loop {
-            match list.read(Document::new(item.context, item.state, item.assumed_kind.clone())) {
+            match list.read(Document::new(
+                item_seed.context,
+                item_seed.state,
+                item_seed.assumed_kind.clone(),
+            )) {
                 Ok(Some(())) => index += 1,
                 Ok(None) => return Ok(index as u64),
                 Err(error) => {
-                    item.context.add_to_path(Segment::Index(index));
+                    item_seed.context.add_to_path(Segment::Index(index));
                     return Err(error);
                 }
             }
@@ -367,7 +373,7 @@ struct ValueSeed<'c, 'n> {
 impl Seed for ValueSeed<'_, '_> {
     type Value = Value;
 
-    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Value, Failed> {
+    fn read<'de>(self, input: impl Deserializer<'de>) -> Result<Value, ReadError> {
         let context = &mut *self.context;
         match self.value_budget.checked_sub(1) {
             Some(remaining) => *self.value_budget = remaining,
@@ -376,10 +382,12 @@ impl Seed for ValueSeed<'_, '_> {
                 return Err(context.fail(Problem::Limit { limit, value }));
             }
         }
-        input.deserialize_any(Serde(self)).map_err(Failed::custom)
+        input
+            .deserialize_any(SerdeAdapter(self))
+            .map_err(ReadError::custom)
     }
 
-    fn token(self, token: Token<'_>) -> Result<Value, Failed> {
+    fn token(self, token: Token<'_>) -> Result<Value, ReadError> {
         let context = self.context;
         match token {
             Token::Null => Ok(Value::Null),
@@ -405,7 +413,7 @@ impl Seed for ValueSeed<'_, '_> {
         }
     }
 
-    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Value, Failed> {
+    fn list<'de>(self, mut list: impl SeqReader<'de>) -> Result<Value, ReadError> {
         let ValueSeed {
             context,
             value_budget,
@@ -426,7 +434,7 @@ impl Seed for ValueSeed<'_, '_> {
         }
     }
 
-    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, Failed> {
+    fn mapping<'de>(self, mut map: impl MapReader<'de>) -> Result<Value, ReadError> {
         let ValueSeed {
             context,
             value_budget,

@@ -1,17 +1,17 @@
 //! Formats the errors that prevent a template from being hashed.
 
-use super::report::version;
+use super::report::format_version;
 use super::report_text::truncate_value;
 use crate::text::Lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::hash::{
-    Expected, HashError, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES, MAX_VALUES,
-    QuantityError, Shape, TemplateLimit,
+    ExpectedType, HashError, MAX_DEPTH, MAX_QUANTITY_BYTES, MAX_QUANTITY_EXPONENT, MAX_TEXT_BYTES,
+    MAX_VALUES, QuantityError, Shape, TemplateLimit,
 };
 
 /// Explains why a template cannot be hashed.
 pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
-    let (oldest, newest) = (version(OLDEST_MINOR), version(NEWEST_MINOR));
+    let (oldest, newest) = (format_version(OLDEST_MINOR), format_version(NEWEST_MINOR));
     let field_error = |field: &str, cause: String, expected, found| {
         let error = tr!(lang, common_labelled, label = field, text = cause);
         match remedy(expected, found, lang) {
@@ -24,7 +24,7 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
             lang,
             error_wrong_type,
             expected = type_name(expected, lang),
-            found = shape(found, lang)
+            found = shape_name(found, lang)
         );
         field_error(field, cause, expected, found)
     };
@@ -45,7 +45,7 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
             oldest = oldest,
             newest = newest
         ),
-        HashError::NotATemplate(found) => wrong_type("template", Expected::Map, *found),
+        HashError::NotATemplate(found) => wrong_type("template", ExpectedType::Map, *found),
         HashError::Limit(TemplateLimit::Values) => tr!(lang, hash_too_many_values, max = MAX_VALUES),
         HashError::Limit(TemplateLimit::TextBytes) => tr!(lang, hash_too_many_bytes, max = MAX_TEXT_BYTES),
         HashError::Limit(TemplateLimit::Depth) => tr!(lang, hash_too_deep, max = MAX_DEPTH),
@@ -59,7 +59,7 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
             expected,
             text,
         } => wrong_value(field, *expected, Shape::Number, text),
-        HashError::Time { field, text } => wrong_value(field, Expected::Time, Shape::Text, text),
+        HashError::Time { field, text } => wrong_value(field, ExpectedType::Time, Shape::Text, text),
         HashError::Quantity { field, text, error } => {
             let text = truncate_value(text);
             let cause = match error {
@@ -80,7 +80,7 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
                     tr!(lang, hash_quantity_invalid, text = text)
                 }
             };
-            field_error(field, cause, Expected::Quantity, Shape::Text)
+            field_error(field, cause, ExpectedType::Quantity, Shape::Text)
         }
         HashError::Unsupported(field) => tr!(lang, hash_managed_fields, field = field),
         HashError::UnknownFields(fields) => tr!(
@@ -94,37 +94,37 @@ pub fn describe_hash_error(error: &HashError, lang: Lang) -> String {
 }
 
 /// How to correct a value, if the expected and actual types suggest a fix.
-fn remedy(expected: Expected, found: Shape, lang: Lang) -> Option<String> {
+fn remedy(expected: ExpectedType, found: Shape, lang: Lang) -> Option<String> {
     let range = |min: i64, max: i64| tr!(lang, hash_use_range, min = min.to_string(), max = max.to_string());
     Some(match (expected, found) {
-        (Expected::Int32 | Expected::Int64, Shape::Text) => tr!(lang, hash_use_number).to_owned(),
-        (Expected::Int32, Shape::Number) => range(i32::MIN.into(), i32::MAX.into()),
-        (Expected::Int64, Shape::Number) => range(i64::MIN, i64::MAX),
-        (Expected::Bool, Shape::Text) => tr!(lang, hash_use_boolean).to_owned(),
-        (Expected::Text, Shape::Bool | Shape::Number) => tr!(lang, hash_use_quotes).to_owned(),
-        (Expected::Quantity, _) => tr!(lang, hash_use_quantity).to_owned(),
-        (Expected::List, Shape::Map | Shape::Text | Shape::Number | Shape::Bool) => {
+        (ExpectedType::Int32 | ExpectedType::Int64, Shape::Text) => tr!(lang, hash_use_number).to_owned(),
+        (ExpectedType::Int32, Shape::Number) => range(i32::MIN.into(), i32::MAX.into()),
+        (ExpectedType::Int64, Shape::Number) => range(i64::MIN, i64::MAX),
+        (ExpectedType::Bool, Shape::Text) => tr!(lang, hash_use_boolean).to_owned(),
+        (ExpectedType::Text, Shape::Bool | Shape::Number) => tr!(lang, hash_use_quotes).to_owned(),
+        (ExpectedType::Quantity, _) => tr!(lang, hash_use_quantity).to_owned(),
+        (ExpectedType::List, Shape::Map | Shape::Text | Shape::Number | Shape::Bool) => {
             tr!(lang, hash_use_list).to_owned()
         }
         _ => return None,
     })
 }
 
-fn type_name(expected: Expected, lang: Lang) -> &'static str {
+fn type_name(expected: ExpectedType, lang: Lang) -> &'static str {
     match expected {
-        Expected::Bool => tr!(lang, error_type_boolean),
-        Expected::Int32 => tr!(lang, hash_type_int32),
-        Expected::Int64 => tr!(lang, hash_type_int64),
-        Expected::Text => tr!(lang, error_type_string),
-        Expected::List => tr!(lang, error_type_list),
-        Expected::Map => tr!(lang, error_type_mapping),
-        Expected::Quantity => tr!(lang, hash_type_quantity),
-        Expected::IntOrText => tr!(lang, hash_type_int_or_string),
-        Expected::Time => tr!(lang, error_expected_timestamp),
+        ExpectedType::Bool => tr!(lang, error_type_boolean),
+        ExpectedType::Int32 => tr!(lang, hash_type_int32),
+        ExpectedType::Int64 => tr!(lang, hash_type_int64),
+        ExpectedType::Text => tr!(lang, error_type_string),
+        ExpectedType::List => tr!(lang, error_type_list),
+        ExpectedType::Map => tr!(lang, error_type_mapping),
+        ExpectedType::Quantity => tr!(lang, hash_type_quantity),
+        ExpectedType::IntOrText => tr!(lang, hash_type_int_or_string),
+        ExpectedType::Time => tr!(lang, error_expected_timestamp),
     }
 }
 
-fn shape(shape: Shape, lang: Lang) -> &'static str {
+fn shape_name(shape: Shape, lang: Lang) -> &'static str {
     match shape {
         Shape::Null => tr!(lang, error_type_null),
         Shape::Bool => tr!(lang, error_type_boolean),
@@ -174,8 +174,8 @@ mod tests {
                 name: "t",
                 bytes: text.as_bytes(),
             };
-            let found = super::super::read_templates(&[source], crate::limits::Limits::default());
-            let template = found.expect("the source is valid")[0]
+            let objects = super::super::read_templates(&[source], crate::limits::Limits::default());
+            let template = objects.expect("the source is valid")[0]
                 .template
                 .clone()
                 .expect("the template is well-formed");

@@ -44,9 +44,9 @@ impl Lineage {
         metadata
     }
 
-    pub(super) fn of(value: &Value, object: &TemplateObject) -> Self {
+    pub(super) fn from_object(value: &Value, object: &TemplateObject) -> Self {
         let mut lineage = Lineage {
-            created: text(value, &["metadata", "creationTimestamp"]).to_owned(),
+            created: text_at(value, &["metadata", "creationTimestamp"]).to_owned(),
             ..Lineage::default()
         };
         let owner = |kind: &str, name: &str, uid: &str| Owner {
@@ -59,14 +59,14 @@ impl Lineage {
         if object.kind == "Deployment" {
             lineage.owner = Some(owner(&object.kind, &object.name, &object.uid));
         } else if object.kind == "ReplicaSet" {
-            lineage.owner = controller(value).map(|controller| {
+            lineage.owner = controller_reference(value).map(|controller| {
                 owner(
-                    text(controller, &["kind"]),
-                    text(controller, &["name"]),
-                    text(controller, &["uid"]),
+                    text_at(controller, &["kind"]),
+                    text_at(controller, &["name"]),
+                    text_at(controller, &["uid"]),
                 )
             });
-            lineage.revision = text(value, &["metadata", "annotations", REVISION_ANNOTATION])
+            lineage.revision = text_at(value, &["metadata", "annotations", REVISION_ANNOTATION])
                 .parse()
                 .ok();
         }
@@ -74,11 +74,11 @@ impl Lineage {
     }
 }
 
-fn text<'v>(value: &'v Value, path: &[&str]) -> &'v str {
+fn text_at<'v>(value: &'v Value, path: &[&str]) -> &'v str {
     value.at(path).and_then(Value::as_text).unwrap_or_default()
 }
 
-fn controller(object: &Value) -> Option<&Value> {
+fn controller_reference(object: &Value) -> Option<&Value> {
     let references = object.at(&["metadata", "ownerReferences"])?.elements();
     references
         .iter()
@@ -97,13 +97,13 @@ pub(super) struct OwnerGroup<'a> {
 /// One group for each controller that has a ReplicaSet in `objects`, sorted by reference.
 pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Vec<OwnerGroup<'a>> {
     let owners = objects.iter().enumerate();
-    let mut owned: Vec<(&Owner, &str, usize)> = owners
+    let mut entries: Vec<(&Owner, &str, usize)> = owners
         .filter_map(|(index, (object, lineage))| Some((lineage.owner.as_ref()?, object.name.as_str(), index)))
         .collect();
-    sort_by(&mut owned, Ord::cmp);
+    sort_by(&mut entries, Ord::cmp);
     let mut groups = Vec::new();
-    for same_name in owned.chunk_by(|a, b| a.0.reference == b.0.reference) {
-        let (deployments, sets): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_name
+    for same_owner_entries in entries.chunk_by(|a, b| a.0.reference == b.0.reference) {
+        let (deployments, sets): (Vec<_>, Vec<(&Owner, &str, usize)>) = same_owner_entries
             .iter()
             .partition(|(.., index)| objects[*index].0.kind == "Deployment");
         for sets in sets.chunk_by(|a, b| a.0 == b.0) {
@@ -119,18 +119,18 @@ pub(super) fn owner_groups<'a>(objects: &[(&TemplateObject, &'a Lineage)]) -> Ve
                         .max_by_key(|&index| objects[index].1.revision)
                 })
                 .collect();
-            let numbered = replica_sets
+            let all_have_revision = replica_sets
                 .iter()
                 .all(|&index| objects[index].1.revision.is_some());
-            let order = |index: usize| {
+            let sort_key = |index: usize| {
                 let lineage = objects[index].1;
                 (
-                    lineage.revision.filter(|_| numbered),
+                    lineage.revision.filter(|_| all_have_revision),
                     &lineage.created,
                     lineage.revision,
                 )
             };
-            sort_by(&mut replica_sets, |&a, &b| order(b).cmp(&order(a)));
+            sort_by(&mut replica_sets, |&a, &b| sort_key(b).cmp(&sort_key(a)));
             let deployments = deployments
                 .iter()
                 .filter(|(deployment, ..)| deployment.uid.is_empty() || deployment.uid == owner.uid);

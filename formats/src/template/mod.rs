@@ -20,5 +20,5 @@ pub use error_text::describe_hash_error;
 pub use lineage::Lineage;
 pub use object::TemplateObject;
 pub use reader::{TemplateReader, read_templates};
-pub use report::{HashOptions, HashReport, minors_of};
+pub use report::{HashOptions, HashReport, parse_minors};
 pub use revisions::{RevisionComparison, TemplateChange, TemplateRevision};

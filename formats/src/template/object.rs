@@ -25,7 +25,7 @@ pub struct TemplateObject {
 
 impl TemplateObject {
     /// Returns `None` if `object` has no pod template.
-    pub(super) fn of(object: &Value, source: &str) -> Option<TemplateObject> {
+    pub(super) fn from_value(object: &Value, source: &str) -> Option<TemplateObject> {
         let kind = object.get("kind").and_then(Value::as_text).unwrap_or_default();
         let template = match kind {
             "Deployment" | "ReplicaSet" | "DaemonSet" | "StatefulSet" | "ReplicationController" | "Job" => {
@@ -82,12 +82,12 @@ impl TemplateObject {
     /// The name of the Deployment that the template belongs to. For a ReplicaSet, this is its name without the hash.
     pub fn deployment(&self) -> &str {
         let label = self.hash_label.as_deref().unwrap_or_default();
-        let parent = self
+        let deployment_name = self
             .name
             .strip_suffix(label)
             .and_then(|name| name.strip_suffix('-'));
-        match parent.filter(|_| !label.is_empty()) {
-            Some(parent) => parent,
+        match deployment_name.filter(|_| !label.is_empty()) {
+            Some(deployment_name) => deployment_name,
             None if self.name.is_empty() => "web",
             None => &self.name,
         }

@@ -16,13 +16,13 @@ use std::borrow::Cow;
 /// # Errors
 /// Fails if a source is invalid, exceeds a limit, or contains no template.
 pub fn read_templates(sources: &[Source<'_>], limits: Limits) -> Result<Vec<TemplateObject>, LoadError> {
-    let mut found = Vec::new();
+    let mut objects = Vec::new();
     for source in sources {
-        found.extend(TemplateReader::new(source.name, source.bytes, limits)?.finish()?);
-        let within_limit = limits.check(crate::limits::Limit::Objects, found.len() as u64);
+        objects.extend(TemplateReader::new(source.name, source.bytes, limits)?.finish()?);
+        let within_limit = limits.check(crate::limits::Limit::Objects, objects.len() as u64);
         within_limit.map_err(|problem| source_error(source.name, problem))?;
     }
-    Ok(found)
+    Ok(objects)
 }
 
 /// Reads pod templates incrementally. It accepts the same input as a [`DumpReader`](crate::dump::DumpReader) and has
@@ -34,7 +34,7 @@ pub struct TemplateReader<'a> {
     limits: Limits,
     feed: Feed<'a>,
     state: ReaderState,
-    failed: Option<LoadError>,
+    error: Option<LoadError>,
 }
 
 impl<'a> TemplateReader<'a> {
@@ -60,7 +60,7 @@ impl<'a> TemplateReader<'a> {
             limits,
             feed: Feed::default(),
             state: ReaderState::default(),
-            failed: None,
+            error: None,
         }
     }
 
@@ -84,8 +84,8 @@ impl<'a> TemplateReader<'a> {
     }
 
     /// Records that a file in a folder was skipped.
-    pub fn note_skipped_file(&mut self, name: impl Into<String>, why: FileSkipReason) {
-        self.state.log.note_skipped_file(name.into(), why);
+    pub fn note_skipped_file(&mut self, name: impl Into<String>, reason: FileSkipReason) {
+        self.state.accumulator.note_skipped_file(name.into(), reason);
     }
 
     /// The index of the streamed source whose next chunk is needed to continue.
@@ -128,17 +128,17 @@ impl<'a> TemplateReader<'a> {
     /// As [`Self::finish`]. A source without templates still adds its kubelet versions.
     pub fn finish_into(mut self, templates: &mut Templates) -> Result<(), LoadError> {
         self.read(|feed, sink| feed.finish(sink))?;
-        let (mut found, mut log) = (self.state.templates, self.state.log);
-        found.replay(&log.watch_events);
-        let is_empty = found.objects().is_empty();
-        let skip_error = log.first_damaged(0);
-        log.note_missing_pages();
-        log.add_summary_notes();
+        let (mut new_templates, mut accumulator) = (self.state.templates, self.state.accumulator);
+        new_templates.apply_watch_events(&accumulator.watch_events);
+        let is_empty = new_templates.objects().is_empty();
+        let skip_error = accumulator.first_damaged_file_error(0);
+        accumulator.note_missing_pages();
+        accumulator.add_summary_notes();
         // A folder may contain unrelated files, so report a skipped file only if it may have had templates.
-        let is_other_file =
+        let is_unrelated_file =
             |note: &Note| matches!(note, Note::FileSkipped(error) if error.problem == Problem::NothingFound);
-        log.notes.retain(|note| !is_other_file(note));
-        templates.append(found, log.notes);
+        accumulator.notes.retain(|note| !is_unrelated_file(note));
+        templates.append(new_templates, accumulator.notes);
         if is_empty {
             let name = self.name.unwrap_or_default();
             return Err(skip_error.unwrap_or_else(|| source_error(&name, Problem::NoTemplate)));
@@ -155,7 +155,7 @@ impl<'a> TemplateReader<'a> {
         &mut self,
         read: impl FnOnce(&mut Feed<'a>, &mut TemplateSink<'_, '_>) -> Result<T, LoadError>,
     ) -> Result<T, LoadError> {
-        if let Some(error) = &self.failed {
+        if let Some(error) = &self.error {
             return Err(error.clone());
         }
         let mut sink = TemplateSink {
@@ -167,7 +167,7 @@ impl<'a> TemplateReader<'a> {
                 error.problem = Problem::NoTemplate;
             }
             if error.problem != Problem::YamlNotBuiltIn {
-                self.failed = Some(error.clone());
+                self.error = Some(error.clone());
             }
             error
         })

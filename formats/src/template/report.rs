@@ -54,6 +54,7 @@ pub(super) struct TemplateReport {
     pub(super) reference: String,
     /// The file name.
     pub(super) source: String,
+    /// `manifest`, or `stored` if the API server has already applied its defaults.
     pub(super) form: &'static str,
     pub(super) collision_count: Option<i32>,
     /// Why the template cannot be hashed.
@@ -67,8 +68,9 @@ pub(super) struct TemplateReport {
     pub(super) current_replica_set: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) label: Option<LabelReport>,
+    /// With `explain`, the text that is hashed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) dump: Option<Dump>,
+    pub(super) dump: Option<HashInput>,
     /// With `explain`, how the hashed text differs between Kubernetes versions.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) versions_differ: Vec<Comparison>,
@@ -88,13 +90,15 @@ pub(super) struct HashRow {
     pub(super) name: Option<String>,
     /// The 32-bit FNV sum, before encoding.
     pub(super) sum: u32,
-    // False for a manifest if the defaults that this version's API server applies were not recorded.
+    // Whether the hash is verified. False for a manifest if the defaults that this version's API server applies were
+    // not recorded.
     pub(super) certain: bool,
     // Whether the hash depends on the controller manager's time zone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) depends_on_zone: bool,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) unknown_fields: Vec<String>,
+    // The fields that this version drops because their feature gate is off.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) dropped_fields: Vec<String>,
 }
@@ -107,6 +111,7 @@ pub(super) struct LabelReport {
     pub(super) label: String,
     // The largest collisionCount that was tried.
     pub(super) tried_counts: i32,
+    // The versions and collision counts that reproduce the label.
     pub(super) made_by: Vec<LabelMatch>,
     /// The cluster's version, if the label was not reproduced and the cluster is newer than every supported version.
     /// The label then cannot be checked.
@@ -129,7 +134,7 @@ pub(super) struct LabelMatch {
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TemplateDump"))]
-pub(super) struct Dump {
+pub(super) struct HashInput {
     pub(super) kubernetes: String,
     pub(super) text: String,
     pub(super) parts: Vec<PartRow>,
@@ -190,7 +195,7 @@ impl HashReport {
             .iter()
             .map(|object| {
                 let mut report = TemplateReport::new(object, options);
-                if let Err(error) = report.fill(object, options) {
+                if let Err(error) = report.compute_hashes(object, options) {
                     report.error_text = Some(describe(&error));
                     report.error = Some(error);
                 }
@@ -219,7 +224,7 @@ impl HashReport {
         for (template, current) in report.templates.iter_mut().zip(templates.current_replica_sets()) {
             template.current_replica_set = current.map(str::to_owned);
             if let Some(label) = template.label.as_mut().filter(|label| label.made_by.is_empty()) {
-                label.newer_cluster = templates.newer_cluster().map(version);
+                label.newer_cluster = templates.unsupported_kubelet_minor().map(format_version);
             }
         }
         if options.explain {
@@ -250,7 +255,7 @@ impl HashReport {
     }
 }
 
-pub(super) fn version(minor: u32) -> String {
+pub(super) fn format_version(minor: u32) -> String {
     format!("1.{minor}")
 }
 
@@ -274,37 +279,38 @@ impl TemplateReport {
         }
     }
 
-    fn fill(&mut self, object: &TemplateObject, options: &HashOptions) -> Result<(), HashError> {
+    fn compute_hashes(&mut self, object: &TemplateObject, options: &HashOptions) -> Result<(), HashError> {
         let template = object.template.clone()?.without_hash_label();
-        let misspelt = unknown_fields(&template)?;
-        if !misspelt.is_empty() {
-            return Err(HashError::UnknownFields(misspelt));
+        let unknown_paths = unknown_fields(&template)?;
+        if !unknown_paths.is_empty() {
+            return Err(HashError::UnknownFields(unknown_paths));
         }
-        let mut explained: Vec<(u32, Explained)> = Vec::new();
+        let mut explanations: Vec<(u32, Explained)> = Vec::new();
         for &minor in &options.minors {
             let prepared = prepare(&template, object.form, minor)?;
-            self.hashes.push(row(object, &prepared, self.collision_count));
+            self.hashes
+                .push(hash_row(object, &prepared, self.collision_count));
             if options.explain {
-                explained.push((minor, explain(&prepared, &template)?));
+                explanations.push((minor, explain(&prepared, &template)?));
             }
         }
-        for pair in explained.windows(2) {
+        for pair in explanations.windows(2) {
             let [(newer, second), (older, first)] = pair else {
                 continue;
             };
             let differences = compare(first, second);
             if !differences.is_empty() {
                 self.versions_differ.push(Comparison {
-                    first: version(*older),
-                    second: version(*newer),
+                    first: format_version(*older),
+                    second: format_version(*newer),
                     same_hash: None,
                     equal_for_api: None,
-                    differences: differences.into_iter().map(difference).collect(),
+                    differences: differences.into_iter().map(difference_row).collect(),
                 });
             }
         }
-        if let Some((minor, explained)) = explained.into_iter().next() {
-            self.dump = Some(dump(minor, explained));
+        if let Some((minor, explained)) = explanations.into_iter().next() {
+            self.dump = Some(hash_input(minor, explained));
         }
         if let Some(label) = &object.hash_label {
             let sources = find_hash_sources(&template, Form::Stored, label, options.most)?;
@@ -319,8 +325,8 @@ impl TemplateReport {
     }
 }
 
-fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> HashRow {
-    let hash = prepared.hash(count);
+fn hash_row(object: &TemplateObject, prepared: &Prepared, collision_count: Option<i32>) -> HashRow {
+    let hash = prepared.hash(collision_count);
     let encoded = hash.encoded();
     let name = match object.kind.as_str() {
         "Deployment" => Some(replica_set_name(
@@ -332,20 +338,20 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
         // The ControllerRevision's name hashes its data. The collisionCount defaults to 0 (HS-17, HS-18, HS-22).
         "StatefulSet" => {
             let data = revision_data(prepared, Integers::Float64);
-            let hash = revision_hash(&data, Some(count.unwrap_or(0)));
+            let hash = revision_hash(&data, Some(collision_count.unwrap_or(0)));
             Some(controller_revision_name(&object.name, &hash))
         }
         _ => None,
     };
     HashRow {
-        kubernetes: version(prepared.minor),
+        kubernetes: format_version(prepared.minor),
         minor: prepared.minor,
         label: hash.label(prepared.minor),
         hash: encoded,
         name: name.filter(|_| !object.name.is_empty()),
         sum: hash.sum,
         certain: prepared.certainty() == Certainty::Certain,
-        depends_on_zone: prepared.depends_on_zone(),
+        depends_on_zone: prepared.depends_on_time_zone(),
         unknown_fields: prepared.unknown.clone(),
         dropped_fields: prepared.gated.clone(),
     }
@@ -353,15 +359,15 @@ fn row(object: &TemplateObject, prepared: &Prepared, count: Option<i32>) -> Hash
 
 fn label_match(source: HashSource) -> LabelMatch {
     LabelMatch {
-        kubernetes: version(source.minor),
+        kubernetes: format_version(source.minor),
         collision_count: source.collision_count,
         minor: source.minor,
     }
 }
 
-fn dump(minor: u32, explained: Explained) -> Dump {
-    Dump {
-        kubernetes: version(minor),
+fn hash_input(minor: u32, explained: Explained) -> HashInput {
+    HashInput {
+        kubernetes: format_version(minor),
         parts: explained
             .parts
             .into_iter()
@@ -383,7 +389,7 @@ fn dump(minor: u32, explained: Explained) -> Dump {
     }
 }
 
-fn difference(difference: Difference) -> DifferenceRow {
+fn difference_row(difference: Difference) -> DifferenceRow {
     let (first, second) = match difference.dumped {
         Sides::First(text) => (Some(text), None),
         Sides::Second(text) => (None, Some(text)),
@@ -416,13 +422,16 @@ fn compare_templates(
         second: second.reference(),
         same_hash: Some(left.0.hash(None) == right.0.hash(None)),
         equal_for_api: Some(left.0.equals_ignoring_hash(&right.0)),
-        differences: compare(&left.1, &right.1).into_iter().map(difference).collect(),
+        differences: compare(&left.1, &right.1)
+            .into_iter()
+            .map(difference_row)
+            .collect(),
     })
 }
 
 /// Parses a version option: `all`, or one version such as `1.37`. No value selects [`DEFAULT_MINOR`], and an
 /// unsupported value returns `None`.
-pub fn minors_of(text: Option<&str>) -> Option<Vec<u32>> {
+pub fn parse_minors(text: Option<&str>) -> Option<Vec<u32>> {
     match text {
         None => Some(vec![DEFAULT_MINOR]),
         Some("all") => Some((OLDEST_MINOR..=NEWEST_MINOR).rev().collect()),

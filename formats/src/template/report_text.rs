@@ -2,8 +2,10 @@
 
 use super::collision::CollisionReport;
 use super::error_text::describe_hash_error;
-use super::report::{Comparison, HashReport, HashRow, LabelMatch, LabelReport, TemplateReport, version};
-use super::revision_text::history_lines;
+use super::report::{
+    Comparison, HashReport, HashRow, LabelMatch, LabelReport, TemplateReport, format_version,
+};
+use super::revision_text::push_history_lines;
 use crate::text::Lang;
 use kubeloupe_core::hash::schema::{NEWEST_MINOR, OLDEST_MINOR};
 use kubeloupe_core::sorted::sort;
@@ -20,7 +22,7 @@ impl HashReport {
             if !lines.is_empty() {
                 lines.push(String::new());
             }
-            template.lines(lang, !shows_histories, &mut lines);
+            template.push_lines(lang, !shows_histories, &mut lines);
         }
         if let Some(comparison) = &self.comparison
             && self
@@ -29,32 +31,32 @@ impl HashReport {
                 .all(|history| history.comparisons.is_empty())
         {
             lines.push(String::new());
-            comparison.lines(lang, &mut lines);
+            comparison.push_lines(lang, &mut lines);
         }
         if shows_histories {
-            history_lines(&self.histories, lang, &mut lines);
+            push_history_lines(&self.histories, lang, &mut lines);
         }
         lines.join("\n")
     }
 
     /// Warnings about the hashes, without duplicates.
-    pub fn remarks(&self, lang: Lang) -> Vec<String> {
-        let mut remarks: Vec<String> = Vec::new();
-        let mut add = |remark: String| {
-            if !remarks.contains(&remark) {
-                remarks.push(remark);
+    pub fn warnings(&self, lang: Lang) -> Vec<String> {
+        let mut warnings: Vec<String> = Vec::new();
+        let mut add = |warning: String| {
+            if !warnings.contains(&warning) {
+                warnings.push(warning);
             }
         };
         for template in &self.templates {
             let reference = &template.reference;
-            let unverified = template.hashes.iter().filter(|row| !row.certain);
-            let unverified = version_ranges(unverified.map(|row| row.minor));
-            if !unverified.is_empty() {
+            let unverified_rows = template.hashes.iter().filter(|row| !row.certain);
+            let unverified_versions = version_ranges(unverified_rows.map(|row| row.minor));
+            if !unverified_versions.is_empty() {
                 add(tr!(
                     lang,
                     hash_unverified,
                     object = reference,
-                    versions = unverified
+                    versions = unverified_versions
                 ));
             }
             if template.hashes.iter().any(|row| row.depends_on_zone) {
@@ -86,7 +88,7 @@ impl HashReport {
                 }
             }
         }
-        remarks
+        warnings
     }
 }
 
@@ -109,10 +111,10 @@ impl CollisionReport {
 }
 
 impl TemplateReport {
-    fn lines(&self, lang: Lang, list_fields: bool, lines: &mut Vec<String>) {
-        lines.push(self.heading(lang));
+    fn push_lines(&self, lang: Lang, list_fields: bool, output: &mut Vec<String>) {
+        output.push(self.heading(lang));
         if let Some(error) = &self.error {
-            lines.push(format!("  {}", describe_hash_error(error, lang)));
+            output.push(format!("  {}", describe_hash_error(error, lang)));
             return;
         }
         let mut rows = self.hashes.iter().peekable();
@@ -124,22 +126,22 @@ impl TemplateReport {
             {
                 oldest = next.minor;
             }
-            lines.push(hash_line(row, oldest));
+            output.push(hash_line(row, oldest));
         }
         if let Some(name) = &self.current_replica_set {
-            lines.push(format!("  {}", tr!(lang, hash_current_replica_set, name = name)));
+            output.push(format!("  {}", tr!(lang, hash_current_replica_set, name = name)));
         }
         if let Some(label) = &self.label {
-            label.lines(lang, lines);
+            label.push_lines(lang, output);
         }
         for comparison in &self.versions_differ {
-            comparison.lines(lang, lines);
+            comparison.push_lines(lang, output);
         }
         if let Some(dump) = &self.dump
             && list_fields
             && self.versions_differ.is_empty()
         {
-            lines.push(format!(
+            output.push(format!(
                 "  {}",
                 tr!(
                     lang,
@@ -154,9 +156,9 @@ impl TemplateReport {
                 .filter(|part| part.is_leaf && part.origin != "zero")
             {
                 let text = truncate_value(&dump.text[part.start..part.end]);
-                lines.push(format!(
+                output.push(format!(
                     "    {:<9} {}  {text}",
-                    origin(part.origin, lang),
+                    origin_label(part.origin, lang),
                     part.field
                 ));
             }
@@ -185,7 +187,7 @@ fn hash_line(row: &HashRow, oldest: u32) -> String {
     let versions = if oldest == row.minor {
         row.kubernetes.clone()
     } else {
-        format!("{} – {}", version(oldest), row.kubernetes)
+        format!("{} – {}", format_version(oldest), row.kubernetes)
     };
     let name = row.name.as_deref().unwrap_or_default();
     let label = if row.label == row.hash { "" } else { &row.label };
@@ -194,28 +196,28 @@ fn hash_line(row: &HashRow, oldest: u32) -> String {
 }
 
 impl LabelReport {
-    fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
+    fn push_lines(&self, lang: Lang, output: &mut Vec<String>) {
         let (label, max_count) = (&self.label, self.tried_counts);
-        if let Some(cluster) = &self.newer_cluster {
-            let newest = version(NEWEST_MINOR);
+        if let Some(cluster_version) = &self.newer_cluster {
+            let newest = format_version(NEWEST_MINOR);
             let text = tr!(
                 lang,
                 hash_label_unchecked,
                 label = label,
-                version = cluster,
+                version = cluster_version,
                 newest = newest
             );
-            return lines.push(format!("  {text}"));
+            return output.push(format!("  {text}"));
         }
         if self.made_by.is_empty() {
-            lines.push(format!(
+            output.push(format!(
                 "  {}",
                 tr!(
                     lang,
                     hash_label_unmatched,
                     label = label,
-                    oldest = version(OLDEST_MINOR),
-                    newest = version(NEWEST_MINOR),
+                    oldest = format_version(OLDEST_MINOR),
+                    newest = format_version(NEWEST_MINOR),
                     max = max_count
                 )
             ));
@@ -224,12 +226,12 @@ impl LabelReport {
         let mut rest: Vec<&LabelMatch> = self.made_by.iter().collect();
         while let Some(first) = rest.first() {
             let count = first.collision_count;
-            let (same, others): (Vec<&LabelMatch>, Vec<&LabelMatch>) = rest
+            let (with_same_count, others): (Vec<&LabelMatch>, Vec<&LabelMatch>) = rest
                 .iter()
                 .copied()
-                .partition(|found| found.collision_count == count);
-            let versions = version_ranges(same.iter().map(|found| found.minor));
-            lines.push(format!(
+                .partition(|label_match| label_match.collision_count == count);
+            let versions = version_ranges(with_same_count.iter().map(|label_match| label_match.minor));
+            output.push(format!(
                 "  {}",
                 match count {
                     None => tr!(lang, hash_label, label = label, versions = versions),
@@ -248,7 +250,7 @@ impl LabelReport {
 }
 
 impl Comparison {
-    fn lines(&self, lang: Lang, lines: &mut Vec<String>) {
+    fn push_lines(&self, lang: Lang, output: &mut Vec<String>) {
         let (first, second) = (&self.first, &self.second);
         let verdict = match self.same_hash.zip(self.equal_for_api) {
             Some((true, true)) => tr!(lang, hash_pair_equal, first = first, second = second),
@@ -257,19 +259,19 @@ impl Comparison {
             Some((false, false)) => tr!(lang, hash_pair_different, first = first, second = second),
             None => tr!(lang, hash_pair, first = first, second = second),
         };
-        lines.push(format!("  {verdict}"));
+        output.push(format!("  {verdict}"));
         for row in &self.differences {
             let field = if row.field.is_empty() { &row.go } else { &row.field };
             match (&row.first, &row.second) {
                 (Some(first), Some(second)) => {
-                    lines.push(format!(
+                    output.push(format!(
                         "    ~ {field}  {}  →  {}",
                         truncate_value(first),
                         truncate_value(second)
                     ));
                 }
-                (Some(first), None) => lines.push(format!("    - {field}  {}", truncate_value(first))),
-                (None, Some(second)) => lines.push(format!("    + {field}  {}", truncate_value(second))),
+                (Some(first), None) => output.push(format!("    - {field}  {}", truncate_value(first))),
+                (None, Some(second)) => output.push(format!("    + {field}  {}", truncate_value(second))),
                 (None, None) => {}
             }
         }
@@ -289,9 +291,9 @@ fn version_ranges(minors: impl Iterator<Item = u32>) -> String {
     }
     let texts = ranges.into_iter().map(|(first, last)| {
         if first == last {
-            version(first)
+            format_version(first)
         } else {
-            format!("{} – {}", version(first), version(last))
+            format!("{} – {}", format_version(first), format_version(last))
         }
     });
     texts.collect::<Vec<_>>().join(", ")
@@ -304,8 +306,8 @@ pub(super) fn truncate_value(text: &str) -> String {
     }
 }
 
-fn origin(origin: &'static str, lang: Lang) -> &'static str {
-    match origin {
+fn origin_label(origin_id: &'static str, lang: Lang) -> &'static str {
+    match origin_id {
         "given" => tr!(lang, hash_origin_given),
         "rewritten" => tr!(lang, hash_origin_rewritten),
         "default" => tr!(lang, hash_origin_default),

@@ -7,15 +7,15 @@ use crate::text::Lang;
 /// The number of characters shown before the first difference between two long values.
 const CONTEXT_CHARS: usize = 20;
 
-pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &mut Vec<String>) {
-    let mut without_earlier = 0_usize;
+pub(super) fn push_history_lines(histories: &[RevisionHistory], lang: Lang, lines: &mut Vec<String>) {
+    let mut single_revision_count = 0_usize;
     for RevisionHistory {
         reference,
         comparisons,
     } in histories
     {
         if comparisons.is_empty() {
-            without_earlier += 1;
+            single_revision_count += 1;
             continue;
         }
         lines.push(String::new());
@@ -31,9 +31,9 @@ pub(super) fn history_lines(histories: &[RevisionHistory], lang: Lang, lines: &m
             );
         }
     }
-    if without_earlier > 0 {
+    if single_revision_count > 0 {
         lines.push(String::new());
-        lines.push(tr!(lang, revision_no_earlier, count = without_earlier));
+        lines.push(tr!(lang, revision_no_earlier, count = single_revision_count));
     }
 }
 
@@ -44,12 +44,12 @@ impl RevisionComparison {
         match self.changes.as_deref() {
             None => tr!(lang, revision_invalid, to = to, from = from),
             Some([]) => tr!(lang, revision_same, to = to, from = from),
-            Some([only]) if only.change == "reordered" => tr!(
+            Some([change]) if change.change == "reordered" => tr!(
                 lang,
                 revision_order_only,
                 to = to,
                 from = from,
-                field = only.field
+                field = change.field
             ),
             Some(changes) => tr!(
                 lang,
@@ -106,16 +106,21 @@ impl TemplateChange {
 
 /// Shortens `value` so that its first difference from `other` stays visible.
 fn excerpt(value: &str, other: &str) -> String {
-    let common = value
+    let common_prefix_len = value
         .chars()
         .zip(other.chars())
         .take_while(|(a, b)| a == b)
         .count();
-    if common + CONTEXT_CHARS <= MAX_VALUE_CHARS {
+    if common_prefix_len + CONTEXT_CHARS <= MAX_VALUE_CHARS {
         return truncate_value(value);
     }
     format!(
         "…{}",
-        truncate_value(&value.chars().skip(common - CONTEXT_CHARS).collect::<String>())
+        truncate_value(
+            &value
+                .chars()
+                .skip(common_prefix_len - CONTEXT_CHARS)
+                .collect::<String>()
+        )
     )
 }

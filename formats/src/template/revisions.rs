@@ -113,26 +113,27 @@ impl RevisionComparison {
     }
 
     fn new(from: (&TemplateObject, &Lineage), to: (&TemplateObject, &Lineage)) -> Self {
-        let side = |(object, lineage): (&TemplateObject, &Lineage)| TemplateRevision {
+        let to_revision = |(object, lineage): (&TemplateObject, &Lineage)| TemplateRevision {
             kind: object.kind.clone(),
             name: object.name.clone(),
             revision: lineage.revision,
         };
         RevisionComparison {
-            from: side(from),
-            to: side(to),
-            changes: changes(from.0, to.0).map(|changes| changes.into_iter().map(template_change).collect()),
+            from: to_revision(from),
+            to: to_revision(to),
+            changes: compare_fields(from.0, to.0)
+                .map(|changes| changes.into_iter().map(template_change).collect()),
         }
     }
 }
 
 pub(super) fn same_template(first: &TemplateObject, second: &TemplateObject) -> bool {
-    changes(first, second).is_some_and(|changes| changes.is_empty())
+    compare_fields(first, second).is_some_and(|changes| changes.is_empty())
 }
 
 /// Compares two templates in the newest Kubernetes version that has every field of both, because decoding drops the
 /// fields that a version does not have.
-fn changes(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange>> {
+fn compare_fields(from: &TemplateObject, to: &TemplateObject) -> Option<Vec<FieldChange>> {
     for minor in (OLDEST_MINOR..=NEWEST_MINOR).rev() {
         let prepared =
             |object: &TemplateObject| prepare(object.template.as_ref().ok()?, object.form, minor).ok();

@@ -16,7 +16,7 @@ pub fn status_message(cluster: &Cluster, request: &Request, status: &Status) -> 
     if status.message != Name::EMPTY {
         return cluster.names.text(status.message).to_owned();
     }
-    let message = StatusFormatter {
+    let formatter = StatusFormatter {
         cluster,
         request,
         kind: cluster.kinds.get(request.target.kind),
@@ -24,7 +24,7 @@ pub fn status_message(cluster: &Cluster, request: &Request, status: &Status) -> 
     match status.reason {
         None if status.code < 400 => String::new(),
         None => "the server could not find the requested resource".to_owned(),
-        Some(reason) => message.failure(reason, status),
+        Some(reason) => formatter.failure_message(reason, status),
     }
 }
 
@@ -35,8 +35,8 @@ struct StatusFormatter<'a> {
 }
 
 impl StatusFormatter<'_> {
-    fn failure(&self, reason: Reason, status: &Status) -> String {
-        let object = self.object();
+    fn failure_message(&self, reason: Reason, status: &Status) -> String {
+        let object = self.object_description();
         match reason {
             // A create request can fail with NotFound only if its namespace is missing.
             Reason::NotFound if matches!(self.request.verb, Verb::Create(_)) => {
@@ -49,7 +49,7 @@ impl StatusFormatter<'_> {
                 Verb::Delete(options) => {
                     format!(
                         "Operation cannot be fulfilled on {object}: {}",
-                        self.precondition(options)
+                        self.precondition_message(options)
                     )
                 }
                 _ => format!(
@@ -57,7 +57,7 @@ impl StatusFormatter<'_> {
                      to the latest version and try again"
                 ),
             },
-            Reason::Invalid => self.invalid(status),
+            Reason::Invalid => self.invalid_message(status),
             Reason::Forbidden
                 if status
                     .causes
@@ -71,7 +71,7 @@ impl StatusFormatter<'_> {
                 )
             }
             Reason::Forbidden => format!("{object} is forbidden: this namespace may not be deleted"),
-            Reason::BadRequest => self.bad_request(),
+            Reason::BadRequest => self.bad_request_message(),
             Reason::UnsupportedMediaType => {
                 "the body of the request was in an unknown format - accepted media types include: \
                  application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml"
@@ -88,7 +88,7 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn bad_request(&self) -> String {
+    fn bad_request_message(&self) -> String {
         let target = &self.request.target;
         match &self.request.verb {
             Verb::Patch(patch) => match (patch.name, patch.namespace) {
@@ -116,26 +116,26 @@ impl StatusFormatter<'_> {
     }
 
     /// For example, `widgets.example.com "x"`.
-    fn object(&self) -> String {
-        let resource = self.qualified(self.kind.resource);
-        format!("{resource} \"{}\"", self.text(self.name()))
+    fn object_description(&self) -> String {
+        let resource = self.group_qualified(self.kind.resource);
+        format!("{resource} \"{}\"", self.text(self.object_name()))
     }
 
-    fn name(&self) -> Name {
+    fn object_name(&self) -> Name {
         match &self.request.verb {
             Verb::Create(create) => create.object.meta.name,
             _ => self.request.target.name,
         }
     }
 
-    fn qualified(&self, name: Name) -> String {
+    fn group_qualified(&self, name: Name) -> String {
         match self.text(self.kind.group) {
             "" => self.text(name).to_owned(),
             group => format!("{}.{group}", self.text(name)),
         }
     }
 
-    fn precondition(&self, options: &DeleteOptions) -> String {
+    fn precondition_message(&self, options: &DeleteOptions) -> String {
         match (options.uid, options.resource_version) {
             (Some(uid), None) => format!("Precondition failed: UID in precondition: {}", self.text(uid)),
             (None, Some(version)) => {
@@ -145,13 +145,13 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn invalid(&self, status: &Status) -> String {
+    fn invalid_message(&self, status: &Status) -> String {
         let subject = match &self.request.verb {
             Verb::Delete(_) | Verb::DeleteCollection(_) => "DeleteOptions.meta.k8s.io \"\"".to_owned(),
             _ => format!(
                 "{} \"{}\"",
-                self.qualified(self.kind.kind),
-                self.text(self.name())
+                self.group_qualified(self.kind.kind),
+                self.text(self.object_name())
             ),
         };
         let mut causes: Vec<String> = Vec::new();
@@ -170,8 +170,8 @@ impl StatusFormatter<'_> {
                 "{subject} is invalid: spec: Forbidden: pod updates may not change spec.nodeName or \
                  spec.terminationGracePeriodSeconds, and may only add to spec.tolerations or change tolerationSeconds"
             ),
-            [single] => format!("{subject} is invalid: {single}"),
-            several => format!("{subject} is invalid: [{}]", several.join(", ")),
+            [cause] => format!("{subject} is invalid: {cause}"),
+            causes => format!("{subject} is invalid: [{}]", causes.join(", ")),
         }
     }
 
@@ -180,7 +180,7 @@ impl StatusFormatter<'_> {
         let (label, errors) = match cause.field {
             Field::LabelKey(key) => (key, label_key_errors(self.text(key))),
             Field::LabelValue(value) => (value, label_value_errors(self.text(value))),
-            _ => return vec![self.cause(cause)],
+            _ => return vec![self.cause_message(cause)],
         };
         let label = self.quoted(label);
         errors
@@ -189,8 +189,8 @@ impl StatusFormatter<'_> {
             .collect()
     }
 
-    fn cause(&self, cause: &Cause) -> String {
-        match (cause.reason, cause.field) {
+    fn cause_message(&self, status_cause: &Cause) -> String {
+        match (status_cause.reason, status_cause.field) {
             (CauseReason::FieldValueRequired, Field::Name) => {
                 "Required value: name or generateName is required".to_owned()
             }
@@ -200,15 +200,17 @@ impl StatusFormatter<'_> {
             }
             (CauseReason::FieldValueForbidden, _) => "Forbidden: field is immutable".to_owned(),
             (CauseReason::FieldValueNotSupported, Field::DryRun) => {
-                let sent = match &self.request.verb {
-                    Verb::Delete(options) | Verb::DeleteCollection(options) => self.texts(&options.dry_run),
+                let dry_run_values = match &self.request.verb {
+                    Verb::Delete(options) | Verb::DeleteCollection(options) => {
+                        self.json_array(&options.dry_run)
+                    }
                     _ => String::new(),
                 };
-                format!("Unsupported value: {sent}: supported values: \"All\"")
+                format!("Unsupported value: {dry_run_values}: supported values: \"All\"")
             }
             (CauseReason::FieldValueNotSupported, _) => format!(
                 "Unsupported value: {}: supported values: \"Foreground\", \"Background\", \"Orphan\", \"nil\"",
-                self.policy()
+                self.policy_json()
             ),
             (CauseReason::NamespaceTerminating, _) => {
                 format!(
@@ -216,14 +218,14 @@ impl StatusFormatter<'_> {
                     self.text(self.request.target.namespace)
                 )
             }
-            (CauseReason::FieldValueInvalid, field) => self.invalid_value(field),
+            (CauseReason::FieldValueInvalid, field) => self.invalid_value_message(field),
         }
     }
 
-    fn invalid_value(&self, field: Field) -> String {
+    fn invalid_value_message(&self, field: Field) -> String {
         let owners = self.owners();
         let owner = |index: u32| owners.get(index as usize);
-        let (value, why) = match field {
+        let (value, detail) = match field {
             Field::Finalizer(index) => (
                 self.finalizers()
                     .get(index as usize)
@@ -231,7 +233,7 @@ impl StatusFormatter<'_> {
                 "name is neither a standard finalizer name nor is it fully qualified".to_owned(),
             ),
             Field::Finalizers => (
-                Some(self.texts(self.finalizers())),
+                Some(self.json_array(self.finalizers())),
                 "finalizer orphan and foregroundDeletion cannot be both set".to_owned(),
             ),
             Field::OwnerApiVersion(index) => (
@@ -239,7 +241,7 @@ impl StatusFormatter<'_> {
                 "must be <group>/<version> or <version>".to_owned(),
             ),
             Field::OwnerReference(index) => (
-                owner(index).map(|owner| self.owner(owner)),
+                owner(index).map(|owner| self.owner_json(owner)),
                 owner(index).map_or_else(String::new, |owner| {
                     let version = self.text(owner.api_version);
                     let slash = if version.contains('/') { "" } else { "/" };
@@ -250,10 +252,10 @@ impl StatusFormatter<'_> {
                 }),
             ),
             Field::OwnerReferences => {
-                let sent: Vec<String> = owners.iter().map(|owner| self.owner(owner)).collect();
+                let references: Vec<String> = owners.iter().map(|owner| self.owner_json(owner)).collect();
                 (
-                    Some(format!("[{}]", sent.join(","))),
-                    self.two_controllers(&owners),
+                    Some(format!("[{}]", references.join(","))),
+                    self.multiple_controllers_error(&owners),
                 )
             }
             Field::AnyOwnerApiVersion => (Some("\"\"".to_owned()), "version must not be empty".to_owned()),
@@ -261,11 +263,13 @@ impl StatusFormatter<'_> {
             Field::AnyOwnerName => (Some("\"\"".to_owned()), self.empty_field_error("name")),
             Field::AnyOwnerUid => (Some("\"\"".to_owned()), self.empty_field_error("uid")),
             Field::PropagationPolicy => (
-                Some(self.policy()),
+                Some(self.policy_json()),
                 "orphanDependents and deletionPropagation cannot be both set".to_owned(),
             ),
             Field::Uid => (self.patched_uid(), "field is immutable".to_owned()),
-            Field::Name | Field::NameLength => (Some(self.quoted(self.name())), self.name_error(field)),
+            Field::Name | Field::NameLength => {
+                (Some(self.quoted(self.object_name())), self.name_error(field))
+            }
             Field::LabelKey(label) | Field::LabelValue(label) => (Some(self.quoted(label)), String::new()),
             Field::Namespace
             | Field::DeletionTimestamp
@@ -275,14 +279,14 @@ impl StatusFormatter<'_> {
             | Field::DryRun => (None, "field is immutable".to_owned()),
         };
         match value {
-            Some(value) => format!("Invalid value: {value}: {why}"),
-            None => format!("Invalid value: {why}"),
+            Some(value) => format!("Invalid value: {value}: {detail}"),
+            None => format!("Invalid value: {detail}"),
         }
     }
 
     fn name_error(&self, field: Field) -> String {
-        let form = NameForm::of(&self.cluster.names, self.kind);
-        let name = self.text(self.name());
+        let form = NameForm::for_kind(&self.cluster.names, self.kind);
+        let name = self.text(self.object_name());
         match form {
             NameForm::Label if field == Field::NameLength => too_long(63, "characters"),
             _ if field == Field::NameLength => too_long(253, "characters"),
@@ -314,7 +318,7 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn two_controllers(&self, owners: &[OwnerReference]) -> String {
+    fn multiple_controllers_error(&self, owners: &[OwnerReference]) -> String {
         let mut controllers = owners
             .iter()
             .filter(|owner| owner.controller == Some(true))
@@ -330,7 +334,7 @@ impl StatusFormatter<'_> {
 
     /// The owner references in the request, without the duplicates that the API server drops (API-2).
     fn owners(&self) -> Vec<OwnerReference> {
-        let sent: &[OwnerReference] = match &self.request.verb {
+        let references: &[OwnerReference] = match &self.request.verb {
             Verb::Create(create) => &create.object.meta.owner_references,
             Verb::Patch(patch) => match &patch.owner_references {
                 Some(OwnerPatch::Replace(owners)) => owners,
@@ -339,7 +343,7 @@ impl StatusFormatter<'_> {
             _ => &[],
         };
         let mut owners: Vec<OwnerReference> = Vec::new();
-        for owner in sent {
+        for owner in references {
             let keeps_all = !self.cluster.has(Switch::ApiDuplicateOwnersDropped);
             if keeps_all || !owners.contains(owner) {
                 owners.push(*owner);
@@ -363,7 +367,7 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn policy(&self) -> String {
+    fn policy_json(&self) -> String {
         match &self.request.verb {
             Verb::Delete(options) | Verb::DeleteCollection(options) => {
                 options.policy.map_or_else(String::new, |policy| {
@@ -374,7 +378,7 @@ impl StatusFormatter<'_> {
         }
     }
 
-    fn owner(&self, owner: &OwnerReference) -> String {
+    fn owner_json(&self, reference: &OwnerReference) -> String {
         let flag = |name: &str, flag: Option<bool>| {
             flag.map_or_else(String::new, |flag| format!(",\"{name}\":{flag}"))
         };
@@ -382,17 +386,17 @@ impl StatusFormatter<'_> {
         // Formatted manually to keep the API server's field order.
         format!(
             "{{\"apiVersion\":{},\"kind\":{},\"name\":{},\"uid\":{}{}{}}}",
-            text(owner.api_version),
-            text(owner.kind),
-            text(owner.name),
-            text(owner.uid),
-            flag("controller", owner.controller),
-            flag("blockOwnerDeletion", owner.block_owner_deletion),
+            text(reference.api_version),
+            text(reference.kind),
+            text(reference.name),
+            text(reference.uid),
+            flag("controller", reference.controller),
+            flag("blockOwnerDeletion", reference.block_owner_deletion),
         )
     }
 
     /// Formats names as a JSON array of strings.
-    fn texts(&self, list: &[Name]) -> String {
+    fn json_array(&self, list: &[Name]) -> String {
         let texts: Vec<&str> = list.iter().map(|&name| self.text(name)).collect();
         to_json(&texts)
     }

@@ -1,7 +1,7 @@
 //! Describes how an object or a garbage collector node changed.
 
 use super::Lang;
-use super::part::{Part, identifier, owner, parts, separated};
+use super::part::{Part, identifier, join_parts, owner, parts};
 use kubeloupe_core::object::{
     ConditionStatus, Facts, Name, Names, NamespaceFacts, NamespacePhase, NodeFacts, Object, OwnerReference,
     PodFacts, PodPhase, Taint,
@@ -12,28 +12,28 @@ pub(super) fn object_changes(names: &Names, before: &Object, after: &Object, lan
     let mut changes = Changes {
         names,
         lang,
-        list: Vec::new(),
+        descriptions: Vec::new(),
     };
-    changes.deletion(before, after);
+    changes.add_deletion_changes(before, after);
     let (old, new) = (&before.meta, &after.meta);
-    changes.identifiers(
+    changes.add_identifiers(
         |list| parts!(lang, step_change_finalizers_added, [finalizers = list]),
         new.finalizers
             .iter()
             .filter(|finalizer| !old.finalizers.contains(finalizer)),
     );
-    changes.identifiers(
+    changes.add_identifiers(
         |list| parts!(lang, step_change_finalizers_removed, [finalizers = list]),
         old.finalizers
             .iter()
             .filter(|finalizer| !new.finalizers.contains(finalizer)),
     );
-    changes.owners(&old.owner_references, &new.owner_references, new.namespace);
+    changes.add_owner_changes(&old.owner_references, &new.owner_references, new.namespace);
     if old.labels != new.labels {
-        changes.list.push(parts!(lang, step_change_labels, []));
+        changes.descriptions.push(parts!(lang, step_change_labels, []));
     }
-    changes.facts(&before.facts, &after.facts);
-    separated(changes.list, lang.semicolon())
+    changes.add_facts_changes(&before.facts, &after.facts);
+    join_parts(changes.descriptions, lang.semicolon())
 }
 
 /// Describes the changes to a node of the garbage collector's graph.
@@ -48,63 +48,68 @@ pub(super) fn node_changes(
     let mut changes = Changes {
         names,
         lang,
-        list: Vec::new(),
+        descriptions: Vec::new(),
     };
-    changes.references(
+    changes.add_references(
         |list| parts!(lang, step_change_owners_added, [owners = list]),
         added.iter(),
         namespace,
     );
-    changes.references(
+    changes.add_references(
         |list| parts!(lang, step_change_owners_removed, [owners = list]),
         removed.iter(),
         namespace,
     );
     if being_deleted {
-        changes.list.push(parts!(lang, step_change_being_deleted, []));
+        changes
+            .descriptions
+            .push(parts!(lang, step_change_being_deleted, []));
     }
     if deleting_dependents {
         changes
-            .list
+            .descriptions
             .push(parts!(lang, step_change_deleting_dependents, []));
     }
-    separated(changes.list, lang.semicolon())
+    join_parts(changes.descriptions, lang.semicolon())
 }
 
+/// Collects one description for each change.
 struct Changes<'a> {
     names: &'a Names,
     lang: Lang,
-    list: Vec<Vec<Part>>,
+    descriptions: Vec<Vec<Part>>,
 }
 
 impl Changes<'_> {
     /// Adds one change that lists `items`, unless there are none.
     fn add(&mut self, message: impl Fn(&[Part]) -> Vec<Part>, items: Vec<Vec<Part>>) {
         if !items.is_empty() {
-            self.list.push(message(&separated(items, self.lang.comma())));
+            self.descriptions
+                .push(message(&join_parts(items, self.lang.comma())));
         }
     }
 
-    fn deletion(&mut self, before: &Object, after: &Object) {
+    fn add_deletion_changes(&mut self, before: &Object, after: &Object) {
         let grace = after.meta.deletion_grace_period_s.unwrap_or(0);
         let seconds = [identifier(grace.to_string())];
         if after.meta.is_deleting() && !before.meta.is_deleting() {
             if grace > 0 {
-                self.list.push(parts!(
+                self.descriptions.push(parts!(
                     self.lang,
                     step_change_deletion_began_with_grace,
                     [seconds = seconds]
                 ));
             } else {
-                self.list.push(parts!(self.lang, step_change_deletion_began, []));
+                self.descriptions
+                    .push(parts!(self.lang, step_change_deletion_began, []));
             }
         } else if before.meta.deletion_grace_period_s != after.meta.deletion_grace_period_s {
-            self.list
+            self.descriptions
                 .push(parts!(self.lang, step_change_grace, [seconds = seconds]));
         }
     }
 
-    fn identifiers<'n>(
+    fn add_identifiers<'n>(
         &mut self,
         message: impl Fn(&[Part]) -> Vec<Part>,
         identifiers: impl Iterator<Item = &'n Name>,
@@ -115,7 +120,7 @@ impl Changes<'_> {
         self.add(message, identifiers);
     }
 
-    fn references<'r>(
+    fn add_references<'r>(
         &mut self,
         message: impl Fn(&[Part]) -> Vec<Part>,
         references: impl Iterator<Item = &'r OwnerReference>,
@@ -127,65 +132,65 @@ impl Changes<'_> {
         self.add(message, owners);
     }
 
-    fn owners(&mut self, old: &[OwnerReference], new: &[OwnerReference], namespace: Name) {
+    fn add_owner_changes(&mut self, old: &[OwnerReference], new: &[OwnerReference], namespace: Name) {
         let lang = self.lang;
-        let of_uid =
+        let find_by_uid =
             |list: &[OwnerReference], uid: Name| list.iter().find(|reference| reference.uid == uid).copied();
-        self.references(
+        self.add_references(
             |list| parts!(lang, step_change_owners_added, [owners = list]),
             new.iter()
-                .filter(|reference| of_uid(old, reference.uid).is_none()),
+                .filter(|reference| find_by_uid(old, reference.uid).is_none()),
             namespace,
         );
-        self.references(
+        self.add_references(
             |list| parts!(lang, step_change_owners_removed, [owners = list]),
             old.iter()
-                .filter(|reference| of_uid(new, reference.uid).is_none()),
+                .filter(|reference| find_by_uid(new, reference.uid).is_none()),
             namespace,
         );
-        let changed = |predicate: fn(&OwnerReference, &OwnerReference) -> bool| {
+        let changed_references = |predicate: fn(&OwnerReference, &OwnerReference) -> bool| {
             new.iter().filter(move |reference| {
-                of_uid(old, reference.uid)
+                find_by_uid(old, reference.uid)
                     .is_some_and(|before| before != **reference && predicate(&before, reference))
             })
         };
-        self.references(
+        self.add_references(
             |list| parts!(lang, step_change_owners_block, [owners = list]),
-            changed(|before, after| !before.blocks() && after.blocks()),
+            changed_references(|before, after| !before.blocks() && after.blocks()),
             namespace,
         );
-        self.references(
+        self.add_references(
             |list| parts!(lang, step_change_owners_unblocked, [owners = list]),
-            changed(|before, after| before.blocks() && !after.blocks()),
+            changed_references(|before, after| before.blocks() && !after.blocks()),
             namespace,
         );
-        self.references(
+        self.add_references(
             |list| parts!(lang, step_change_owners_other, [owners = list]),
-            changed(|before, after| before.blocks() == after.blocks()),
+            changed_references(|before, after| before.blocks() == after.blocks()),
             namespace,
         );
     }
 
-    fn facts(&mut self, old: &Facts, new: &Facts) {
+    fn add_facts_changes(&mut self, old: &Facts, new: &Facts) {
         match (old, new) {
-            (Facts::Pod(old), Facts::Pod(new)) => self.pod(old, new),
-            (Facts::Node(old), Facts::Node(new)) => self.node(old, new),
+            (Facts::Pod(old), Facts::Pod(new)) => self.add_pod_changes(old, new),
+            (Facts::Node(old), Facts::Node(new)) => self.add_node_changes(old, new),
             (Facts::Lease(old), Facts::Lease(new)) if old != new => {
-                let renewed = new.renew_time.map_or("-".to_owned(), |time| time.to_string());
-                self.list.push(parts!(
+                let renew_time = new.renew_time.map_or("-".to_owned(), |time| time.to_string());
+                self.descriptions.push(parts!(
                     self.lang,
                     step_change_renewed,
-                    [time = [identifier(renewed)]]
+                    [time = [identifier(renew_time)]]
                 ));
             }
-            (Facts::Namespace(old), Facts::Namespace(new)) => self.namespace(old, new),
+            (Facts::Namespace(old), Facts::Namespace(new)) => self.add_namespace_changes(old, new),
             _ => {}
         }
     }
 
-    fn pod(&mut self, old: &PodFacts, new: &PodFacts) {
+    fn add_pod_changes(&mut self, old: &PodFacts, new: &PodFacts) {
         if old.phase != new.phase {
-            self.list.push(parts!(
+            self.descriptions.push(parts!(
                 self.lang,
                 step_change_phase,
                 [phase = [identifier(pod_phase(new.phase))]]
@@ -195,18 +200,20 @@ impl Changes<'_> {
             let detail = facts.detail.as_deref()?;
             Some(detail.condition(Name::READY)?.status)
         };
-        self.ready(ready(old), ready(new));
+        self.add_ready_change(ready(old), ready(new));
         let conditions = |facts: &PodFacts| facts.detail.as_ref().map(|detail| detail.conditions.clone());
         if ready(old) == ready(new) && conditions(old) != conditions(new) {
-            self.list.push(parts!(self.lang, step_change_conditions, []));
+            self.descriptions
+                .push(parts!(self.lang, step_change_conditions, []));
         }
     }
 
-    fn node(&mut self, old: &NodeFacts, new: &NodeFacts) {
+    fn add_node_changes(&mut self, old: &NodeFacts, new: &NodeFacts) {
         let ready = |facts: &NodeFacts| Some(facts.condition(Name::READY)?.status);
-        self.ready(ready(old), ready(new));
+        self.add_ready_change(ready(old), ready(new));
         if ready(old) == ready(new) && old.conditions != new.conditions {
-            self.list.push(parts!(self.lang, step_change_conditions, []));
+            self.descriptions
+                .push(parts!(self.lang, step_change_conditions, []));
         }
         let taints_only_in = |facts: &NodeFacts, other: &NodeFacts| -> Vec<Vec<Part>> {
             let taints = facts
@@ -229,9 +236,9 @@ impl Changes<'_> {
         );
     }
 
-    fn ready(&mut self, old: Option<ConditionStatus>, new: Option<ConditionStatus>) {
+    fn add_ready_change(&mut self, old: Option<ConditionStatus>, new: Option<ConditionStatus>) {
         if let Some(new) = new.filter(|_| old != new) {
-            self.list.push(parts!(
+            self.descriptions.push(parts!(
                 self.lang,
                 step_change_ready,
                 [status = [identifier(new.text())]]
@@ -239,28 +246,29 @@ impl Changes<'_> {
         }
     }
 
-    fn namespace(&mut self, old: &NamespaceFacts, new: &NamespaceFacts) {
+    fn add_namespace_changes(&mut self, old: &NamespaceFacts, new: &NamespaceFacts) {
         let lang = self.lang;
         if old.phase != new.phase {
             let phase = match new.phase {
                 NamespacePhase::Active => "Active",
                 NamespacePhase::Terminating => "Terminating",
             };
-            self.list
+            self.descriptions
                 .push(parts!(lang, step_change_phase, [phase = [identifier(phase)]]));
         }
         if old.spec_finalizers != new.spec_finalizers {
             if new.spec_finalizers.is_empty() {
-                self.list.push(parts!(lang, step_change_no_spec_finalizers, []));
+                self.descriptions
+                    .push(parts!(lang, step_change_no_spec_finalizers, []));
             } else {
-                self.identifiers(
+                self.add_identifiers(
                     |list| parts!(lang, step_change_spec_finalizers, [finalizers = list]),
                     new.spec_finalizers.iter(),
                 );
             }
         }
         if old.conditions != new.conditions {
-            self.list.push(parts!(lang, step_change_conditions, []));
+            self.descriptions.push(parts!(lang, step_change_conditions, []));
         }
     }
 }

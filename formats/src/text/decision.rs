@@ -7,8 +7,8 @@ use kubeloupe_core::gc::Identity;
 use kubeloupe_core::sim::{Decision, NamespaceDecision};
 
 impl Formatter<'_> {
-    pub(super) fn decision(&self, item: &Identity, decision: &Decision) -> Vec<Part> {
-        let object = self.identity(*item);
+    pub(super) fn decision_parts(&self, item: &Identity, decision: &Decision) -> Vec<Part> {
+        let object = self.identity_part(*item);
 
         match decision {
             Decision::Keep => parts!(self.lang, step_decided_keep, [object = object]),

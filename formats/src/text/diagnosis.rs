@@ -26,24 +26,24 @@ pub fn outcome(outcome: Outcome, lang: Lang) -> &'static str {
 
 /// Describes a finding's problem in one sentence, without naming the object.
 pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
-    let others = identity_list(&finding.others, cluster, lang);
+    let related_objects = identity_list(&finding.others, cluster, lang);
     match &finding.problem {
         Problem::Terminating => {
-            let waits: Vec<String> = finding
+            let blockers: Vec<String> = finding
                 .chain
                 .iter()
                 .filter(|link| link.depth == 0)
                 .map(|link| link_text(link, cluster, lang))
                 .collect();
-            let waits = shortened(&waits, lang.semicolon(), lang);
+            let blockers = join_truncated(&blockers, lang.semicolon(), lang);
             if finding.others.is_empty() {
-                tr!(lang, finding_problem_terminating, blockers = waits)
+                tr!(lang, finding_problem_terminating, blockers = blockers)
             } else {
                 tr!(
                     lang,
                     finding_problem_terminating_owner_gone,
-                    blockers = waits,
-                    owner = others
+                    blockers = blockers,
+                    owner = related_objects
                 )
             }
         }
@@ -53,12 +53,14 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
             tr!(lang, finding_problem_follows_controller).to_owned()
         }
         Problem::Follows(Reason::ServiceRemoved) => tr!(lang, finding_problem_follows_service).to_owned(),
-        Problem::Follows(Reason::OwnerWaits) => tr!(lang, finding_problem_follows_waiting, owner = others),
-        Problem::Follows(Reason::Evicted) => tr!(lang, finding_problem_stranded, node = others),
-        Problem::Follows(_) => tr!(lang, finding_problem_follows_owner, owner = others),
+        Problem::Follows(Reason::OwnerWaits) => {
+            tr!(lang, finding_problem_follows_waiting, owner = related_objects)
+        }
+        Problem::Follows(Reason::Evicted) => tr!(lang, finding_problem_stranded, node = related_objects),
+        Problem::Follows(_) => tr!(lang, finding_problem_follows_owner, owner = related_objects),
         Problem::Reference { reference, fault } => {
             let names = &cluster.names;
-            let claimed = format!("{} {}", names.text(reference.kind), names.text(reference.name));
+            let referenced_owner = format!("{} {}", names.text(reference.kind), names.text(reference.name));
             let kind = kind_text(cluster, reference.api_version, reference.kind);
 
             let fault = if finding.outcome == Outcome::CannotVerify {
@@ -66,21 +68,21 @@ pub fn problem(finding: &Finding, cluster: &Cluster, lang: Lang) -> String {
             } else {
                 *fault
             };
-            fault_text(fault, &claimed, &others, &kind, lang)
+            fault_text(fault, &referenced_owner, &related_objects, &kind, lang)
         }
         Problem::TwoControllers => tr!(lang, finding_problem_two_controllers).to_owned(),
         Problem::UidNamedTwice(reference) => {
             let names = &cluster.names;
-            let claimed = format!("{} {}", names.text(reference.kind), names.text(reference.name));
-            tr!(lang, finding_problem_uid_named_twice, owner = claimed)
+            let referenced_owner = format!("{} {}", names.text(reference.kind), names.text(reference.name));
+            tr!(lang, finding_problem_uid_named_twice, owner = referenced_owner)
         }
-        Problem::SharedUid => tr!(lang, finding_problem_shared_uid, objects = others),
+        Problem::SharedUid => tr!(lang, finding_problem_shared_uid, objects = related_objects),
         Problem::Circle { blocking } => {
             let owns_itself = finding.others.is_empty();
             match (owns_itself, blocking) {
                 (true, _) => tr!(lang, finding_problem_owns_itself).to_owned(),
-                (false, false) => tr!(lang, finding_problem_cycle, objects = others),
-                (false, true) => tr!(lang, finding_problem_blocking_cycle, objects = others),
+                (false, false) => tr!(lang, finding_problem_cycle, objects = related_objects),
+                (false, true) => tr!(lang, finding_problem_blocking_cycle, objects = related_objects),
             }
         }
     }
@@ -123,13 +125,17 @@ fn fault_text(fault: ReferenceFault, owner: &str, actual: &str, kind: &str, lang
 pub fn link_text(link: &Link, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     match &link.blocker {
-        Blocker::Dependent(user)
+        Blocker::Dependent(dependent)
             if matches!(
-                (names.text(link.of.kind), names.text(user.kind)),
+                (names.text(link.of.kind), names.text(dependent.kind)),
                 ("PersistentVolumeClaim", "Pod") | ("PersistentVolume", "PersistentVolumeClaim")
             ) =>
         {
-            tr!(lang, finding_blocker_user, object = object(names, *user).text())
+            tr!(
+                lang,
+                finding_blocker_user,
+                object = object(names, *dependent).text()
+            )
         }
         other => blocker(other, cluster, lang),
     }
@@ -236,17 +242,17 @@ fn cause_text(cause: &Cause, lang: Lang) -> &'static str {
 }
 
 /// Describes what the dump lacks.
-pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
+pub fn missing_data_text(missing_data: &Missing, cluster: &Cluster, lang: Lang) -> String {
     let names = &cluster.names;
     let resource = |group: Name, resource: Name| match group {
         Name::EMPTY => names.text(resource).to_owned(),
         group => format!("{}.{}", names.text(resource), names.text(group)),
     };
-    match missing {
+    match missing_data {
         Missing::Kind(kind) => tr!(
             lang,
             fix_missing_kind,
-            resource = crate::reference::resource(cluster, *kind)
+            resource = crate::reference::kubectl_resource_name(cluster, *kind)
         ),
         Missing::Definitions => tr!(lang, fix_missing_crds).to_owned(),
         Missing::GroupVersion(group_version) => {
@@ -268,8 +274,8 @@ pub fn missing(missing: &Missing, cluster: &Cluster, lang: Lang) -> String {
 }
 
 /// Describes the purpose of a fix.
-pub fn aim(aim: FixGoal, lang: Lang) -> &'static str {
-    match aim {
+pub fn fix_goal_text(goal: FixGoal, lang: Lang) -> &'static str {
+    match goal {
         FixGoal::Frees => tr!(lang, fix_aim_frees),
         FixGoal::Keeps => tr!(lang, fix_aim_keeps),
         FixGoal::Repairs => tr!(lang, fix_aim_repairs),
@@ -297,15 +303,20 @@ fn identity_list(identities: &[Identity], cluster: &Cluster, lang: Lang) -> Stri
         .iter()
         .map(|identity| crate::reference::identity_reference(cluster, identity))
         .collect();
-    shortened(&texts, lang.comma(), lang)
+    join_truncated(&texts, lang.comma(), lang)
 }
 
 /// Lists the first three items and counts the rest.
-fn shortened(texts: &[String], separator: &str, lang: Lang) -> String {
+fn join_truncated(texts: &[String], separator: &str, lang: Lang) -> String {
     const MAX_NAMED: usize = 3;
-    let named = texts[..texts.len().min(MAX_NAMED)].join(separator);
+    let listed_items = texts[..texts.len().min(MAX_NAMED)].join(separator);
     match texts.len().saturating_sub(MAX_NAMED) {
-        0 => named,
-        more => tr!(lang, common_and_more, names = named, count = more.to_string()),
+        0 => listed_items,
+        omitted_count => tr!(
+            lang,
+            common_and_more,
+            names = listed_items,
+            count = omitted_count.to_string()
+        ),
     }
 }

@@ -20,7 +20,7 @@ pub fn sentence(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> St
 
 /// Like [`sentence`], but split into parts so that objects can be rendered as links.
 pub fn sentence_parts(effect: &Effect, names: &Names, kinds: &Kinds, lang: Lang) -> Vec<Part> {
-    Formatter { names, kinds, lang }.effect(effect)
+    Formatter { names, kinds, lang }.effect_parts(effect)
 }
 
 pub(super) struct Formatter<'a> {
@@ -30,35 +30,47 @@ pub(super) struct Formatter<'a> {
 }
 
 impl Formatter<'_> {
-    fn effect(&self, effect: &Effect) -> Vec<Part> {
+    fn effect_parts(&self, effect: &Effect) -> Vec<Part> {
         match effect {
             Effect::Written {
                 change,
                 before,
                 after,
-                by,
+                by: actor,
                 ..
             } => {
-                let (by, object) = (self.actor(*by), self.object(after));
+                let (actor_part, object) = (self.actor_part(*actor), self.object_part(after));
                 let before = before.as_deref().unwrap_or(after);
                 let changes = object_changes(self.names, before, after, self.lang);
                 match change {
-                    Change::Added => parts!(self.lang, step_object_created, [actor = by, object = object]),
-                    Change::Deleted => parts!(self.lang, step_object_removed, [actor = by, object = object]),
+                    Change::Added => parts!(
+                        self.lang,
+                        step_object_created,
+                        [actor = actor_part, object = object]
+                    ),
+                    Change::Deleted => parts!(
+                        self.lang,
+                        step_object_removed,
+                        [actor = actor_part, object = object]
+                    ),
                     Change::Modified if changes.is_empty() => {
-                        parts!(self.lang, step_object_rewritten, [actor = by, object = object])
+                        parts!(
+                            self.lang,
+                            step_object_rewritten,
+                            [actor = actor_part, object = object]
+                        )
                     }
                     Change::Modified => parts!(
                         self.lang,
                         step_object_changed,
-                        [actor = by, object = object, changes = changes]
+                        [actor = actor_part, object = object, changes = changes]
                     ),
                 }
             }
             Effect::Call(call) => {
                 let request = request_parts(self.names, self.kinds, &call.request);
                 let response = response_parts(&call.response, self.lang);
-                let actor = self.actor(call.by);
+                let actor = self.actor_part(call.by);
                 if call.injected {
                     parts!(
                         self.lang,
@@ -78,7 +90,7 @@ impl Formatter<'_> {
                 change,
                 object,
             } => {
-                let (actor, object) = (self.watcher(informer.watcher), self.object(object));
+                let (actor, object) = (self.watcher_part(informer.watcher), self.object_part(object));
                 match change {
                     Change::Added => parts!(self.lang, step_watch_added, [actor = actor, object = object]),
                     Change::Modified => {
@@ -92,15 +104,15 @@ impl Formatter<'_> {
             Effect::TakenIn { informer, count } => parts!(
                 self.lang,
                 step_watch_batch,
-                [actor = self.watcher(informer.watcher)],
+                [actor = self.watcher_part(informer.watcher)],
                 count = count
             ),
             Effect::Dropped { informer, object } => parts!(
                 self.lang,
                 step_watch_missed,
                 [
-                    actor = self.watcher(informer.watcher),
-                    object = self.object(object)
+                    actor = self.watcher_part(informer.watcher),
+                    object = self.object_part(object)
                 ]
             ),
             Effect::Enqueued {
@@ -108,23 +120,28 @@ impl Formatter<'_> {
                 item,
                 due,
                 failures,
-                why,
+                why: reason,
                 ..
             } => {
-                let (item, queue, why) = (
-                    self.item(item),
-                    self.queue(*queue),
-                    queue_reason_text(*why, self.lang),
+                let (item, queue, reason) = (
+                    self.item_parts(item),
+                    self.queue_part(*queue),
+                    queue_reason_text(*reason, self.lang),
                 );
                 let due = due.map(|due| time(due.0));
                 match (due, failures) {
-                    (None, _) => parts!(self.lang, step_queued, [item = item, queue = queue], reason = why),
+                    (None, _) => parts!(
+                        self.lang,
+                        step_queued,
+                        [item = item, queue = queue],
+                        reason = reason
+                    ),
                     (Some(due), Some(failures)) if *failures > 0 => {
                         parts!(
                             self.lang,
                             step_requeued,
                             [item = item, queue = queue, time = due],
-                            reason = why,
+                            reason = reason,
                             failures = failures
                         )
                     }
@@ -132,14 +149,14 @@ impl Formatter<'_> {
                         self.lang,
                         step_queued_until,
                         [item = item, queue = queue, time = due],
-                        reason = why
+                        reason = reason
                     ),
                 }
             }
             Effect::Due { queue, item } => parts!(
                 self.lang,
                 step_due,
-                [item = self.item(item), queue = self.queue(*queue)]
+                [item = self.item_parts(item), queue = self.queue_part(*queue)]
             ),
             Effect::Dequeued {
                 item: Item::GraphChange { change, identity },
@@ -147,50 +164,69 @@ impl Formatter<'_> {
             } => parts!(
                 self.lang,
                 step_graph_event_handled,
-                [object = self.identity(*identity)],
+                [object = self.identity_part(*identity)],
                 event = event_text(*change, self.lang)
             ),
             Effect::Dequeued { queue, item } => {
                 parts!(
                     self.lang,
                     step_dequeued,
-                    [item = self.item(item), queue = self.queue(*queue)]
+                    [item = self.item_parts(item), queue = self.queue_part(*queue)]
                 )
             }
-            Effect::Forgotten { queue, item, why, .. } => {
-                let why = queue_reason_text(*why, self.lang);
+            Effect::Forgotten {
+                queue,
+                item,
+                why: reason,
+                ..
+            } => {
+                let reason = queue_reason_text(*reason, self.lang);
                 parts!(
                     self.lang,
                     step_forgotten,
-                    [item = self.item(item), queue = self.queue(*queue)],
-                    reason = why
+                    [item = self.item_parts(item), queue = self.queue_part(*queue)],
+                    reason = reason
                 )
             }
             Effect::NodeAdded { node, .. } => {
-                parts!(self.lang, step_graph_added, [object = self.identity(*node)])
+                parts!(self.lang, step_graph_added, [object = self.identity_part(*node)])
             }
             Effect::VirtualAdded { node, dependent, .. } => parts!(
                 self.lang,
                 step_graph_virtual_added,
                 [
-                    owner = self.identity(*node),
-                    dependent = self.identity(*dependent)
+                    owner = self.identity_part(*node),
+                    dependent = self.identity_part(*dependent)
                 ]
             ),
             Effect::NodeObserved { node, was: None, .. } => {
-                parts!(self.lang, step_graph_observed, [object = self.identity(*node)])
+                parts!(
+                    self.lang,
+                    step_graph_observed,
+                    [object = self.identity_part(*node)]
+                )
             }
             Effect::NodeObserved {
-                node, was: Some(was), ..
+                node,
+                was: Some(previous),
+                ..
             } => parts!(
                 self.lang,
                 step_graph_corrected,
-                [object = self.identity(*node), previous = self.identity(*was)]
+                [
+                    object = self.identity_part(*node),
+                    previous = self.identity_part(*previous)
+                ]
             ),
-            Effect::NodeReidentified { node, was, .. } => parts!(
+            Effect::NodeReidentified {
+                node, was: previous, ..
+            } => parts!(
                 self.lang,
                 step_graph_reidentified,
-                [object = self.identity(*node), previous = self.identity(*was)]
+                [
+                    object = self.identity_part(*node),
+                    previous = self.identity_part(*previous)
+                ]
             ),
             Effect::NodeUpdated {
                 node,
@@ -202,7 +238,7 @@ impl Formatter<'_> {
             } => {
                 let flags = (*being_deleted, *deleting_dependents);
                 let changes = node_changes(self.names, node.namespace, added, removed, flags, self.lang);
-                let node = self.identity(*node);
+                let node = self.identity_part(*node);
                 if changes.is_empty() {
                     parts!(self.lang, step_graph_unchanged, [object = node])
                 } else {
@@ -210,50 +246,58 @@ impl Formatter<'_> {
                 }
             }
             Effect::NodeRemoved { node, .. } => {
-                parts!(self.lang, step_graph_removed, [object = self.identity(*node)])
+                parts!(
+                    self.lang,
+                    step_graph_removed,
+                    [object = self.identity_part(*node)]
+                )
             }
             Effect::CacheAdded { owner, .. } => {
-                parts!(self.lang, step_cache_added, [owner = self.identity(*owner)])
+                parts!(self.lang, step_cache_added, [owner = self.identity_part(*owner)])
             }
             Effect::CacheHit { owner, .. } => {
-                parts!(self.lang, step_cache_hit, [owner = self.identity(*owner)])
+                parts!(self.lang, step_cache_hit, [owner = self.identity_part(*owner)])
             }
             Effect::CacheEvicted { owner } => {
-                parts!(self.lang, step_cache_evicted, [owner = self.identity(*owner)])
+                parts!(
+                    self.lang,
+                    step_cache_evicted,
+                    [owner = self.identity_part(*owner)]
+                )
             }
             Effect::Classified {
                 item,
                 reference,
                 class,
-                because,
+                because: reason,
                 ..
             } => {
                 let owner = [owner(self.names, reference, item.namespace)];
                 let class = class_text(*class, self.lang);
-                let because = class_reason_text(*because, self.lang);
+                let reason = class_reason_text(*reason, self.lang);
                 parts!(
                     self.lang,
                     step_classified,
-                    [object = self.identity(*item), owner = owner],
+                    [object = self.identity_part(*item), owner = owner],
                     class = class,
-                    reason = because
+                    reason = reason
                 )
             }
-            Effect::Decided { item, decision, .. } => self.decision(item, decision),
+            Effect::Decided { item, decision, .. } => self.decision_parts(item, decision),
             Effect::EventRecorded(record) => {
                 let message = [text(event_message(self.names, record))];
                 parts!(
                     self.lang,
                     step_event_recorded,
-                    [object = self.identity(record.regarding), message = message]
+                    [object = self.identity_part(record.regarding), message = message]
                 )
             }
-            Effect::Workload(effect) => self.workload(effect),
-            Effect::Waits { by, delay, .. } => {
+            Effect::Workload(effect) => self.workload_effect_parts(effect),
+            Effect::Waits { by: actor, delay, .. } => {
                 parts!(
                     self.lang,
                     step_waits,
-                    [actor = self.actor(*by), duration = time(delay.0)]
+                    [actor = self.actor_part(*actor), duration = time(delay.0)]
                 )
             }
             Effect::Nodes { effect, .. } => node_effect(effect, self.names, self.lang),
@@ -263,16 +307,16 @@ impl Formatter<'_> {
                 parts!(self.lang, step_monitors_started, [], count = count)
             }
             Effect::MonitorStarted { kind, .. } => {
-                parts!(self.lang, step_monitor_started, [kind = self.kind(*kind)])
+                parts!(self.lang, step_monitor_started, [kind = self.kind_part(*kind)])
             }
             Effect::MonitorStopped { kind, .. } => {
-                parts!(self.lang, step_monitor_stopped, [kind = self.kind(*kind)])
+                parts!(self.lang, step_monitor_stopped, [kind = self.kind_part(*kind)])
             }
             Effect::MonitorBroke { kind, fails: true } => {
-                parts!(self.lang, step_monitor_fails, [kind = self.kind(*kind)])
+                parts!(self.lang, step_monitor_fails, [kind = self.kind_part(*kind)])
             }
             Effect::MonitorBroke { kind, fails: false } => {
-                parts!(self.lang, step_monitor_recovers, [kind = self.kind(*kind)])
+                parts!(self.lang, step_monitor_recovers, [kind = self.kind_part(*kind)])
             }
             Effect::WorkersStarted { all_synced: true, .. } => {
                 parts!(self.lang, step_workers_start_synced, [])
@@ -280,18 +324,18 @@ impl Formatter<'_> {
             Effect::WorkersStarted {
                 all_synced: false, ..
             } => parts!(self.lang, step_workers_start_anyway, []),
-            Effect::Throttled { by, delay, .. } => {
+            Effect::Throttled { by: actor, delay, .. } => {
                 parts!(
                     self.lang,
                     step_throttled,
-                    [actor = self.actor(*by), duration = time(delay.0)]
+                    [actor = self.actor_part(*actor), duration = time(delay.0)]
                 )
             }
             Effect::ClockMoved { to } => parts!(self.lang, step_clock_moved, [time = time(to.0)]),
         }
     }
 
-    fn kind(&self, kind: KindId) -> [Part; 1] {
+    fn kind_part(&self, kind: KindId) -> [Part; 1] {
         let kind = self.kinds.get(kind);
         [identifier(format!(
             "{} {}",
@@ -300,11 +344,11 @@ impl Formatter<'_> {
         ))]
     }
 
-    pub(super) fn actor(&self, actor: Actor) -> [Part; 1] {
+    pub(super) fn actor_part(&self, actor: Actor) -> [Part; 1] {
         [text(actor_text(actor, self.lang))]
     }
 
-    fn watcher(&self, watcher: Watcher) -> [Part; 1] {
+    fn watcher_part(&self, watcher: Watcher) -> [Part; 1] {
         [text(match watcher {
             Watcher::GarbageCollector => tr!(self.lang, step_garbage_collector),
             Watcher::NamespaceController => tr!(self.lang, step_namespace_controller),
@@ -314,8 +358,8 @@ impl Formatter<'_> {
         })]
     }
 
-    fn queue(&self, queue: QueueName) -> [Part; 1] {
-        [identifier(match queue {
+    fn queue_part(&self, queue_name: QueueName) -> [Part; 1] {
+        [identifier(match queue_name {
             QueueName::GraphChanges => "graphChanges",
             QueueName::AttemptToDelete => "attemptToDelete",
             QueueName::AttemptToOrphan => "attemptToOrphan",
@@ -327,22 +371,22 @@ impl Formatter<'_> {
         })]
     }
 
-    pub(super) fn identity(&self, identity: Identity) -> [Part; 1] {
+    pub(super) fn identity_part(&self, identity: Identity) -> [Part; 1] {
         [object(self.names, identity)]
     }
 
-    fn object(&self, object: &Object) -> [Part; 1] {
+    fn object_part(&self, object: &Object) -> [Part; 1] {
         let kind = self.kinds.get(object.kind);
-        self.identity(Identity::of(object, kind.preferred(), kind.kind))
+        self.identity_part(Identity::of(object, kind.preferred(), kind.kind))
     }
 
-    fn item(&self, item: &Item) -> Vec<Part> {
-        match item {
-            Item::Node { identity, .. } => self.identity(*identity).into(),
+    fn item_parts(&self, queue_item: &Item) -> Vec<Part> {
+        match queue_item {
+            Item::Node { identity, .. } => self.identity_part(*identity).into(),
             Item::GraphChange { change, identity } => parts!(
                 self.lang,
                 step_item_event,
-                [object = self.identity(*identity)],
+                [object = self.identity_part(*identity)],
                 event = event_text(*change, self.lang)
             ),
             Item::Namespace { name } => {
@@ -358,7 +402,7 @@ impl Formatter<'_> {
                 };
                 parts!(self.lang, step_item_namespace, [name = [namespace]])
             }
-            Item::Key { queue, key } => self.key(*queue, *key).to_vec(),
+            Item::Key { queue, key } => self.key_part(*queue, *key).to_vec(),
         }
     }
 }
@@ -401,8 +445,8 @@ pub(super) fn actor_text(actor: Actor, lang: Lang) -> &'static str {
     }
 }
 
-fn queue_reason_text(why: QueueReason, lang: Lang) -> &'static str {
-    match why {
+fn queue_reason_text(reason: QueueReason, lang: Lang) -> &'static str {
+    match reason {
         QueueReason::VirtualOwner => tr!(lang, step_why_virtual_owner),
         QueueReason::BadCoordinates => tr!(lang, step_why_bad_coordinates),
         QueueReason::OwnerRemoved => tr!(lang, step_why_owner_removed),
@@ -436,8 +480,8 @@ fn class_text(class: ReferenceClass, lang: Lang) -> &'static str {
     }
 }
 
-fn class_reason_text(because: ClassReason, lang: Lang) -> &'static str {
-    match because {
+fn class_reason_text(reason: ClassReason, lang: Lang) -> &'static str {
+    match reason {
         ClassReason::CachedAbsent => tr!(lang, step_because_cached_absent),
         ClassReason::NotFound => tr!(lang, step_because_not_found),
         ClassReason::OtherUid => tr!(lang, step_because_other_uid),

@@ -54,28 +54,28 @@ pub fn workload_event(
     name: &str,
     event: &WorkloadEvent,
 ) -> (&'static str, &'static str, String) {
-    let named = |name: Name| context.names.text(name);
-    let error = |error| sync_error(context, Epoch::DEFAULT, error);
+    let name_text = |name: Name| context.names.text(name);
+    let error_text = |error| sync_error(context, Epoch::DEFAULT, error);
     match event {
         WorkloadEvent::Pod(PodEvent::Created(pod)) => (
             "Normal",
             "SuccessfulCreate",
-            format!("Created pod: {}", named(*pod)),
+            format!("Created pod: {}", name_text(*pod)),
         ),
         WorkloadEvent::Pod(PodEvent::Deleted(pod)) => (
             "Normal",
             "SuccessfulDelete",
-            format!("Deleted pod: {}", named(*pod)),
+            format!("Deleted pod: {}", name_text(*pod)),
         ),
-        WorkloadEvent::Pod(PodEvent::CreateFailed(why)) => (
+        WorkloadEvent::Pod(PodEvent::CreateFailed(error)) => (
             "Warning",
             "FailedCreate",
-            format!("Error creating: {}", error(why)),
+            format!("Error creating: {}", error_text(error)),
         ),
-        WorkloadEvent::Pod(PodEvent::DeleteFailed(why)) => (
+        WorkloadEvent::Pod(PodEvent::DeleteFailed(error)) => (
             "Warning",
             "FailedDelete",
-            format!("Error deleting: {}", error(why)),
+            format!("Error deleting: {}", error_text(error)),
         ),
         WorkloadEvent::Deployment(event) => match event {
             DeploymentEvent::Scaled { set, from, to } => (
@@ -84,16 +84,16 @@ pub fn workload_event(
                 format!(
                     "Scaled {} replica set {} from {from} to {to}",
                     if from < to { "up" } else { "down" },
-                    named(*set)
+                    name_text(*set)
                 ),
             ),
-            DeploymentEvent::CreateFailed(set, why) => (
+            DeploymentEvent::CreateFailed(set, error) => (
                 "Warning",
                 "ReplicaSetCreateError",
                 format!(
                     "Failed to create new replica set {:?}: {}",
-                    named(*set),
-                    error(why)
+                    name_text(*set),
+                    error_text(error)
                 ),
             ),
             DeploymentEvent::SelectingAll => (

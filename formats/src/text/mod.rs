@@ -24,14 +24,16 @@ pub use crate::error::message::describe_error;
 pub use crate::wire::workload_message::{MessageContext, condition_message, sync_error};
 pub use api_message::status_message;
 pub use changes::taint_text;
-pub use diagnosis::{aim, blocker, edit_without_command, link_text, missing, outcome, problem};
+pub use diagnosis::{
+    blocker, edit_without_command, fix_goal_text, link_text, missing_data_text, outcome, problem,
+};
 pub use effect::{sentence, sentence_parts};
 pub use event_message::{event_message, workload_event};
 pub use node_effect::{node_effect_id, zone_name};
-pub use note::{describe_note, describe_notes, refusal_note};
+pub use note::{describe_note, describe_notes, rejection_note};
 pub use part::{Part, join};
 pub use request::describe_request;
 pub use rule::{RULES, RuleEntry, UpstreamSource, rule, rule_entry};
 pub use switch::switch;
-pub use verdict::{assumption, explanation, fate, reason, reason_sentence, waits_for};
+pub use verdict::{assumption, explanation, object_outcome_text, reason, reason_sentence, waits_for};
 pub use workload_effect::workload_key;

@@ -31,11 +31,14 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
             node_no_heartbeat,
             [node = node(name), time = time(since.0), grace = time(grace.0)]
         ),
-        NodeEffect::Skipped { node: name, why } => parts!(
+        NodeEffect::Skipped {
+            node: name,
+            why: reason,
+        } => parts!(
             lang,
             node_skipped,
             [node = node(name)],
-            reason = skip_text(*why, lang)
+            reason = skip_reason_text(*reason, lang)
         ),
         NodeEffect::LeaseRecorded { node: name, version } => {
             parts!(
@@ -78,11 +81,14 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
             size,
             not_ready,
             qps,
-            swapped,
+            swapped: limiter_replaced,
         } => parts!(
             lang,
             node_zone_changed,
-            [zone = zone(key), rate = [text(rate_text(*qps, *swapped, lang))]],
+            [
+                zone = zone(key),
+                rate = [text(rate_text(*qps, *limiter_replaced, lang))]
+            ],
             from = state(*from),
             to = state(*to),
             not_ready = not_ready,
@@ -105,13 +111,13 @@ pub(super) fn node_effect(effect: &NodeEffect, names: &Names, lang: Lang) -> Vec
             parts!(lang, node_heartbeats, [], leases = leases, statuses = statuses)
         }
         NodeEffect::KubeletSilent {
-            node: at,
+            node: node_name,
             namespace,
             name,
         } => parts!(
             lang,
             node_kubelet_unreachable,
-            [node = node(at), pod = pod(namespace, name)]
+            [node = node(node_name), pod = pod(namespace, name)]
         ),
         NodeEffect::WouldCrash { node: name } => parts!(lang, node_would_crash, [node = node(name)]),
     }
@@ -145,8 +151,8 @@ fn rate_text(qps: Rate, limiter_replaced: bool, lang: Lang) -> String {
     }
 }
 
-fn skip_text(why: SkipReason, lang: Lang) -> &'static str {
-    match why {
+fn skip_reason_text(reason: SkipReason, lang: Lang) -> &'static str {
+    match reason {
         SkipReason::Stale => tr!(lang, node_skip_stale),
         SkipReason::Lookup => tr!(lang, node_skip_lookup),
         SkipReason::RetriesExhausted => tr!(lang, node_skip_retries),

@@ -1,4 +1,4 @@
-//! Describes each [`Note`]: something that was skipped, assumed or ignored in an input.
+//! Describes each [`Note`], which reports what was skipped, assumed or ignored in an input.
 
 use super::Lang;
 use super::switch::switch;
@@ -6,7 +6,7 @@ use crate::dump::NoteKind;
 use crate::dump::note::NotListed;
 use crate::dump::{Note, Skipped};
 use crate::error::Issue;
-use crate::error::message::{describe_error, place};
+use crate::error::message::{describe_error, describe_place};
 use crate::input::source::FileSkipReason;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Name, ObjectKey};
@@ -17,12 +17,19 @@ use kubeloupe_core::versions::{COMPARED_MINORS, changes_between};
 const MAX_NAMED: usize = 3;
 
 /// Describes a scenario action that the API server rejected.
-pub fn refusal_note(lang: Lang, at: &str, request: &str, code: &str, message: &str, rule: &str) -> String {
+pub fn rejection_note(
+    lang: Lang,
+    time: &str,
+    request: &str,
+    code: &str,
+    message: &str,
+    rule: &str,
+) -> String {
     let message = message.trim_end_matches('.');
     tr!(
         lang,
         note_action_refused,
-        time = at,
+        time = time,
         request = request,
         status = code,
         message = message,
@@ -34,35 +41,55 @@ pub fn refusal_note(lang: Lang, at: &str, request: &str, code: &str, message: &s
 pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
     let (names, kinds) = (&cluster.names, &cluster.kinds);
     match note {
-        Note::Duplicates(keys) => tr!(lang, note_duplicates, objects = objects(cluster, keys, lang)),
-        Note::Recreated(keys) => tr!(lang, note_recreated, objects = objects(cluster, keys, lang)),
-        Note::SharedUid(keys) => tr!(lang, note_shared_uid, objects = objects(cluster, keys, lang)),
-        Note::UidMadeUp(keys) => tr!(lang, note_uid_generated, objects = objects(cluster, keys, lang)),
+        Note::Duplicates(keys) => tr!(
+            lang,
+            note_duplicates,
+            objects = object_list_text(cluster, keys, lang)
+        ),
+        Note::Recreated(keys) => tr!(
+            lang,
+            note_recreated,
+            objects = object_list_text(cluster, keys, lang)
+        ),
+        Note::SharedUid(keys) => tr!(
+            lang,
+            note_shared_uid,
+            objects = object_list_text(cluster, keys, lang)
+        ),
+        Note::UidMadeUp(keys) => tr!(
+            lang,
+            note_uid_generated,
+            objects = object_list_text(cluster, keys, lang)
+        ),
         Note::OwnerWithoutUid(keys) => tr!(
             lang,
             note_owner_without_uid,
-            objects = objects(cluster, keys, lang)
+            objects = object_list_text(cluster, keys, lang)
         ),
-        Note::OwnerGuessed(keys) => tr!(lang, note_owner_guessed, objects = objects(cluster, keys, lang)),
+        Note::OwnerGuessed(keys) => tr!(
+            lang,
+            note_owner_guessed,
+            objects = object_list_text(cluster, keys, lang)
+        ),
         Note::UidFromReferences(keys) => tr!(
             lang,
             note_uid_from_references,
-            objects = objects(cluster, keys, lang)
+            objects = object_list_text(cluster, keys, lang)
         ),
         Note::NamespaceAssumed(keys) => tr!(
             lang,
             note_namespace_assumed,
-            objects = objects(cluster, keys, lang)
+            objects = object_list_text(cluster, keys, lang)
         ),
         Note::NamespaceDropped(keys) => tr!(
             lang,
             note_namespace_dropped,
-            objects = objects(cluster, keys, lang)
+            objects = object_list_text(cluster, keys, lang)
         ),
         Note::ApiVersionAssumed(keys) => tr!(
             lang,
             note_api_version_assumed,
-            objects = objects(cluster, keys, lang)
+            objects = object_list_text(cluster, keys, lang)
         ),
         Note::KindAssumed(kind) => {
             let kind = kinds.get(*kind);
@@ -87,7 +114,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             kind = names.text(kinds.get(*kind).kind)
         ),
         Note::FromGraph {
-            place: at,
+            place: location,
             objects,
             unobserved,
             doubtful_edges,
@@ -95,7 +122,7 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             let note = tr!(
                 lang,
                 note_from_graph,
-                place = place(at, lang),
+                place = describe_place(location, lang),
                 count = objects,
                 unobserved = unobserved
             );
@@ -109,19 +136,32 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
                 ),
             }
         }
-        Note::Skipped { place: at, item, why } => {
-            let mut place = place(at, lang);
+        Note::Skipped {
+            place: location,
+            item,
+            why: reason,
+        } => {
+            let mut place = describe_place(location, lang);
             if let Some(item) = item {
                 place.push_str(lang.comma());
                 place.push_str(&format!("items[{item}]"));
             }
-            tr!(lang, note_skipped, place = place, reason = skipped(*why, lang))
+            tr!(
+                lang,
+                note_skipped,
+                place = place,
+                reason = skip_reason_text(*reason, lang)
+            )
         }
         Note::MoreSkipped(count) => tr!(lang, note_more_skipped, count = count),
         Note::FileSkipped(error) if note.is_warning() => describe_error(error, lang),
         Note::FileSkipped(error) => tr!(lang, note_file_skipped, error = describe_error(error, lang)),
-        Note::FilesPassedOver { why, first, count } => {
-            let why = match why {
+        Note::FilesPassedOver {
+            why: reason,
+            first,
+            count,
+        } => {
+            let reason = match reason {
                 FileSkipReason::Name => tr!(lang, note_skipped_extension),
                 FileSkipReason::Link => tr!(lang, note_skipped_link),
                 FileSkipReason::Special => tr!(lang, note_skipped_special),
@@ -131,20 +171,39 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
                 lang,
                 note_files_skipped,
                 first = first,
-                reason = why,
+                reason = reason,
                 count = count
             )
         }
-        Note::StrayText { place: at, count } => {
-            tr!(lang, note_stray_text, place = place(at, lang), count = count)
+        Note::StrayText {
+            place: location,
+            count,
+        } => {
+            tr!(
+                lang,
+                note_stray_text,
+                place = describe_place(location, lang),
+                count = count
+            )
         }
-        Note::TextPassedOver { place: at, count } => {
-            tr!(lang, note_logs_skipped, place = place(at, lang), count = count)
+        Note::TextPassedOver {
+            place: location,
+            count,
+        } => {
+            tr!(
+                lang,
+                note_logs_skipped,
+                place = describe_place(location, lang),
+                count = count
+            )
         }
-        Note::IncompleteDiscovery { place: at, groups } => tr!(
+        Note::IncompleteDiscovery {
+            place: location,
+            groups,
+        } => tr!(
             lang,
             note_incomplete_discovery,
-            place = place(at, lang),
+            place = describe_place(location, lang),
             groups = groups.join(lang.comma())
         ),
         Note::ApiServiceUnavailable { name, reason } => tr!(
@@ -153,18 +212,24 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             name = names.text(*name),
             reason = names.text(*reason)
         ),
-        Note::NotRead { what, why } => tr!(
+        Note::NotRead {
+            what: resource,
+            why: reason,
+        } => tr!(
             lang,
             note_not_read,
-            resource = what,
-            reason = not_listed(*why, lang)
+            resource = resource,
+            reason = not_listed_reason_text(*reason, lang)
         ),
-        Note::OneNamespaceRead { namespace, beyond } => {
+        Note::OneNamespaceRead {
+            namespace,
+            beyond: cluster_scoped_count,
+        } => {
             tr!(
                 lang,
                 note_one_namespace_read,
                 namespace = namespace,
-                count = beyond
+                count = cluster_scoped_count
             )
         }
         Note::EventsNotRead => tr!(lang, note_events_not_read).to_owned(),
@@ -196,20 +261,20 @@ pub fn describe_note(note: &Note, cluster: &Cluster, lang: Lang) -> String {
             tr!(
                 lang,
                 note_discovery_failure_reported,
-                namespace = object(cluster, namespace)
+                namespace = object_text(cluster, namespace)
             )
         }
         Note::ControllerWithoutPods(controller) => tr!(lang, note_controller, name = controller),
         _ if matches!(note.kind(), NoteKind::PatchedSpecIgnored) => tr!(lang, note_patched_spec).to_owned(),
         Note::FlagWithoutEffect(flag) => tr!(lang, note_flag, name = flag),
-        Note::OlderMinor(minor) => older_minor(*minor, lang),
+        Note::OlderMinor(minor) => older_minor_text(*minor, lang),
         Note::SwitchWithoutEffect(switch) => tr!(lang, note_switch, name = switch.name()),
         Note::GateWithoutEffect(gate) => tr!(lang, note_gate, name = gate.name()),
     }
 }
 
-fn not_listed(why: NotListed, lang: Lang) -> String {
-    let text = match why {
+fn not_listed_reason_text(reason: NotListed, lang: Lang) -> String {
+    let text = match reason {
         NotListed::Unauthorized => tr!(lang, note_not_listed_unauthorized),
         NotListed::Forbidden => tr!(lang, note_not_listed_forbidden),
         NotListed::NotFound => tr!(lang, note_not_listed_not_found),
@@ -226,14 +291,14 @@ fn not_listed(why: NotListed, lang: Lang) -> String {
 
 /// Describes a version that is older than those compared with upstream, by listing how it is known to differ from the
 /// oldest of them.
-fn older_minor(minor: u32, lang: Lang) -> String {
-    let known = changes_between(*COMPARED_MINORS.start(), minor)
+fn older_minor_text(minor: u32, lang: Lang) -> String {
+    let differences = changes_between(*COMPARED_MINORS.start(), minor)
         .into_iter()
         .filter(|change| change.switch.is_simulated())
         .map(|change| switch(change.switch, change.on, lang).to_owned())
         .reduce(|first, second| tr!(lang, common_sentences, first = first, second = second));
-    match known {
-        Some(known) => tr!(lang, note_older_minor, minor = minor, differences = known),
+    match differences {
+        Some(differences) => tr!(lang, note_older_minor, minor = minor, differences = differences),
         None => tr!(lang, note_older_minor_same, minor = minor),
     }
 }
@@ -242,27 +307,35 @@ fn older_minor(minor: u32, lang: Lang) -> String {
 /// named and the rest are counted.
 pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<String> {
     let mut lines = Vec::new();
-    let mut files: usize = 0;
+    let mut skipped_file_count: usize = 0;
     let mut reported: SortedSet<(&str, &str)> = SortedSet::new();
     let mut counts: SortedMap<(&str, &str), u64> = SortedMap::new();
     for note in notes {
-        if let Note::Skipped { place, why, .. } = note {
-            *counts.entry((&place.source, why.as_str())).or_default() += 1;
+        if let Note::Skipped {
+            place, why: reason, ..
+        } = note
+        {
+            *counts.entry((&place.source, reason.as_str())).or_default() += 1;
         }
     }
     // List missing input first, so that notes about harmless files do not use up the limit of `MAX_NAMED`.
-    let (missing, others): (Vec<_>, Vec<_>) = notes.iter().partition(|note| note.is_missing_input());
-    let mut with_duplicates = 0;
-    for note in missing.into_iter().chain(others) {
+    let (missing_input_notes, other_notes): (Vec<_>, Vec<_>) =
+        notes.iter().partition(|note| note.is_missing_input());
+    let mut duplicate_key_count = 0;
+    for note in missing_input_notes.into_iter().chain(other_notes) {
         match note {
             Note::FileSkipped(_) if matches!(note.kind(), NoteKind::Warning(Issue::DuplicateKey(_))) => {
-                with_duplicates += 1;
-                if with_duplicates <= MAX_NAMED {
+                duplicate_key_count += 1;
+                if duplicate_key_count <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));
                 }
             }
-            Note::Skipped { place: at, why, .. } => {
-                let key = (at.source.as_str(), why.as_str());
+            Note::Skipped {
+                place: location,
+                why: reason,
+                ..
+            } => {
+                let key = (location.source.as_str(), reason.as_str());
                 let count = counts.get(&key).copied().unwrap_or(1);
                 if count <= MAX_NAMED as u64 {
                     lines.push(describe_note(note, cluster, lang));
@@ -270,37 +343,37 @@ pub fn describe_notes(notes: &[Note], cluster: &Cluster, lang: Lang) -> Vec<Stri
                     lines.push(tr!(
                         lang,
                         note_skipped_more,
-                        place = place(at, lang),
+                        place = describe_place(location, lang),
                         count = count - 1,
-                        reason = skipped(*why, lang)
+                        reason = skip_reason_text(*reason, lang)
                     ));
                 }
             }
             Note::FileSkipped(_) if !note.is_warning() => {
-                files += 1;
-                if files <= MAX_NAMED {
+                skipped_file_count += 1;
+                if skipped_file_count <= MAX_NAMED {
                     lines.push(describe_note(note, cluster, lang));
                 }
             }
             note => lines.push(describe_note(note, cluster, lang)),
         }
     }
-    if with_duplicates > MAX_NAMED {
+    if duplicate_key_count > MAX_NAMED {
         lines.push(tr!(
             lang,
             note_duplicate_keys_more,
-            count = with_duplicates - MAX_NAMED
+            count = duplicate_key_count - MAX_NAMED
         ));
     }
-    if files > MAX_NAMED {
-        let more = files - MAX_NAMED;
-        lines.push(tr!(lang, note_files_skipped_more, count = more));
+    if skipped_file_count > MAX_NAMED {
+        let omitted_count = skipped_file_count - MAX_NAMED;
+        lines.push(tr!(lang, note_files_skipped_more, count = omitted_count));
     }
     lines
 }
 
-fn skipped(why: Skipped, lang: Lang) -> &'static str {
-    match why {
+fn skip_reason_text(reason: Skipped, lang: Lang) -> &'static str {
+    match reason {
         Skipped::Scalar => tr!(lang, note_skipped_scalar),
         Skipped::List => tr!(lang, note_skipped_list),
         Skipped::NoKind => tr!(lang, note_skipped_no_kind),
@@ -309,20 +382,25 @@ fn skipped(why: Skipped, lang: Lang) -> &'static str {
     }
 }
 
-fn objects(cluster: &Cluster, keys: &[ObjectKey], lang: Lang) -> String {
-    let named: Vec<String> = keys
+fn object_list_text(cluster: &Cluster, keys: &[ObjectKey], lang: Lang) -> String {
+    let listed_objects: Vec<String> = keys
         .iter()
         .take(MAX_NAMED)
-        .map(|key| object(cluster, key))
+        .map(|key| object_text(cluster, key))
         .collect();
-    let named = named.join(lang.comma());
+    let listed_objects = listed_objects.join(lang.comma());
     match keys.len().checked_sub(MAX_NAMED) {
-        None | Some(0) => named,
-        Some(more) => tr!(lang, common_and_more, names = named, count = more.to_string()),
+        None | Some(0) => listed_objects,
+        Some(omitted_count) => tr!(
+            lang,
+            common_and_more,
+            names = listed_objects,
+            count = omitted_count.to_string()
+        ),
     }
 }
 
-fn object(cluster: &Cluster, key: &ObjectKey) -> String {
+fn object_text(cluster: &Cluster, key: &ObjectKey) -> String {
     let names = &cluster.names;
     let (kind, name) = (names.text(cluster.kinds.get(key.kind).kind), names.text(key.name));
     match key.namespace {

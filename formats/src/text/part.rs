@@ -61,15 +61,15 @@ pub(super) fn text(text: impl Into<String>) -> Part {
 }
 
 /// Concatenates `parts` with `separator` between them.
-pub(super) fn separated(parts: impl IntoIterator<Item = Vec<Part>>, separator: &str) -> Vec<Part> {
-    let mut all = Vec::new();
+pub(super) fn join_parts(parts: impl IntoIterator<Item = Vec<Part>>, separator: &str) -> Vec<Part> {
+    let mut output = Vec::new();
     for (index, part) in parts.into_iter().enumerate() {
         if index > 0 {
-            all.push(text(separator));
+            output.push(text(separator));
         }
-        all.extend(part);
+        output.extend(part);
     }
-    all
+    output
 }
 
 /// Like `tr_parts!`, where each slot is a list of [`Part`]s. Returns one flat list.

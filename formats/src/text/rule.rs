@@ -58,7 +58,7 @@ pub(super) fn forecast_reason(id: &str, lang: Lang) -> Option<&'static str> {
 fn find<T: Copy>(table: Table<T>, id: &str) -> Option<T> {
     table
         .iter()
-        .find(|(known, _)| *known == id)
+        .find(|(rule_id, _)| *rule_id == id)
         .map(|&(_, value)| value)
 }
 

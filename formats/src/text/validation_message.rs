@@ -86,7 +86,9 @@ pub(super) fn label_value_errors(value: &str) -> Vec<String> {
 }
 
 fn is_name_part(text: &str) -> bool {
-    let inner = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
-    let outer = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
-    outer(text.chars().next()) && outer(text.chars().next_back()) && text.chars().all(inner)
+    let is_valid_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.');
+    let is_valid_end = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
+    is_valid_end(text.chars().next())
+        && is_valid_end(text.chars().next_back())
+        && text.chars().all(is_valid_char)
 }

@@ -1,22 +1,22 @@
-//! Describes a forecast's verdicts: the outcome for each object ([`Fate`]), its reasons and its assumptions.
+//! Describes a forecast's verdicts: the [`ObjectOutcome`] of each object, its reasons and its assumptions.
 
 use super::Lang;
-use super::part::{Part, join, object, parts, separated, text};
-use kubeloupe_core::analyse::{Assumption, ExplanationStep, Fate, Reason, WaitsFor};
+use super::part::{Part, join, join_parts, object, parts, text};
+use kubeloupe_core::analyse::{Assumption, ExplanationStep, ObjectOutcome, Reason, WaitsFor};
 use kubeloupe_core::object::{Kinds, Name, Names};
 
-/// The display name of a fate.
-pub fn fate(fate: Fate, lang: Lang) -> &'static str {
-    match fate {
-        Fate::Deleted => tr!(lang, verdict_fate_deleted),
-        Fate::Orphaned => tr!(lang, verdict_fate_orphaned),
-        Fate::Kept => tr!(lang, verdict_fate_kept),
-        Fate::Stuck => tr!(lang, verdict_fate_stuck),
-        Fate::Uncollectable => tr!(lang, verdict_fate_uncollectable),
-        Fate::Deleting => tr!(lang, verdict_fate_deleting),
-        Fate::Created => tr!(lang, verdict_fate_created),
-        Fate::Changed => tr!(lang, verdict_fate_changed),
-        Fate::Untouched => tr!(lang, verdict_fate_untouched),
+/// The display name of an object's outcome.
+pub fn object_outcome_text(outcome: ObjectOutcome, lang: Lang) -> &'static str {
+    match outcome {
+        ObjectOutcome::Deleted => tr!(lang, verdict_fate_deleted),
+        ObjectOutcome::Orphaned => tr!(lang, verdict_fate_orphaned),
+        ObjectOutcome::Kept => tr!(lang, verdict_fate_kept),
+        ObjectOutcome::Stuck => tr!(lang, verdict_fate_stuck),
+        ObjectOutcome::Uncollectable => tr!(lang, verdict_fate_uncollectable),
+        ObjectOutcome::Deleting => tr!(lang, verdict_fate_deleting),
+        ObjectOutcome::Created => tr!(lang, verdict_fate_created),
+        ObjectOutcome::Changed => tr!(lang, verdict_fate_changed),
+        ObjectOutcome::Untouched => tr!(lang, verdict_fate_untouched),
     }
 }
 
@@ -48,28 +48,28 @@ pub fn reason(reason: Reason, lang: Lang) -> &'static str {
     }
 }
 
-/// Like [`reason`], but if the rule that `because` cites has its own, more specific text, returns that instead.
-pub fn explanation(because: &ExplanationStep, lang: Lang) -> &'static str {
-    super::rule::forecast_reason(because.rule.0, lang).unwrap_or_else(|| reason(because.reason, lang))
+/// Like [`reason`], but if the rule that `step` cites has its own, more specific text, returns that instead.
+pub fn explanation(step: &ExplanationStep, lang: Lang) -> &'static str {
+    super::rule::forecast_reason(step.rule.0, lang).unwrap_or_else(|| reason(step.reason, lang))
 }
 
 /// Describes one entry in a chain of causes, with the related objects.
-pub fn reason_sentence(because: &ExplanationStep, names: &Names, lang: Lang) -> Vec<Part> {
-    let description = text(explanation(because, lang));
-    if because.refs.is_empty() {
+pub fn reason_sentence(step: &ExplanationStep, names: &Names, lang: Lang) -> Vec<Part> {
+    let description = text(explanation(step, lang));
+    if step.refs.is_empty() {
         return vec![description];
     }
-    let objects = because.refs.iter().map(|&identity| vec![object(names, identity)]);
+    let objects = step.refs.iter().map(|&identity| vec![object(names, identity)]);
     parts!(
         lang,
         common_labelled,
-        [label = [description], text = separated(objects, lang.comma())]
+        [label = [description], text = join_parts(objects, lang.comma())]
     )
 }
 
 /// Describes what an object waits for. The English text is also the syntax of scenario files and results.
-pub fn waits_for(waits: &WaitsFor, names: &Names, lang: Lang) -> String {
-    match waits {
+pub fn waits_for(blocker: &WaitsFor, names: &Names, lang: Lang) -> String {
+    match blocker {
         WaitsFor::Finalizer(finalizer) => {
             tr!(lang, verdict_waits_finalizer, finalizer = names.text(*finalizer))
         }
@@ -95,7 +95,7 @@ pub fn waits_for(waits: &WaitsFor, names: &Names, lang: Lang) -> String {
 
 /// Describes an assumption behind a verdict.
 pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: Lang) -> String {
-    let named = |kind: Name, name: Name| format!("{} {}", names.text(kind), names.text(name));
+    let owner_text = |kind: Name, name: Name| format!("{} {}", names.text(kind), names.text(name));
     match assumption {
         Assumption::KindFromObjects(kind) => {
             let kind = kinds.get(*kind);
@@ -108,13 +108,25 @@ pub fn assumption(assumption: &Assumption, names: &Names, kinds: &Kinds, lang: L
             kind = kind_text(names, *api_version, *kind)
         ),
         Assumption::OwnerOutside { kind, name, .. } => {
-            tr!(lang, verdict_assumes_owner_outside, owner = named(*kind, *name))
+            tr!(
+                lang,
+                verdict_assumes_owner_outside,
+                owner = owner_text(*kind, *name)
+            )
         }
         Assumption::OwnerExists { kind, name, .. } => {
-            tr!(lang, verdict_assumes_owner_exists, owner = named(*kind, *name))
+            tr!(
+                lang,
+                verdict_assumes_owner_exists,
+                owner = owner_text(*kind, *name)
+            )
         }
         Assumption::OwnerGuessed { kind, name, .. } => {
-            tr!(lang, verdict_assumes_owner_guessed, owner = named(*kind, *name))
+            tr!(
+                lang,
+                verdict_assumes_owner_guessed,
+                owner = owner_text(*kind, *name)
+            )
         }
         Assumption::FinalizerStays(finalizer) => {
             tr!(

@@ -2,13 +2,15 @@
 
 use super::effect::Formatter;
 use super::event_message::workload_event;
-use super::part::{Part, identifier, object, parts, separated, text};
+use super::part::{Part, identifier, join_parts, object, parts, text};
 use crate::epoch::Epoch;
 use crate::wire::workload_message::{MessageContext, sync_error};
 use kubeloupe_core::gc::Identity;
 use kubeloupe_core::object::{Name, Names};
 use kubeloupe_core::sim::QueueName;
-use kubeloupe_core::workloads::{Expected, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind};
+use kubeloupe_core::workloads::{
+    ControlleeExpectations, PodKey, Verdict, WorkloadEffect, WorkloadEffectKind,
+};
 
 /// The maximum number of pods that a sentence names.
 const MAX_NAMED_PODS: usize = 5;
@@ -25,13 +27,13 @@ pub fn workload_key(names: &Names, queue: QueueName, key: Name) -> String {
 }
 
 impl Formatter<'_> {
-    pub(super) fn workload(&self, effect: &WorkloadEffect) -> Vec<Part> {
-        let key = self.key(effect.queue, effect.key);
+    pub(super) fn workload_effect_parts(&self, effect: &WorkloadEffect) -> Vec<Part> {
+        let key = self.key_part(effect.queue, effect.key);
         let number = |number: &dyn ToString| [text(number.to_string())];
         let error = |error| [text(sync_error(self.context(), Epoch::DEFAULT, error))];
         match &effect.what {
             WorkloadEffectKind::Gate { verdict, expected } => {
-                let left = self.counters(expected.as_ref());
+                let pending = self.counters_text(expected.as_ref());
                 // Show the expectation counters only for `Waiting`. In the other cases, the sync may already have
                 // replaced them.
                 match verdict {
@@ -44,7 +46,7 @@ impl Formatter<'_> {
                         self.lang,
                         workload_expectations_pending,
                         [object = key],
-                        pending = left
+                        pending = pending
                     ),
                 }
             }
@@ -69,45 +71,49 @@ impl Formatter<'_> {
                 )
             }
             WorkloadEffectKind::ExpectsDeletions(pods) => {
-                let mut shown: Vec<Vec<Part>> = pods
+                let mut pod_parts: Vec<Vec<Part>> = pods
                     .iter()
                     .take(MAX_NAMED_PODS)
-                    .map(|pod| self.pod(*pod).to_vec())
+                    .map(|pod| self.pod_part(*pod).to_vec())
                     .collect();
                 if pods.len() > MAX_NAMED_PODS {
-                    shown.push(vec![text("…")]);
+                    pod_parts.push(vec![text("…")]);
                 }
-                let shown = separated(shown, self.lang.comma());
+                let pod_parts = join_parts(pod_parts, self.lang.comma());
                 parts!(
                     self.lang,
                     workload_deletions_expected,
-                    [object = key, pods = shown],
+                    [object = key, pods = pod_parts],
                     count = pods.len()
                 )
             }
-            WorkloadEffectKind::CreationObserved { left } => {
+            WorkloadEffectKind::CreationObserved { left: pending } => {
                 parts!(
                     self.lang,
                     workload_creation_observed,
                     [object = key],
-                    pending = self.counters(left.as_ref())
+                    pending = self.counters_text(pending.as_ref())
                 )
             }
-            WorkloadEffectKind::DeletionObserved { pod, tracked, left } => {
-                let (pod, left) = (self.pod(*pod), self.counters(left.as_ref()));
-                if *tracked {
+            WorkloadEffectKind::DeletionObserved {
+                pod,
+                tracked: is_tracked,
+                left: pending,
+            } => {
+                let (pod, pending) = (self.pod_part(*pod), self.counters_text(pending.as_ref()));
+                if *is_tracked {
                     parts!(
                         self.lang,
                         workload_deletion_observed,
                         [object = key, pod = pod],
-                        pending = left
+                        pending = pending
                     )
                 } else {
                     parts!(
                         self.lang,
                         workload_deletion_not_tracked,
                         [object = key, pod = pod],
-                        pending = left
+                        pending = pending
                     )
                 }
             }
@@ -123,18 +129,21 @@ impl Formatter<'_> {
                     count = size
                 )
             }
-            WorkloadEffectKind::Skipped { number: count, left } => parts!(
+            WorkloadEffectKind::Skipped {
+                number: count,
+                left: pending,
+            } => parts!(
                 self.lang,
                 workload_creations_skipped,
                 [object = key],
                 count = count,
-                pending = self.counters(left.as_ref())
+                pending = self.counters_text(pending.as_ref())
             ),
-            WorkloadEffectKind::DeletionFailed { pod, left } => parts!(
+            WorkloadEffectKind::DeletionFailed { pod, left: pending } => parts!(
                 self.lang,
                 workload_deletion_failed,
-                [object = key, pod = self.pod(*pod)],
-                pending = self.counters(left.as_ref())
+                [object = key, pod = self.pod_part(*pod)],
+                pending = self.counters_text(pending.as_ref())
             ),
             WorkloadEffectKind::Named {
                 name,
@@ -163,13 +172,16 @@ impl Formatter<'_> {
                 [object = key, name = [identifier(self.names.text(*name))]],
                 count = collision_count
             ),
-            WorkloadEffectKind::RevisionChosen { name, number: count } => parts!(
+            WorkloadEffectKind::RevisionChosen {
+                name,
+                number: revision,
+            } => parts!(
                 self.lang,
                 workload_revision_chosen,
                 [
                     object = key,
                     name = [identifier(self.names.text(*name))],
-                    revision = number(count)
+                    revision = number(revision)
                 ]
             ),
             WorkloadEffectKind::Event(event) => {
@@ -181,15 +193,15 @@ impl Formatter<'_> {
                     [object = key, message = [text(format!("{reason}: {message}"))]]
                 )
             }
-            WorkloadEffectKind::Reported(why) => {
+            WorkloadEffectKind::Reported(cause) => {
                 parts!(
                     self.lang,
                     workload_reported,
-                    [actor = self.actor(effect.by), error = error(why)]
+                    [actor = self.actor_part(effect.by), error = error(cause)]
                 )
             }
-            WorkloadEffectKind::Failed(why) => {
-                parts!(self.lang, workload_failed, [object = key, error = error(why)])
+            WorkloadEffectKind::Failed(cause) => {
+                parts!(self.lang, workload_failed, [object = key, error = error(cause)])
             }
         }
     }
@@ -201,7 +213,7 @@ impl Formatter<'_> {
         }
     }
 
-    fn counters(&self, expected: Option<&Expected>) -> String {
+    fn counters_text(&self, expected: Option<&ControlleeExpectations>) -> String {
         match expected {
             Some(expected) => tr!(
                 self.lang,
@@ -213,20 +225,20 @@ impl Formatter<'_> {
         }
     }
 
-    fn pod(&self, pod: PodKey) -> [Part; 1] {
+    fn pod_part(&self, pod_key: PodKey) -> [Part; 1] {
         [object(
             self.names,
             Identity {
                 api_version: Name::V1,
                 kind: Name::POD,
-                namespace: pod.namespace,
-                name: pod.name,
+                namespace: pod_key.namespace,
+                name: pod_key.name,
                 uid: Name::EMPTY,
             },
         )]
     }
 
-    pub(super) fn key(&self, queue: QueueName, key: Name) -> [Part; 1] {
-        [identifier(workload_key(self.names, queue, key))]
+    pub(super) fn key_part(&self, queue: QueueName, queue_key: Name) -> [Part; 1] {
+        [identifier(workload_key(self.names, queue, queue_key))]
     }
 }

@@ -16,17 +16,19 @@ impl TypeVisitor for Module {
         }
         let (name, body) = (T::ident(&config), T::inline(&config));
         let declaration = if T::IS_ENUM || !body.starts_with('{') {
-            let variants = readonly(&body, " ").replace("} | {", "}\n  | {");
+            let variants = mark_readonly(&body, " ").replace("} | {", "}\n  | {");
             format!("type {name} ={variants};")
         } else {
             format!(
                 "interface {name}{}\n}}",
-                readonly(body.trim_end_matches('}'), "\n  ")
+                mark_readonly(body.trim_end_matches('}'), "\n  ")
             )
         };
         let docs = T::docs().unwrap_or_default();
-        self.0
-            .insert(name, format!("\n{}\nexport {declaration}\n", comment(&docs)));
+        self.0.insert(
+            name,
+            format!("\n{}\nexport {declaration}\n", collapse_jsdoc(&docs)),
+        );
         T::visit_dependencies(self);
     }
 }
@@ -45,7 +47,7 @@ impl Module {
 }
 
 /// Marks fields and arrays `readonly`, for which ts-rs has no option, and puts `separator` before each field.
-fn readonly(body: &str, separator: &str) -> String {
+fn mark_readonly(body: &str, separator: &str) -> String {
     let mut output = String::new();
     let mut optional = false;
     for part in body.split_inclusive("*/") {
@@ -65,14 +67,14 @@ fn readonly(body: &str, separator: &str) -> String {
             }
         }
         if !docs.is_empty() {
-            output += &format!("\n{}", comment(docs)).replace('\n', separator);
+            output += &format!("\n{}", collapse_jsdoc(docs)).replace('\n', separator);
         }
     }
     output
 }
 
 /// Collapses a JSDoc block with one line of text to `/** text */`.
-fn comment(docs: &str) -> String {
+fn collapse_jsdoc(docs: &str) -> String {
     match docs.lines().collect::<Vec<_>>()[..] {
         [_, line, _] => format!("/*{} */", line.trim()),
         _ => docs.trim().to_owned(),

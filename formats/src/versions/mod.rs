@@ -30,7 +30,7 @@ pub struct VersionChange {
     pub priority: u32,
     /// The affected component; see [`part_id`].
     pub part: &'static str,
-    /// The ids of the affected rules.
+    /// The ids of the affected rules, such as `GC-12`.
     pub rules: &'static [&'static str],
     /// The feature gate that controls it.
     pub gate: Option<&'static str>,
@@ -45,7 +45,7 @@ pub struct VersionChange {
 }
 
 /// Lists the changes from 1.`from` to 1.`to`, ordered by priority.
-pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
+pub fn version_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
     let mut changes = Vec::new();
     for priority in [1, 2] {
         for (range, row) in rows(lang) {
@@ -81,7 +81,7 @@ fn is_on(range: OnIn, minor: u32) -> bool {
 /// versions.
 #[doc(hidden)]
 pub fn release_candidate_note(minor: u32, lang: Lang) -> Option<String> {
-    let (_, candidate) = RELEASE_CANDIDATE.filter(|(compared, _)| *compared == minor)?;
+    let (_, candidate) = RELEASE_CANDIDATE.filter(|(candidate_minor, _)| *candidate_minor == minor)?;
     Some(tr!(
         lang,
         versions_candidate,
@@ -129,12 +129,12 @@ pub fn switch_table(lang: Lang) -> Vec<SwitchReport> {
 
 /// Every [`Switch`] and [`FixedSwitch`] (which users cannot override), with the versions in which it is on.
 fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
-    let minor = |minor: u32| Some(format!("1.{minor}"));
+    let version_text = |minor: u32| Some(format!("1.{minor}"));
     let mut rows = Vec::new();
     for &switch in Switch::ALL {
         let (since, until) = match switch.on_in() {
-            OnIn::Since(first) => (minor(first), None),
-            OnIn::Until(last) => (None, minor(last)),
+            OnIn::Since(first) => (version_text(first), None),
+            OnIn::Until(last) => (None, version_text(last)),
             OnIn::None => (None, None),
         };
         let row = SwitchReport {
@@ -157,7 +157,7 @@ fn rows(lang: Lang) -> Vec<(OnIn, SwitchReport)> {
         let (off, on) = describe_fixed(fixed.switch, lang);
         let row = SwitchReport {
             switch: fixed.name,
-            since: minor(fixed.since),
+            since: version_text(fixed.since),
             until: None,
             priority: fixed.priority.number(),
             part: part_id(fixed.part),
@@ -201,9 +201,9 @@ fn describe_fixed(switch: FixedSwitch, lang: Lang) -> (&'static str, &'static st
     }
 }
 
-/// [`what_changes`] as single-line JSON.
+/// [`version_changes`] as single-line JSON.
 pub fn changes_json(from: u32, to: u32, lang: Lang) -> String {
-    to_json(&what_changes(from, to, lang))
+    to_json(&version_changes(from, to, lang))
 }
 
 /// [`switch_table`] as single-line JSON.
@@ -238,7 +238,7 @@ mod tests {
 
     #[test]
     fn downgrade_swaps_before_and_after() {
-        let [upgrade] = &what_changes(32, 33, Lang::En)
+        let [upgrade] = &version_changes(32, 33, Lang::En)
             .into_iter()
             .filter(|change| change.switch == "namespace_pods_first")
             .collect::<Vec<_>>()[..]
@@ -252,14 +252,14 @@ mod tests {
             "{}",
             upgrade.after
         );
-        let downgrade = what_changes(33, 32, Lang::En);
+        let downgrade = version_changes(33, 32, Lang::En);
         let downgrade = downgrade.iter().find(|change| change.switch == upgrade.switch);
         let downgrade = downgrade.expect("the downgrade has the same change");
         assert_eq!(
             (downgrade.before, downgrade.after),
             (upgrade.after, upgrade.before)
         );
-        assert!(what_changes(37, 37, Lang::Zh).is_empty());
+        assert!(version_changes(37, 37, Lang::Zh).is_empty());
     }
 
     #[test]

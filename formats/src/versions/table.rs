@@ -59,8 +59,8 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
         (1, tr!(lang, versions_outcomes)),
         (2, tr!(lang, versions_requests)),
     ] {
-        let with_priority = changes.iter().filter(|(_, row)| row.priority == priority);
-        for (index, (range, row)) in with_priority.enumerate() {
+        let matching_changes = changes.iter().filter(|(_, row)| row.priority == priority);
+        for (index, (range, row)) in matching_changes.enumerate() {
             if index == 0 {
                 lines.push(format!("\n{title}"));
             }
@@ -81,17 +81,17 @@ pub fn changes_text(from: u32, to: u32, lang: Lang) -> String {
 
 /// The name of a switch, with its component, feature gate and patch release.
 fn heading(row: &SwitchReport, lang: Lang) -> String {
-    let mut remarks = vec![row.part.to_owned()];
+    let mut details = vec![row.part.to_owned()];
     if let Some(gate) = row.gate {
-        remarks.push(tr!(lang, versions_gate, name = gate));
+        details.push(tr!(lang, versions_gate, name = gate));
     }
     if let Some(patch) = row.patch {
-        remarks.push(tr!(lang, versions_patch, version = patch));
+        details.push(tr!(lang, versions_patch, version = patch));
     }
     if !row.simulated {
-        remarks.push(tr!(lang, versions_not_simulated).to_owned());
+        details.push(tr!(lang, versions_not_simulated).to_owned());
     }
-    format!("  {} ({})", row.switch, remarks.join(lang.comma()))
+    format!("  {} ({})", row.switch, details.join(lang.comma()))
 }
 
 #[cfg(test)]

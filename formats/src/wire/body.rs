@@ -4,7 +4,7 @@ use kubeloupe_core::apiserver::{DeleteOptions, OwnerDirective, OwnerPatch, Patch
 use kubeloupe_core::object::{Name, Names, PodPhase};
 use serde_json::{Map, Value, json};
 
-/// The body of a request in the format of the recordings, with only the fields that the client sets.
+/// The body of a request in the format of the recordings of real clusters, with only the fields that the client sets.
 ///
 /// Returns `None` for a request without a body, for updates, and for the subresources of namespaces, whose bodies
 /// contain the namespace controller's messages.
@@ -33,8 +33,11 @@ fn options_body(names: &Names, options: &DeleteOptions) -> Value {
     if let Some(orphan) = options.orphan_dependents {
         body.insert("orphanDependents".to_owned(), orphan.into());
     }
-    if let Some(given) = options.policy {
-        body.insert("propagationPolicy".to_owned(), policy(names, given).into());
+    if let Some(propagation_policy) = options.policy {
+        body.insert(
+            "propagationPolicy".to_owned(),
+            policy(names, propagation_policy).into(),
+        );
     }
     if let Some(uid) = options.uid {
         preconditions.insert("uid".to_owned(), names.text(uid).into());
@@ -88,7 +91,10 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
         Some(OwnerPatch::Merge(directives)) => {
             set(
                 "ownerReferences",
-                directives.iter().map(|entry| directive(names, entry)).collect(),
+                directives
+                    .iter()
+                    .map(|entry| directive_json(names, entry))
+                    .collect(),
             );
         }
     }
@@ -114,7 +120,7 @@ fn patch_body(names: &Names, patch: &Patch) -> Value {
     Value::Object(body)
 }
 
-fn directive(names: &Names, directive: &OwnerDirective) -> Value {
+fn directive_json(names: &Names, directive: &OwnerDirective) -> Value {
     match directive {
         OwnerDirective::Delete(uid) => json!({ "$patch": "delete", "uid": names.text(*uid) }),
         OwnerDirective::Set(reference) => owner_reference(names, reference),

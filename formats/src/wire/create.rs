@@ -38,10 +38,10 @@ pub fn read_create(
         })),
         _ => Facts::None,
     };
-    let template = spec.get("template").get("metadata").get("labels");
+    let template_labels = spec.get("template").get("metadata").get("labels");
     Ok(Create {
         object: Object { kind, meta, facts },
-        template_labels: read_labels(names, &template)?,
+        template_labels: read_labels(names, &template_labels)?,
         generate_name: body.get("metadata").get("generateName").name(names)?,
         dry_run: false,
     })

@@ -34,7 +34,7 @@ pub fn cause_reason(reason: CauseReason) -> &'static str {
 
 /// `field` of a cause.
 pub fn field(field: Field) -> Cow<'static, str> {
-    let owner = |number: u32, suffix: &str| format!("metadata.ownerReferences[{number}]{suffix}").into();
+    let owner = |index: u32, suffix: &str| format!("metadata.ownerReferences[{index}]{suffix}").into();
     match field {
         Field::Name | Field::NameLength => "metadata.name".into(),
         Field::LabelKey(_) | Field::LabelValue(_) => "metadata.labels".into(),
@@ -42,13 +42,13 @@ pub fn field(field: Field) -> Cow<'static, str> {
         Field::Uid => "metadata.uid".into(),
         Field::DeletionTimestamp => "metadata.deletionTimestamp".into(),
         Field::Finalizers => "metadata.finalizers".into(),
-        Field::Finalizer(number) => format!("metadata.finalizers[{number}]").into(),
+        Field::Finalizer(index) => format!("metadata.finalizers[{index}]").into(),
         Field::OwnerReferences => "metadata.ownerReferences".into(),
-        Field::OwnerReference(number) => owner(number, ""),
-        Field::OwnerApiVersion(number) => owner(number, ".apiVersion"),
-        Field::OwnerKind(number) => owner(number, ".kind"),
-        Field::OwnerName(number) => owner(number, ".name"),
-        Field::OwnerUid(number) => owner(number, ".uid"),
+        Field::OwnerReference(index) => owner(index, ""),
+        Field::OwnerApiVersion(index) => owner(index, ".apiVersion"),
+        Field::OwnerKind(index) => owner(index, ".kind"),
+        Field::OwnerName(index) => owner(index, ".name"),
+        Field::OwnerUid(index) => owner(index, ".uid"),
         Field::AnyOwnerApiVersion => "metadata.ownerReferences.apiVersion".into(),
         Field::AnyOwnerKind => "metadata.ownerReferences.kind".into(),
         Field::AnyOwnerName => "metadata.ownerReferences.name".into(),
@@ -68,7 +68,7 @@ pub fn policy(names: &Names, policy: Policy) -> &str {
     }
 }
 
-/// The name of a verb in the recordings.
+/// The name of a verb in the recordings of real clusters.
 pub fn verb(verb: &Verb) -> &'static str {
     match verb {
         Verb::Get => "get",

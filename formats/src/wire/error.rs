@@ -26,7 +26,7 @@ impl fmt::Display for WireError {
         let field = &self.field;
         match self.problem {
             WireProblem::Missing => write!(f, "{field}: missing"),
-            WireProblem::Expected(what) => write!(f, "{field}: must be {what}"),
+            WireProblem::Expected(expected_type) => write!(f, "{field}: must be {expected_type}"),
             WireProblem::UnknownKind => write!(f, "{field}: unknown or ambiguous kind"),
             WireProblem::UnknownWord => write!(f, "{field}: unsupported value"),
         }

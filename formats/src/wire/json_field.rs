@@ -46,8 +46,8 @@ impl<'a> JsonField<'a> {
         }
     }
 
-    fn expected(&self, what: &'static str) -> WireError {
-        self.error(WireProblem::Expected(what))
+    fn type_error(&self, expected_type: &'static str) -> WireError {
+        self.error(WireProblem::Expected(expected_type))
     }
 
     /// A string, or `None` for `null`.
@@ -55,7 +55,7 @@ impl<'a> JsonField<'a> {
         match self.value {
             Value::Null => Ok(None),
             Value::String(text) => Ok(Some(text)),
-            _ => Err(self.expected("a string")),
+            _ => Err(self.type_error("a string")),
         }
     }
 
@@ -69,7 +69,7 @@ impl<'a> JsonField<'a> {
         match self.value {
             Value::Null => Ok(None),
             Value::Bool(value) => Ok(Some(*value)),
-            _ => Err(self.expected("true or false")),
+            _ => Err(self.type_error("true or false")),
         }
     }
 
@@ -80,12 +80,12 @@ impl<'a> JsonField<'a> {
             value => value
                 .as_i64()
                 .map(Some)
-                .ok_or_else(|| self.expected("an integer")),
+                .ok_or_else(|| self.type_error("an integer")),
         }
     }
 
     /// A resourceVersion. A non-numeric one becomes `u64::MAX`, which matches no object.
-    pub(super) fn version(&self) -> Result<Option<u64>, WireError> {
+    pub(super) fn resource_version(&self) -> Result<Option<u64>, WireError> {
         Ok(self
             .text()?
             .filter(|text| !text.is_empty())
@@ -97,7 +97,7 @@ impl<'a> JsonField<'a> {
         let elements = match self.value {
             Value::Null => &[],
             Value::Array(elements) => elements.as_slice(),
-            _ => return Err(self.expected("a list")),
+            _ => return Err(self.type_error("a list")),
         };
         let path = self.path.clone();
         let element = move |(index, value)| JsonField {
@@ -114,7 +114,7 @@ impl<'a> JsonField<'a> {
         let entries = match self.value {
             Value::Null => None,
             Value::Object(entries) => Some(entries),
-            _ => return Err(self.expected("a mapping")),
+            _ => return Err(self.type_error("a mapping")),
         };
         let path = self.path.clone();
         let pairs = entries.into_iter().flat_map(Map::iter);

@@ -105,13 +105,13 @@ pub(super) fn read_labels(
     names: &mut Names,
     labels: &JsonField<'_>,
 ) -> Result<List<(Name, Name)>, WireError> {
-    let mut read = Vec::new();
+    let mut pairs = Vec::new();
     for (key, value) in labels.entries()? {
         let value = value.name(names)?;
-        read.push((names.intern(key), value));
+        pairs.push((names.intern(key), value));
     }
-    sort_by(&mut read, |left, right| names.compare(left.0, right.0));
-    Ok(read.into())
+    sort_by(&mut pairs, |left, right| names.compare(left.0, right.0));
+    Ok(pairs.into())
 }
 
 /// Reads the metadata that a client can set on a new object. The server sets the rest.

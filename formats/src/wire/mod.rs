@@ -28,8 +28,8 @@ pub use object_json::{kind_declaration, object_json, object_metadata_json};
 pub use patch::read_patch;
 pub use request::{read_delete_options, read_request, resolve};
 pub use status::status;
-pub use template::{HashedTemplate, TemplateHasher, hash_template, hash_value, read_template};
-pub(crate) use workload::{MINOR, selects, with_defaults};
+pub use template::{HashedTemplate, TemplateHasher, hash_template, read_template, to_hashable_value};
+pub(crate) use workload::{MINOR_KEY, selector_matches, with_defaults};
 pub use workload::{
     WorkloadReader, check_workload, conditions, is_workload_annotation, read_deployment, read_pod,
     read_replica_set, selector, workload_facts,

@@ -11,10 +11,10 @@ const STALE_RENEW_TIME: Time = Time(-3_600_000_000_000);
 
 /// Serializes the stored fields of an object as the API would return them at time 0.
 ///
-/// Reading the result gives the same object and the same cluster state. For this reason, the Leases of the nodes in
-/// `silent`, which send no heartbeats, are written as expired. For workloads and Nodes, only the metadata and the
-/// fields in [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
-pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Object) -> Value {
+/// Reading the result gives the same object and the same cluster state. For this reason, the Leases of
+/// `unresponsive_nodes`, which send no heartbeats, are written as expired. For workloads and Nodes, only the metadata
+/// and the fields in [`fields_read`](kubeloupe_core::controllers::fields_read) are written.
+pub fn object_json(cluster: &Cluster, epoch: Epoch, unresponsive_nodes: &[Name], object: &Object) -> Value {
     let names = &cluster.names;
     let timestamp = |time| Value::from(epoch.timestamp(time));
     let mut output = object_metadata_json(cluster, epoch, object);
@@ -25,7 +25,7 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Ob
             if !node.is_empty() {
                 output["spec"]["nodeName"] = node.into();
             }
-            output["status"] = json!({ "phase": phase(pod.phase) });
+            output["status"] = json!({ "phase": phase_name(pod.phase) });
         }
         Facts::Namespace(namespace) => {
             let finalizers = namespace.spec_finalizers.iter();
@@ -51,8 +51,8 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Ob
             output["status"] = json!({ "phase": phase, "conditions": conditions.collect::<Vec<Value>>() });
         }
         Facts::Crd(crd) => {
-            if let Some(defines) = crd.defines {
-                output["spec"] = definition(cluster, cluster.kinds.get(defines));
+            if let Some(defined_kind) = crd.defines {
+                output["spec"] = crd_spec(cluster, cluster.kinds.get(defined_kind));
             }
         }
         Facts::IpAddress(address) => {
@@ -63,9 +63,13 @@ pub fn object_json(cluster: &Cluster, epoch: Epoch, silent: &[Name], object: &Ob
             } });
         }
         Facts::None if is_kind(cluster, object, "coordination.k8s.io", "Lease") => {
-            let is_silent = silent.contains(&object.meta.name);
-            let renewed = if is_silent { STALE_RENEW_TIME } else { Time::START };
-            output["spec"] = json!({ "renewTime": timestamp(renewed) });
+            let is_unresponsive = unresponsive_nodes.contains(&object.meta.name);
+            let renew_time = if is_unresponsive {
+                STALE_RENEW_TIME
+            } else {
+                Time::START
+            };
+            output["spec"] = json!({ "renewTime": timestamp(renew_time) });
         }
         Facts::None if is_kind(cluster, object, "apiregistration.k8s.io", "APIService") => {
             mark_unavailable(cluster, object, &mut output);
@@ -92,8 +96,8 @@ pub fn object_metadata_json(cluster: &Cluster, epoch: Epoch, object: &Object) ->
     let kind = cluster.kinds.get(object.kind);
     let timestamp = |time| Value::from(epoch.timestamp(time));
     let mut metadata = metadata(&cluster.names, &object.meta, timestamp);
-    if let (Some(created), Some(fields)) = (object.meta.creation_timestamp, metadata.as_object_mut()) {
-        fields.insert("creationTimestamp".to_owned(), timestamp(created));
+    if let (Some(creation_time), Some(fields)) = (object.meta.creation_timestamp, metadata.as_object_mut()) {
+        fields.insert("creationTimestamp".to_owned(), timestamp(creation_time));
     }
     json!({
         "apiVersion": cluster.names.text(kind.preferred()),
@@ -116,8 +120,8 @@ pub fn kind_declaration(cluster: &Cluster, kind: &Kind) -> Option<Value> {
 }
 
 fn is_kind(cluster: &Cluster, object: &Object, group: &str, kind: &str) -> bool {
-    let known = cluster.kinds.get(object.kind);
-    cluster.names.text(known.group) == group && cluster.names.text(known.kind) == kind
+    let object_kind = cluster.kinds.get(object.kind);
+    cluster.names.text(object_kind.group) == group && cluster.names.text(object_kind.kind) == kind
 }
 
 /// Marks an APIService as unavailable if discovery of its group version fails. Its name is `version.group`.
@@ -138,8 +142,8 @@ fn mark_unavailable(cluster: &Cluster, object: &Object, output: &mut Value) {
     }
 }
 
-fn phase(phase: PodPhase) -> &'static str {
-    match phase {
+fn phase_name(pod_phase: PodPhase) -> &'static str {
+    match pod_phase {
         PodPhase::Pending => "Pending",
         PodPhase::Running => "Running",
         PodPhase::Succeeded => "Succeeded",
@@ -149,12 +153,12 @@ fn phase(phase: PodPhase) -> &'static str {
 }
 
 /// The spec of the CustomResourceDefinition of a kind.
-fn definition(cluster: &Cluster, kind: &Kind) -> Value {
+fn crd_spec(cluster: &Cluster, kind: &Kind) -> Value {
     let names = &cluster.names;
-    let versions = kind.versions.iter().enumerate().map(|(number, version)| {
+    let versions = kind.versions.iter().enumerate().map(|(index, version)| {
         let name = names.text(version.api_version);
         let name = name.rsplit('/').next().unwrap_or(name);
-        json!({ "name": name, "served": version.served, "storage": number == 0 })
+        json!({ "name": name, "served": version.served, "storage": index == 0 })
     });
     json!({
         "group": names.text(kind.group),

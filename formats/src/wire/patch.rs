@@ -6,24 +6,24 @@ use kubeloupe_core::apiserver::{OwnerDirective, OwnerPatch, Patch, PatchForm};
 use kubeloupe_core::object::{List, Name, Names, Taint, Time};
 use serde_json::Value;
 
-/// Reads the body of a PATCH of an object, or of its status subresource if `status` is true.
+/// Reads the body of a PATCH of an object, or of its status subresource if `is_status` is true.
 pub fn read_patch(
     names: &mut Names,
     form: PatchForm,
-    status: bool,
+    is_status: bool,
     body: &Value,
 ) -> Result<Patch, WireError> {
     let body = JsonField::new(body, "body");
     let mut patch = Patch {
         form,
-        status,
+        status: is_status,
         ..Patch::default()
     };
     for (key, field) in body.entries()? {
         match key {
             "metadata" => read_metadata(names, &field, &mut patch)?,
-            "status" if status => patch.pod_phase = read_phase(&field.get("phase"))?,
-            "spec" if !status => {
+            "status" if is_status => patch.pod_phase = read_phase(&field.get("phase"))?,
+            "spec" if !is_status => {
                 read_node_spec(names, &field, &mut patch)?;
                 patch.touches = true;
             }
@@ -61,7 +61,7 @@ fn read_metadata(names: &mut Names, meta: &JsonField<'_>, patch: &mut Patch) -> 
     for (key, field) in meta.entries()? {
         match key {
             "uid" => patch.uid = field.text()?.map(|uid| names.intern(uid)),
-            "resourceVersion" => patch.resource_version = field.version()?,
+            "resourceVersion" => patch.resource_version = field.resource_version()?,
             // In a strategic merge patch, an empty list leaves the finalizers unchanged, and `null` removes them all.
             "finalizers" if patch.form == PatchForm::Strategic && is_empty_list(&field) => {}
             "finalizers" => patch.finalizers = Some(read_names(names, &field)?),

@@ -6,8 +6,8 @@ use kubeloupe_core::object::{KindId, Name, Names};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Reads a request in the format of the recordings. Its fields are `verb`, `kind` or `resource`, `apiVersion`
-/// (optional), `namespace`, `name`, `subresource`, `patchType` and `body`.
+/// Reads a request in the format of the recordings of real clusters. Its fields are `verb`, `kind` or `resource`,
+/// `apiVersion` (optional), `namespace`, `name`, `subresource`, `patchType` and `body`.
 pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, WireError> {
     let request = JsonField::new(request, "");
     let body = request.get("body");
@@ -32,12 +32,12 @@ pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, W
                 Some(_) => return Err(form.error(WireProblem::UnknownWord)),
             };
             let subresource = request.get("subresource");
-            let status = match subresource.text()? {
+            let is_status = match subresource.text()? {
                 None | Some("") => false,
                 Some("status") => true,
                 Some(_) => return Err(subresource.error(WireProblem::UnknownWord)),
             };
-            Verb::Patch(Box::new(read_patch(names, form, status, body.value)?))
+            Verb::Patch(Box::new(read_patch(names, form, is_status, body.value)?))
         }
         Some("delete") => Verb::Delete(read_delete_options(names, body.value)?),
         Some("deletecollection") => Verb::DeleteCollection(read_delete_options(names, body.value)?),
@@ -47,23 +47,24 @@ pub fn read_request(cluster: &mut Cluster, request: &Value) -> Result<Request, W
 }
 
 fn read_target(cluster: &mut Cluster, request: &JsonField<'_>) -> Result<Target, WireError> {
-    let in_body = request.get("body").get("apiVersion");
+    let body_api_version = request.get("body").get("apiVersion");
     let is_create = request.get("verb").text()? == Some("create");
-    let given = request
-        .get("apiVersion")
-        .text()?
-        .or(if is_create { in_body.text()? } else { None });
+    let requested_version =
+        request
+            .get("apiVersion")
+            .text()?
+            .or(if is_create { body_api_version.text()? } else { None });
     let (kind, api_version) = match (request.get("kind"), request.get("resource")) {
         (kind, resource) if kind.is_null() => {
             let name = resource.text()?.ok_or_else(|| kind.error(WireProblem::Missing))?;
-            let found = resolve(cluster, given, |names, candidate| {
+            let found = resolve(cluster, requested_version, |names, candidate| {
                 names.text(candidate.resource) == name
             });
             found.ok_or_else(|| resource.error(WireProblem::UnknownKind))?
         }
         (kind, _) => {
             let name = kind.text()?.unwrap_or_default();
-            let found = resolve(cluster, given, |names, candidate| {
+            let found = resolve(cluster, requested_version, |names, candidate| {
                 names.text(candidate.kind) == name
             });
             found.ok_or_else(|| kind.error(WireProblem::UnknownKind))?
@@ -91,7 +92,7 @@ pub fn resolve(
     api_version: Option<&str>,
     matches: impl Fn(&Names, &kubeloupe_core::object::Kind) -> bool,
 ) -> Option<(KindId, Name)> {
-    let mut found = cluster.kinds.ids().filter_map(|id| {
+    let mut candidates = cluster.kinds.ids().filter_map(|id| {
         let kind = cluster.kinds.get(id);
         let version = match api_version {
             None => kind.preferred(),
@@ -105,8 +106,8 @@ pub fn resolve(
         };
         matches(&cluster.names, kind).then_some((id, version))
     });
-    let first = found.next()?;
-    found.next().is_none().then_some(first)
+    let first = candidates.next()?;
+    candidates.next().is_none().then_some(first)
 }
 
 /// Reads the body of a DELETE. `null` means no body, and a string means a malformed one.

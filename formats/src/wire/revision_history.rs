@@ -2,8 +2,8 @@
 
 use super::json_field::JsonField;
 use super::metadata::read_labels;
-use super::template::hash_value;
-use super::workload::{int, read_selector};
+use super::template::to_hashable_value;
+use super::workload::{read_i32, read_selector};
 use super::{WireError, WireProblem};
 use kubeloupe_core::hash::{Form, Integers, Prepared, Template, form_of, go_json, prepare, revision_data};
 use kubeloupe_core::object::{
@@ -15,38 +15,38 @@ use std::sync::Arc;
 /// The default of `revisionHistoryLimit`.
 const HISTORY_LIMIT: i32 = 10;
 
-/// Reads the simulated fields of a StatefulSet, or of a DaemonSet if `is_daemon` is true.
-pub(super) fn read_revised_set(
+/// Reads the simulated fields of a StatefulSet, or of a DaemonSet if `is_daemon_set` is true.
+pub(super) fn read_revision_owner(
     names: &mut Names,
     minor: u32,
-    is_daemon: bool,
+    is_daemon_set: bool,
     object: &Value,
 ) -> Result<RevisionOwnerFacts, WireError> {
     let object = JsonField::new(object, "");
     let (spec, status) = (object.get("spec"), object.get("status"));
     let template = spec.get("template");
-    let prepared = prepared(template.value, minor, None)
+    let prepared = prepare_template(template.value, minor, None)
         .ok_or_else(|| template.error(WireProblem::Expected("a pod template")))?;
-    let integers = if is_daemon {
+    let integer_encoding = if is_daemon_set {
         Integers::Exact
     } else {
         Integers::Float64
     };
     Ok(RevisionOwnerFacts {
         spec: RevisionOwnerSpec {
-            replicas: int(&spec.get("replicas"))?.unwrap_or(1),
+            replicas: read_i32(&spec.get("replicas"))?.unwrap_or(1),
             selector: Arc::new(read_selector(names, &spec.get("selector"))?),
             template_labels: read_labels(names, &template.get("metadata").get("labels"))?,
-            data: revision_data(&prepared, integers).into(),
+            data: revision_data(&prepared, integer_encoding).into(),
             hash_state: prepared.dump_state().0,
-            history_limit: int(&spec.get("revisionHistoryLimit"))?.unwrap_or(HISTORY_LIMIT),
+            history_limit: read_i32(&spec.get("revisionHistoryLimit"))?.unwrap_or(HISTORY_LIMIT),
             on_delete: spec.get("updateStrategy").get("type").text()? == Some("OnDelete"),
         },
         status: RevisionOwnerStatus {
             observed_generation: status.get("observedGeneration").integer()?.unwrap_or(0),
             current_revision: status.get("currentRevision").name(names)?,
             update_revision: status.get("updateRevision").name(names)?,
-            collision_count: int(&status.get("collisionCount"))?,
+            collision_count: read_i32(&status.get("collisionCount"))?,
         },
     })
 }
@@ -57,7 +57,7 @@ pub(super) fn read_revision(minor: u32, object: &Value) -> Result<RevisionFacts,
     let number = JsonField::new(object, "").get("revision").integer()?.unwrap_or(0);
     let data = &object["data"];
     Ok(RevisionFacts {
-        data: go_json(&hash_value(data), Integers::Exact).into(),
+        data: go_json(&to_hashable_value(data), Integers::Exact).into(),
         rebuilt: reencoded_template(data, minor),
         number,
     })
@@ -70,11 +70,11 @@ fn reencoded_template(data: &Value, minor: u32) -> Option<Arc<str>> {
     if template.remove("$patch")? != "replace" {
         return None;
     }
-    let prepared = prepared(&Value::Object(template), minor, Some(Form::Manifest))?;
+    let prepared = prepare_template(&Value::Object(template), minor, Some(Form::Manifest))?;
     Some(revision_data(&prepared, Integers::Float64).into())
 }
 
-fn prepared(template: &Value, minor: u32, form: Option<Form>) -> Option<Prepared> {
-    let template = Template::new(hash_value(template)).ok()?;
+fn prepare_template(template: &Value, minor: u32, form: Option<Form>) -> Option<Prepared> {
+    let template = Template::new(to_hashable_value(template)).ok()?;
     prepare(&template, form.unwrap_or_else(|| form_of(&template)), minor).ok()
 }

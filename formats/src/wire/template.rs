@@ -39,7 +39,7 @@ impl<F: FnMut(&Value) -> Option<HashedTemplate>> TemplateHasher for F {
 /// Hashes a template as the controllers of `1.minor` do. `form` says whether the API server has already applied its
 /// defaults. If it is `None`, that is guessed from the template.
 pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option<HashedTemplate> {
-    let template = Template::new(hash_value(template)).ok()?;
+    let template = Template::new(to_hashable_value(template)).ok()?;
     let form = form.unwrap_or_else(|| form_of(&template));
     let prepared = prepare(&template, form, minor).ok()?;
     Some(HashedTemplate {
@@ -49,7 +49,7 @@ pub fn hash_template(template: &Value, minor: u32, form: Option<Form>) -> Option
 }
 
 /// Converts a JSON value to the representation that the hashing code uses.
-pub fn hash_value(value: &Value) -> hash::Value {
+pub fn to_hashable_value(value: &Value) -> hash::Value {
     match value {
         Value::Null => hash::Value::Null,
         Value::Bool(value) => hash::Value::Bool(*value),
@@ -59,11 +59,11 @@ pub fn hash_value(value: &Value) -> hash::Value {
             None => hash::Value::Number(go_float(number.as_f64().unwrap_or_default()).into()),
         },
         Value::String(text) => hash::Value::text(text),
-        Value::Array(elements) => hash::Value::List(elements.iter().map(hash_value).collect()),
+        Value::Array(elements) => hash::Value::List(elements.iter().map(to_hashable_value).collect()),
         Value::Object(entries) => {
             let entries = entries
                 .iter()
-                .map(|(name, value)| (name.as_str().into(), hash_value(value)));
+                .map(|(name, value)| (name.as_str().into(), to_hashable_value(value)));
             hash::Value::from(entries.collect::<Vec<_>>())
         }
     }
@@ -135,13 +135,13 @@ pub(super) fn read_annotations(
     annotations: &JsonField<'_>,
     keep: impl Fn(&str) -> bool,
 ) -> Result<Vec<(Name, Name)>, WireError> {
-    let mut read = Vec::new();
+    let mut pairs = Vec::new();
     for (key, value) in annotations.entries()? {
         if keep(key) {
             let value = value.name(names)?;
-            read.push((names.intern(key), value));
+            pairs.push((names.intern(key), value));
         }
     }
-    sort_by(&mut read, |left, right| names.compare(left.0, right.0));
-    Ok(read)
+    sort_by(&mut pairs, |left, right| names.compare(left.0, right.0));
+    Ok(pairs)
 }

@@ -7,9 +7,9 @@ pub(super) fn read_tolerations(
     names: &mut Names,
     tolerations: &JsonField<'_>,
 ) -> Result<List<Toleration>, WireError> {
-    let mut read = Vec::new();
+    let mut parsed_tolerations = Vec::new();
     for toleration in tolerations.elements()? {
-        read.push(Toleration {
+        parsed_tolerations.push(Toleration {
             key: toleration.get("key").name(names)?,
             operator: TolerationOperator::parse(toleration.get("operator").text()?.unwrap_or_default()),
             value: toleration.get("value").name(names)?,
@@ -17,5 +17,5 @@ pub(super) fn read_tolerations(
             seconds: toleration.get("tolerationSeconds").integer()?,
         });
     }
-    Ok(read.into())
+    Ok(parsed_tolerations.into())
 }

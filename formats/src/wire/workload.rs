@@ -3,7 +3,7 @@
 
 use super::json_field::JsonField;
 use super::metadata::string_array;
-use super::revision_history::{read_revised_set, read_revision};
+use super::revision_history::{read_revision, read_revision_owner};
 use super::template::{POD_DELETION_COST, TemplateHasher, deletion_cost, read_annotations, read_template};
 use super::tolerations::read_tolerations;
 use super::{WireError, WireProblem};
@@ -52,21 +52,21 @@ pub fn read_replica_set<T: TemplateHasher>(
     )?;
     Ok(ReplicaSetFacts {
         spec: ReplicaSetSpec {
-            replicas: int(&spec.get("replicas"))?.unwrap_or(1),
-            min_ready_seconds: int(&spec.get("minReadySeconds"))?.unwrap_or(0),
+            replicas: read_i32(&spec.get("replicas"))?.unwrap_or(1),
+            min_ready_seconds: read_i32(&spec.get("minReadySeconds"))?.unwrap_or(0),
             selector,
             template: Arc::new(template),
         },
         status: ReplicaSetStatus {
-            replicas: count(&status, "replicas")?,
-            fully_labeled_replicas: count(&status, "fullyLabeledReplicas")?,
-            ready_replicas: count(&status, "readyReplicas")?,
-            available_replicas: count(&status, "availableReplicas")?,
-            terminating_replicas: int(&status.get("terminatingReplicas"))?,
+            replicas: read_count(&status, "replicas")?,
+            fully_labeled_replicas: read_count(&status, "fullyLabeledReplicas")?,
+            ready_replicas: read_count(&status, "readyReplicas")?,
+            available_replicas: read_count(&status, "availableReplicas")?,
+            terminating_replicas: read_i32(&status.get("terminatingReplicas"))?,
             observed_generation: status.get("observedGeneration").integer()?.unwrap_or(0),
             conditions: read_conditions(reader, &status.get("conditions"))?,
         },
-        annotations: annotations(reader, &object)?,
+        annotations: read_selected_annotations(reader, &object)?,
     })
 }
 
@@ -92,31 +92,31 @@ pub fn read_deployment<T: TemplateHasher>(
     let rolling = strategy.get("rollingUpdate");
     Ok(DeploymentFacts {
         spec: DeploymentSpec {
-            replicas: int(&spec.get("replicas"))?.unwrap_or(1),
-            min_ready_seconds: int(&spec.get("minReadySeconds"))?.unwrap_or(0),
+            replicas: read_i32(&spec.get("replicas"))?.unwrap_or(1),
+            min_ready_seconds: read_i32(&spec.get("minReadySeconds"))?.unwrap_or(0),
             selector: Arc::new(read_selector(reader.names, &spec.get("selector"))?),
             template: Arc::new(template),
             strategy: Strategy {
                 kind,
-                max_surge: int_or_percent(reader.names, &rolling.get("maxSurge"))?,
-                max_unavailable: int_or_percent(reader.names, &rolling.get("maxUnavailable"))?,
+                max_surge: read_int_or_percent(reader.names, &rolling.get("maxSurge"))?,
+                max_unavailable: read_int_or_percent(reader.names, &rolling.get("maxUnavailable"))?,
             },
-            revision_history_limit: int(&spec.get("revisionHistoryLimit"))?,
+            revision_history_limit: read_i32(&spec.get("revisionHistoryLimit"))?,
             paused: spec.get("paused").boolean()?.unwrap_or(false),
-            progress_deadline_seconds: int(&spec.get("progressDeadlineSeconds"))?,
+            progress_deadline_seconds: read_i32(&spec.get("progressDeadlineSeconds"))?,
         },
         status: DeploymentStatus {
             observed_generation: status.get("observedGeneration").integer()?.unwrap_or(0),
-            replicas: count(&status, "replicas")?,
-            updated_replicas: count(&status, "updatedReplicas")?,
-            ready_replicas: count(&status, "readyReplicas")?,
-            available_replicas: count(&status, "availableReplicas")?,
-            unavailable_replicas: count(&status, "unavailableReplicas")?,
-            terminating_replicas: int(&status.get("terminatingReplicas"))?,
-            collision_count: int(&status.get("collisionCount"))?,
+            replicas: read_count(&status, "replicas")?,
+            updated_replicas: read_count(&status, "updatedReplicas")?,
+            ready_replicas: read_count(&status, "readyReplicas")?,
+            available_replicas: read_count(&status, "availableReplicas")?,
+            unavailable_replicas: read_count(&status, "unavailableReplicas")?,
+            terminating_replicas: read_i32(&status.get("terminatingReplicas"))?,
+            collision_count: read_i32(&status.get("collisionCount"))?,
             conditions: read_conditions(reader, &status.get("conditions"))?,
         },
-        annotations: annotations(reader, &object)?,
+        annotations: read_selected_annotations(reader, &object)?,
     })
 }
 
@@ -131,11 +131,11 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
             sidecars.push(container.get("name").text()?.unwrap_or_default());
         }
     }
-    let restarts = |list: &JsonField<'_>, is_counted: &dyn Fn(&str) -> bool| -> Result<i32, WireError> {
+    let max_restarts = |list: &JsonField<'_>, is_counted: &dyn Fn(&str) -> bool| -> Result<i32, WireError> {
         let mut max = 0;
         for status in list.elements()? {
             if is_counted(status.get("name").text()?.unwrap_or_default()) {
-                max = max.max(int(&status.get("restartCount"))?.unwrap_or(0));
+                max = max.max(read_i32(&status.get("restartCount"))?.unwrap_or(0));
             }
         }
         Ok(max)
@@ -147,7 +147,7 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
             status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
             reason: condition.get("reason").name(reader.names)?,
             message: condition.get("message").name(reader.names)?,
-            last_transition: time(reader.epoch, &condition.get("lastTransitionTime"))?,
+            last_transition: read_time(reader.epoch, &condition.get("lastTransitionTime"))?,
             observed_generation: 0,
         });
     }
@@ -162,8 +162,8 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
         detail: Some(Arc::new(PodDetail {
             conditions: conditions.into(),
             deletion_cost: cost.text()?.map_or(0, deletion_cost),
-            restarts: restarts(&status.get("containerStatuses"), &|_| true)?,
-            sidecar_restarts: restarts(&status.get("initContainerStatuses"), &|name| {
+            restarts: max_restarts(&status.get("containerStatuses"), &|_| true)?,
+            sidecar_restarts: max_restarts(&status.get("initContainerStatuses"), &|name| {
                 sidecars.contains(&name)
             })?,
             tolerations: read_tolerations(reader.names, &spec.get("tolerations"))?,
@@ -171,7 +171,7 @@ pub fn read_pod<T>(reader: &mut WorkloadReader<'_, T>, object: &Value) -> Result
     })
 }
 
-fn annotations<T>(
+fn read_selected_annotations<T>(
     reader: &mut WorkloadReader<'_, T>,
     object: &JsonField<'_>,
 ) -> Result<List<(kubeloupe_core::object::Name, kubeloupe_core::object::Name)>, WireError> {
@@ -179,7 +179,7 @@ fn annotations<T>(
     Ok(read_annotations(reader.names, &annotations, reader.keep_annotation)?.into())
 }
 
-pub(super) fn int(field: &JsonField<'_>) -> Result<Option<i32>, WireError> {
+pub(super) fn read_i32(field: &JsonField<'_>) -> Result<Option<i32>, WireError> {
     let Some(number) = field.integer()? else {
         return Ok(None);
     };
@@ -188,11 +188,11 @@ pub(super) fn int(field: &JsonField<'_>) -> Result<Option<i32>, WireError> {
         .map_err(|_| field.error(WireProblem::Expected("a 32-bit number")))
 }
 
-fn count(status: &JsonField<'_>, name: &str) -> Result<i32, WireError> {
-    Ok(int(&status.get(name))?.unwrap_or(0))
+fn read_count(status: &JsonField<'_>, name: &str) -> Result<i32, WireError> {
+    Ok(read_i32(&status.get(name))?.unwrap_or(0))
 }
 
-fn time(epoch: Epoch, field: &JsonField<'_>) -> Result<Option<Time>, WireError> {
+fn read_time(epoch: Epoch, field: &JsonField<'_>) -> Result<Option<Time>, WireError> {
     let Some(text) = field.text()? else {
         return Ok(None);
     };
@@ -202,10 +202,10 @@ fn time(epoch: Epoch, field: &JsonField<'_>) -> Result<Option<Time>, WireError> 
     }
 }
 
-fn int_or_percent(names: &mut Names, field: &JsonField<'_>) -> Result<Option<IntOrPercent>, WireError> {
+fn read_int_or_percent(names: &mut Names, field: &JsonField<'_>) -> Result<Option<IntOrPercent>, WireError> {
     Ok(match field.value {
         Value::String(text) => Some(IntOrPercent::Text(names.intern(text))),
-        _ => int(field)?.map(IntOrPercent::Int),
+        _ => read_i32(field)?.map(IntOrPercent::Int),
     })
 }
 
@@ -235,8 +235,8 @@ fn read_conditions<T>(
             status: ConditionStatus::parse(condition.get("status").text()?.unwrap_or_default()),
             reason: condition.get("reason").name(reader.names)?,
             message: Message::Text(condition.get("message").name(reader.names)?),
-            last_update: time(reader.epoch, &condition.get("lastUpdateTime"))?,
-            last_transition: time(reader.epoch, &condition.get("lastTransitionTime"))?,
+            last_update: read_time(reader.epoch, &condition.get("lastUpdateTime"))?,
+            last_transition: read_time(reader.epoch, &condition.get("lastTransitionTime"))?,
         });
     }
     Ok(conditions.into())
@@ -291,7 +291,7 @@ pub fn conditions(cluster: &Cluster, epoch: Epoch, conditions: &[WorkloadConditi
 }
 
 /// The key of an extra top-level field, not part of the API, that selects the minor version for hashing.
-pub(crate) const MINOR: &str = "minor";
+pub(crate) const MINOR_KEY: &str = "minor";
 
 /// Whether a workload controller reads the annotation `key`. Only those annotations are kept.
 pub fn is_workload_annotation(key: &str) -> bool {
@@ -318,7 +318,9 @@ pub fn workload_facts(
     let kind_info = kinds.get(kind);
     let kind_name = names.text(kind_info.kind).to_owned();
     let group = names.text(kind_info.group).to_owned();
-    facts_of(names, epoch, &group, &kind_name, object).ok().flatten()
+    read_facts(names, epoch, &group, &kind_name, object)
+        .ok()
+        .flatten()
 }
 
 /// Checks that the fields of `object` have the right types. It is read as a pod if `is_pod` is true, as a Deployment if
@@ -329,17 +331,17 @@ pub fn check_workload(names: &mut Names, is_pod: bool, object: &Value) -> Result
         Some(kind @ "Deployment") => ("apps", kind),
         _ => ("apps", "ReplicaSet"),
     };
-    facts_of(names, Epoch::DEFAULT, group, kind, object).map(drop)
+    read_facts(names, Epoch::DEFAULT, group, kind, object).map(drop)
 }
 
-fn facts_of(
+fn read_facts(
     names: &mut Names,
     epoch: Epoch,
     group: &str,
     kind_name: &str,
     object: &Value,
 ) -> Result<Option<Facts>, WireError> {
-    let minor = object[MINOR]
+    let minor = object[MINOR_KEY]
         .as_u64()
         .and_then(|minor| u32::try_from(minor).ok())
         .unwrap_or(DEFAULT_MINOR);
@@ -356,13 +358,16 @@ fn facts_of(
             object,
         )?))),
         ("apps", "Deployment") => {
-            let read = read_deployment(&mut reader, object)?;
-            Some(Facts::Deployment(Arc::new(with_defaults(reader.names, read))))
+            let deployment = read_deployment(&mut reader, object)?;
+            Some(Facts::Deployment(Arc::new(with_defaults(
+                reader.names,
+                deployment,
+            ))))
         }
         ("apps", "StatefulSet" | "DaemonSet") => {
             let names = &mut *reader.names;
-            let read = read_revised_set(names, minor, kind_name == "DaemonSet", object)?;
-            Some(Facts::RevisedSet(Arc::new(read)))
+            let set = read_revision_owner(names, minor, kind_name == "DaemonSet", object)?;
+            Some(Facts::RevisedSet(Arc::new(set)))
         }
         ("apps", "ControllerRevision") => Some(Facts::Revision(Arc::new(read_revision(minor, object)?))),
         _ => None,
@@ -373,9 +378,9 @@ fn facts_of(
 pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) -> DeploymentFacts {
     let spec = &mut deployment.spec;
     if spec.strategy.kind == StrategyKind::RollingUpdate {
-        let quarter = IntOrPercent::Text(names.intern("25%"));
-        spec.strategy.max_surge.get_or_insert(quarter);
-        spec.strategy.max_unavailable.get_or_insert(quarter);
+        let default_limit = IntOrPercent::Text(names.intern("25%"));
+        spec.strategy.max_surge.get_or_insert(default_limit);
+        spec.strategy.max_unavailable.get_or_insert(default_limit);
     }
     spec.revision_history_limit.get_or_insert(10);
     spec.progress_deadline_seconds.get_or_insert(600);
@@ -383,7 +388,7 @@ pub(crate) fn with_defaults(names: &mut Names, mut deployment: DeploymentFacts) 
 }
 
 /// Whether a JSON label selector matches. A missing selector matches everything, and an invalid one nothing.
-pub(crate) fn selects(names: &Names, selector: &Value, labels: &[(Name, Name)]) -> bool {
+pub(crate) fn selector_matches(names: &Names, selector: &Value, labels: &[(Name, Name)]) -> bool {
     let scratch = &mut Names::default();
     let labels = labels
         .iter()

@@ -54,8 +54,8 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
     let cx: MessageContext<'_> = cx.into();
     let text = |name: Name| cx.names.text(name);
     match error {
-        SyncError::Api(error) => api_error(cx, error),
-        SyncError::Delete(error) => format!("unable to delete pods: {}", api_error(cx, error)),
+        SyncError::Api(error) => api_error_message(cx, error),
+        SyncError::Delete(error) => format!("unable to delete pods: {}", api_error_message(cx, error)),
         SyncError::NoTemplateLabels => "unable to create pods, no labels".to_owned(),
         SyncError::CannotAdopt {
             kind,
@@ -69,7 +69,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
             text(*namespace),
             text(*name),
             text(*uid),
-            cannot_adopt(cx, epoch, cause)
+            cannot_adopt_message(cx, epoch, cause)
         ),
         SyncError::Claim(errors) => {
             let messages: Vec<String> = errors.iter().map(|error| sync_error(cx, epoch, error)).collect();
@@ -82,7 +82,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
             "read version: {} is not as new as written version: {} for group resource {}",
             stale.read,
             stale.written,
-            resource(cx, stale.kind)
+            group_resource(cx, stale.kind)
         ),
         SyncError::KeyFormat(key) => format!("unexpected key format: {:?}", text(*key)),
         SyncError::Selector {
@@ -91,7 +91,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
             name,
             expression,
         } => {
-            let why = match expression.operator {
+            let reason = match expression.operator {
                 Operator::Unknown(operator) => {
                     format!("{:?} is not a valid label selector operator", text(operator))
                 }
@@ -105,13 +105,13 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
             };
             if kind_name(cx, *kind) == "Deployment" {
                 format!(
-                    "deployment {}/{} has invalid label selector: {why}",
+                    "deployment {}/{} has invalid label selector: {reason}",
                     text(*namespace),
                     text(*name)
                 )
             } else {
                 format!(
-                    "error converting pod selector to selector for rs {}/{}: {why}",
+                    "error converting pod selector to selector for rs {}/{}: {reason}",
                     text(*namespace),
                     text(*name)
                 )
@@ -142,14 +142,14 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
         SyncError::Surge(None) => "nil value for IntOrString".to_owned(),
         SyncError::Surge(Some(IntOrPercent::Int(number))) => number.to_string(),
         SyncError::Surge(Some(IntOrPercent::Text(value))) => {
-            let why = match text(*value).strip_suffix('%') {
+            let reason = match text(*value).strip_suffix('%') {
                 None => "invalid type: string is not a percentage".to_owned(),
                 Some(number) => format!(
                     "invalid value {:?}: strconv.Atoi: parsing {number:?}: invalid syntax",
                     text(*value)
                 ),
             };
-            format!("invalid value for IntOrString: {why}")
+            format!("invalid value for IntOrString: {reason}")
         }
         // The lister's error names the resource in the singular.
         SyncError::NotCached { kind, name } => {
@@ -165,7 +165,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
         SyncError::CannotAdoptRevisions(cause) => {
             format!(
                 "can't adopt ControllerRevisions: {}",
-                cannot_adopt(cx, epoch, cause)
+                cannot_adopt_message(cx, epoch, cause)
             )
         }
         SyncError::StaleCollisionCount(name) => format!(
@@ -186,7 +186,7 @@ pub fn sync_error<'a>(cx: impl Into<MessageContext<'a>>, epoch: Epoch, error: &S
     }
 }
 
-fn cannot_adopt(cx: MessageContext<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
+fn cannot_adopt_message(cx: MessageContext<'_>, epoch: Epoch, cause: &CannotAdopt) -> String {
     let text = |name: Name| cx.names.text(name);
     match cause {
         CannotAdopt::JustDeleted { namespace, name, at } => format!(
@@ -199,32 +199,39 @@ fn cannot_adopt(cx: MessageContext<'_>, epoch: Epoch, cause: &CannotAdopt) -> St
             kind,
             namespace,
             name,
-            got,
-            wanted,
+            got: actual_uid,
+            wanted: expected_uid,
         } => format!(
             "can't recheck DeletionTimestamp: original {} {}/{} is gone: got uid {}, wanted {}",
             kind_name(cx, *kind),
             text(*namespace),
             text(*name),
-            text(*got),
-            text(*wanted)
+            text(*actual_uid),
+            text(*expected_uid)
         ),
-        CannotAdopt::Get(error) => format!("can't recheck DeletionTimestamp: {}", api_error(cx, error)),
+        CannotAdopt::Get(error) => format!(
+            "can't recheck DeletionTimestamp: {}",
+            api_error_message(cx, error)
+        ),
     }
 }
 
 /// Formats a time as Go's `Time.String` does, for example `2000-01-01 00:00:00 +0000 UTC`.
 fn go_time(epoch: Epoch, at: Time) -> String {
-    let stamp = epoch.timestamp(at);
-    stamp.replace('T', " ").replace('Z', " +0000 UTC")
+    let timestamp = epoch.timestamp(at);
+    timestamp.replace('T', " ").replace('Z', " +0000 UTC")
 }
 
 /// The error's message if it has one, or else the API server's usual message for its reason.
-fn api_error(cx: MessageContext<'_>, error: &ApiError) -> String {
+fn api_error_message(cx: MessageContext<'_>, error: &ApiError) -> String {
     if error.status.message != Name::EMPTY {
         return cx.names.text(error.status.message).to_owned();
     }
-    let object = format!("{} {:?}", resource(cx, error.kind), cx.names.text(error.name));
+    let object = format!(
+        "{} {:?}",
+        group_resource(cx, error.kind),
+        cx.names.text(error.name)
+    );
     match error.status.reason {
         Some(Reason::NotFound) => format!("{object} not found"),
         Some(Reason::AlreadyExists) => format!("{object} already exists"),
@@ -251,7 +258,7 @@ fn kind_name(cx: MessageContext<'_>, kind: KindId) -> &str {
     cx.names.text(cx.kinds.get(kind).kind)
 }
 
-fn resource(cx: MessageContext<'_>, kind: KindId) -> String {
+fn group_resource(cx: MessageContext<'_>, kind: KindId) -> String {
     let kind = cx.kinds.get(kind);
     match cx.names.text(kind.group) {
         "" => cx.names.text(kind.resource).to_owned(),

@@ -1,6 +1,4 @@
-//! Draws a state as the API server, the operator and the cloud, and animates each move.
-//!
-//! Each of those three panels is called a *place*.
+//! Draws a state as three panels (the API server, the operator and the cloud), and animates each move.
 
 mod boxes;
 mod layout;
@@ -9,9 +7,9 @@ use crate::captions;
 use crate::format::Action;
 use crate::moves::Game;
 use crate::program::Statement;
-use crate::report::{Event, LineResult, Report};
+use crate::report::{LineResult, MoveEvent, MoveReport};
 use crate::state::{Resource, State};
-use boxes::{Card, Note};
+use boxes::{Card, StyledText};
 use kubeloupe_core::apiserver::Verb;
 use kubeloupe_core::object::{Object, Time};
 use kubeloupe_engine::picture::{
@@ -19,7 +17,7 @@ use kubeloupe_engine::picture::{
 };
 use kubeloupe_formats::text::Lang;
 pub use layout::Stage;
-use layout::{Content, Layout};
+use layout::{ContentSize, Layout};
 
 /// The key of the group from which the operator's requests start.
 const OPERATOR_MEMORY_KEY: &str = "memory";
@@ -30,39 +28,42 @@ pub(crate) struct Painter<'a> {
     layout: Layout,
 }
 
-/// A request, drawn on its target.
-struct Pill {
+/// A badge that shows a request on its target.
+struct RequestBadge {
     text: String,
     /// The status code or error.
     result: Option<String>,
-    is_refused: bool,
+    is_error: bool,
     target: Rect,
     /// The key of the sender's group, if it is in the picture.
-    from: Option<&'static str>,
+    sender_key: Option<&'static str>,
 }
 
 impl<'a> Painter<'a> {
-    /// `states` are those that will be drawn.
+    /// The layout has enough space for each of `states`.
     pub(crate) fn new(game: Game<'a>, stage: Stage, states: &[&State], lang: Lang) -> Self {
         let (level, cluster) = (game.level, &game.level.cluster);
-        let has =
+        let has_statement =
             |is_match: fn(Statement) -> bool| game.program.0.iter().any(|line| is_match(line.statement));
-        let initial = level
+        let initial_finalizers = level
             .start
             .api
             .get(&cluster.object)
             .into_iter()
             .flat_map(|object| object.meta.finalizers.iter());
         let finalizers = 1
-            + initial.filter(|&&name| name != cluster.finalizer).count()
+            + initial_finalizers
+                .filter(|&&name| name != cluster.finalizer)
+                .count()
             + level
                 .spec
                 .actions
                 .iter()
-                .filter(|one| matches!(one, Action::DeleteForeground | Action::AddFinalizer))
+                .filter(|action| matches!(action, Action::DeleteForeground | Action::AddFinalizer))
                 .count();
-        let object_rows = finalizers + usize::from(has(|statement| statement == Statement::UpdateStatus));
-        let generates_names = has(|statement| {
+        let object_rows =
+            finalizers + usize::from(has_statement(|statement| statement == Statement::UpdateStatus));
+        let generates_names = has_statement(|statement| {
             matches!(
                 statement,
                 Statement::CreateChild {
@@ -71,50 +72,57 @@ impl<'a> Painter<'a> {
                 }
             )
         });
-        let stored = states.iter().map(|state| {
+        let child_counts = states.iter().map(|state| {
             state
                 .api
                 .objects()
-                .filter(|one| one.key() != cluster.object)
+                .filter(|object| object.key() != cluster.object)
                 .count()
         });
-        let children = stored
+        let children = child_counts
             .chain([usize::from(cluster.child.is_some()) + usize::from(generates_names)])
             .max();
-        let generates_ids = has(|statement| statement == Statement::CreateBucket { idempotent: false });
-        let content = Content {
+        let generates_ids =
+            has_statement(|statement| statement == Statement::CreateBucket { idempotent: false });
+        let content = ContentSize {
             object_rows,
             children: children.unwrap_or(0),
             buckets: usize::from(level.spec.bucket.is_some()) + usize::from(generates_ids),
-            memory_rows: boxes::memory(game, &level.start, lang).len(),
+            memory_rows: boxes::memory_rows(game, &level.start, lang).len(),
         };
         let layout = Layout::new(stage, content);
         Painter { game, lang, layout }
     }
 
-    pub(crate) fn still(&self, state: &State) -> Clip {
+    pub(crate) fn still_clip(&self, state: &State) -> Clip {
         Clip::still(self.draw(state, None))
     }
 
-    /// The request travels to its target, and then the state changes. `number` counts the moves.
-    pub(crate) fn motion(&self, before: &State, after: &State, report: &Report, number: usize) -> Clip {
-        let (mut clip, pill) = (Clip::default(), self.pill(before, after, report));
-        let mut push = |state, previous, is_answered, transition| {
+    /// Animates a move: the request travels to its target, and then the state changes. `number` counts the moves.
+    pub(crate) fn move_clip(
+        &self,
+        before: &State,
+        after: &State,
+        report: &MoveReport,
+        number: usize,
+    ) -> Clip {
+        let (mut clip, badge) = (Clip::default(), self.request_badge(before, after, report));
+        let mut push = |state, previous, show_result, transition| {
             let mut drawing = self.draw(state, previous);
-            if let Some(pill) = &pill {
-                self.draw_pill(&mut drawing, pill, is_answered, number);
+            if let Some(badge) = &badge {
+                self.draw_badge(&mut drawing, badge, show_result, number);
             }
             clip.push(drawing, transition, number, Time::START);
         };
-        if pill.is_some() {
+        if badge.is_some() {
             push(before, None, false, Transition::Change(450));
         }
-        let travels = after.events.len() != before.events.len();
+        let events_changed = after.events.len() != before.events.len();
         push(
             after,
             Some(before),
             true,
-            if travels {
+            if events_changed {
                 Transition::TRAVEL
             } else {
                 Transition::CHANGE
@@ -123,25 +131,29 @@ impl<'a> Painter<'a> {
         clip
     }
 
-    /// What differs from `previous` is highlighted.
+    /// Draws `state`, and highlights its differences from `previous`.
     fn draw(&self, state: &State, previous: Option<&State>) -> Drawing {
         let (layout, lang, cluster) = (&self.layout, self.lang, &self.game.level.cluster);
         let previous = previous.unwrap_or(state);
         let mut drawing = Drawing::new(layout.width, layout.height);
-        let places = [
+        let panels = [
             ("api", Some(layout.api), tr!(lang, place_api)),
             ("cache", Some(layout.cache), tr!(lang, place_cache)),
             ("cloud", layout.cloud, tr!(lang, place_cloud)),
         ];
-        for (key, place, title) in places {
-            let Some(place) = place else { continue };
+        for (key, panel, title) in panels {
+            let Some(panel) = panel else { continue };
             let group = drawing.group(key, 0.0, 0.0);
-            group.rect(place, 12.0, Some(Ink::Panel), Some(Stroke::new(Ink::Line, 1.5)));
+            group.rect(panel, 12.0, Some(Ink::Panel), Some(Stroke::new(Ink::Line, 1.5)));
             let size = if layout.is_narrow { 13.0 } else { 16.0 };
-            let at = Point::new(place.x + layout.padding + 3.0, place.y + layout.padding + size);
-            group.text(Line::new(title, at.x, at.y, Ink::Text).size(size).bold());
+            let title_position = Point::new(panel.x + layout.padding + 3.0, panel.y + layout.padding + size);
+            group.text(
+                Line::new(title, title_position.x, title_position.y, Ink::Text)
+                    .size(size)
+                    .bold(),
+            );
         }
-        for (key, place, resources, earlier) in [
+        for (key, panel, resources, previous_resources) in [
             (
                 "api",
                 layout.api,
@@ -155,37 +167,45 @@ impl<'a> Painter<'a> {
             } else {
                 tr!(lang, place_cache)
             };
-            let is_child = |one: &&Resource| one.object.key() != cluster.object;
-            if resources.iter().all(|one| is_child(&one)) {
+            let is_child = |resource: &&Resource| resource.object.key() != cluster.object;
+            if resources.iter().all(|resource| is_child(&resource)) {
                 let group = drawing.group(format!("{key}-object"), 0.0, 0.0);
-                Card::gone(cluster, cluster.object, lang).draw(layout, title, layout.slot(place, 0), group);
-            }
-            // A child keeps its placeholder only for the move that deleted it.
-            if let (Some(child), None) = (earlier.iter().find(is_child), resources.iter().find(is_child)) {
-                let group = drawing.group(self.key_of(key, &child.object), 0.0, 0.0);
-                Card::gone(cluster, child.object.key(), lang).draw(
+                Card::for_deleted(cluster, cluster.object, lang).draw(
                     layout,
                     title,
-                    layout.slot(place, 1),
+                    layout.slot(panel, 0),
+                    group,
+                );
+            }
+            // A child keeps its placeholder only for the move that deleted it.
+            if let (Some(child), None) = (
+                previous_resources.iter().find(is_child),
+                resources.iter().find(is_child),
+            ) {
+                let group = drawing.group(self.group_key(key, &child.object), 0.0, 0.0);
+                Card::for_deleted(cluster, child.object.key(), lang).draw(
+                    layout,
+                    title,
+                    layout.slot(panel, 1),
                     group,
                 );
             }
             for resource in resources {
-                let mut card = Card::of(self.game, state, resource, key == "cache", lang);
-                card.is_changed = !earlier.iter().any(|one| one.object == resource.object);
-                let slot = layout.slot(place, self.slot_index(resources, &resource.object));
+                let mut card = Card::for_resource(self.game, state, resource, key == "cache", lang);
+                card.is_changed = !previous_resources.iter().any(|old| old.object == resource.object);
+                let slot = layout.slot(panel, self.slot_index(resources, &resource.object));
                 card.draw(
                     layout,
                     title,
                     slot,
-                    drawing.group(self.key_of(key, &resource.object), 0.0, 0.0),
+                    drawing.group(self.group_key(key, &resource.object), 0.0, 0.0),
                 );
             }
         }
         for (index, (bucket, cloud)) in state
             .buckets
             .iter()
-            .filter_map(|one| Some((one, layout.cloud?)))
+            .filter_map(|bucket| Some((bucket, layout.cloud?)))
             .enumerate()
         {
             let card = Card {
@@ -212,59 +232,66 @@ impl<'a> Painter<'a> {
         drawing
     }
 
-    fn key_of(&self, place: &str, object: &Object) -> String {
+    fn group_key(&self, panel: &str, object: &Object) -> String {
         match object.key() == self.game.level.cluster.object {
-            true => format!("{place}-object"),
-            false => format!("{place}-{}", object.meta.uid.index()),
+            true => format!("{panel}-object"),
+            false => format!("{panel}-{}", object.meta.uid.index()),
         }
     }
 
     /// The reconciled object has slot 0. Any other object that is not among `resources` has slot 1.
     fn slot_index(&self, resources: &[Resource], object: &Object) -> usize {
-        let main = self.game.level.cluster.object;
-        let mut children = resources.iter().filter(|one| one.object.key() != main);
-        match object.key() == main {
+        let reconciled_key = self.game.level.cluster.object;
+        let mut children = resources
+            .iter()
+            .filter(|resource| resource.object.key() != reconciled_key);
+        match object.key() == reconciled_key {
             true => 0,
             false => {
                 1 + children
-                    .position(|one| one.object.key() == object.key())
+                    .position(|resource| resource.object.key() == object.key())
                     .unwrap_or(0)
             }
         }
     }
 
     fn draw_memory(&self, drawing: &mut Drawing, state: &State) {
-        let (layout, rows) = (&self.layout, boxes::memory(self.game, state, self.lang));
-        let (area, size) = (layout.memory, layout.text - f64::from(!layout.is_narrow));
+        let (layout, rows) = (&self.layout, boxes::memory_rows(self.game, state, self.lang));
+        let (area, size) = (layout.memory, layout.font_size - f64::from(!layout.is_narrow));
         let group = drawing.group(OPERATOR_MEMORY_KEY, 0.0, 0.0);
         let accessible_text: Vec<String> = rows
             .iter()
-            .map(|(name, note)| format!("{name}: {}", note.text))
+            .map(|(name, value)| format!("{name}: {}", value.text))
             .collect();
         group.describe("", accessible_text.join(self.lang.comma()));
         group.rect(area, 8.0, Some(Ink::Sunk), None);
-        for (index, (name, Note { text, ink, .. })) in rows.iter().enumerate() {
-            let y = area.y + 4.0 + layout.row * (index + 1) as f64 - 3.0;
-            let room = area.width - 22.0 - text_width(name, size);
+        for (index, (name, StyledText { text, ink, .. })) in rows.iter().enumerate() {
+            let y = area.y + 4.0 + layout.row_height * (index + 1) as f64 - 3.0;
+            let max_width = area.width - 22.0 - text_width(name, size);
             group.text(Line::new(name, area.x + 8.0, y, Ink::Heading).size(size));
             group.text(
-                Line::new(&fit(text, size * 0.92, room), area.x + area.width - 8.0, y, *ink)
-                    .size(size)
-                    .right(),
+                Line::new(
+                    &fit(text, size * 0.92, max_width),
+                    area.x + area.width - 8.0,
+                    y,
+                    *ink,
+                )
+                .size(size)
+                .right(),
             );
         }
     }
 
     fn draw_watch(&self, drawing: &mut Drawing, state: &State) {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let (first, watch) = (layout.event, tr!(self.lang, place_watch));
+        let (first, watch_label) = (layout.event, tr!(self.lang, place_watch));
         let group = drawing.group("watch", 0.0, 0.0);
-        let (line, head) = if layout.is_narrow {
+        let (line, arrowhead) = if layout.is_narrow {
             let (left, right) = (layout.api.x + 24.0, layout.cache.x + layout.cache.width - 24.0);
             let (top, y) = (layout.api.y + layout.api.height, first.y + first.height / 2.0);
             let line = vec![(left, top), (left, y), (right, y), (right, top + 8.0)];
             group.text(
-                Line::new(watch, right - 10.0, y - 5.0, Ink::Heading)
+                Line::new(watch_label, right - 10.0, y - 5.0, Ink::Heading)
                     .size(13.0)
                     .right(),
             );
@@ -279,7 +306,7 @@ impl<'a> Painter<'a> {
         } else {
             let (y, end) = (first.y - 16.0, layout.cache.x - 2.0);
             group.text(
-                Line::new(watch, first.x + first.width / 2.0, y - 9.0, Ink::Heading)
+                Line::new(watch_label, first.x + first.width / 2.0, y - 9.0, Ink::Heading)
                     .size(13.0)
                     .centred(),
             );
@@ -293,10 +320,10 @@ impl<'a> Painter<'a> {
             None,
             Some(Stroke::new(Ink::Kind, 1.5).dashed(4.0)),
         );
-        group.path(&polyline(&head), Some(Ink::Kind), None);
+        group.path(&polyline(&arrowhead), Some(Ink::Kind), None);
 
         for (index, (change, Resource { object, .. })) in state.events.iter().enumerate().rev() {
-            let change = captions::change(*change);
+            let change = captions::event_type(*change);
             let (kind, step) = (cluster.kind(object.key()), index as f64);
             let key = format!("event-{}", object.meta.resource_version);
             let group = drawing.group(
@@ -305,8 +332,8 @@ impl<'a> Painter<'a> {
                 first.y + step * layout.event_step.y,
             );
             group
-                .enter_from(self.key_of("api", object))
-                .exit_to(self.key_of("cache", object));
+                .enter_from(self.group_key("api", object))
+                .exit_to(self.group_key("cache", object));
             group.describe("", tr!(self.lang, place_event, change = change, kind = kind));
             let border = Stroke::new(Ink::Waiting, if index == 0 { 2.0 } else { 1.0 });
             group.rect(
@@ -335,30 +362,30 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn pill(&self, before: &State, after: &State, report: &Report) -> Option<Pill> {
+    fn request_badge(&self, before: &State, after: &State, report: &MoveReport) -> Option<RequestBadge> {
         let (layout, cluster) = (&self.layout, &self.game.level.cluster);
-        let from = matches!(report.event, Event::Ran { .. }).then_some(OPERATOR_MEMORY_KEY);
+        let sender_key = matches!(report.event, MoveEvent::Ran { .. }).then_some(OPERATOR_MEMORY_KEY);
         let Some(call) = &report.call else {
-            let Event::Ran { line, result, .. } = report.event else {
+            let MoveEvent::Ran { line, result, .. } = report.event else {
                 return None;
             };
             let text = match self.game.program.0[line].statement {
                 Statement::CreateBucket { idempotent: true } => "Ensure",
                 Statement::CreateBucket { idempotent: false } => "Create",
                 Statement::DeleteBucket => "Delete",
-                Statement::Get(_) => return Some(self.cache_read("Get", 0)),
-                Statement::Find(_) => return Some(self.cache_read("Find", 1)),
+                Statement::Get(_) => return Some(self.cache_read_badge("Get", 0)),
+                Statement::Find(_) => return Some(self.cache_read_badge("Find", 1)),
                 _ => return None,
             };
-            let is_refused = result == LineResult::Error;
+            let is_error = result == LineResult::Error;
             let target = layout.bucket_slot(layout.cloud?, after.buckets.len().saturating_sub(1));
-            let result = is_refused.then(|| tr!(self.lang, place_error).to_owned());
-            return Some(Pill {
+            let result = is_error.then(|| tr!(self.lang, place_error).to_owned());
+            return Some(RequestBadge {
                 text: text.to_owned(),
                 result,
-                is_refused,
+                is_error,
                 target,
-                from,
+                sender_key,
             });
         };
         let method = match call.request.verb {
@@ -375,40 +402,40 @@ impl<'a> Painter<'a> {
             Some(object) => self.slot_index(&before.stored(cluster), object),
             None => usize::from(call.request.target.kind != cluster.object.kind),
         };
-        Some(Pill {
+        Some(RequestBadge {
             text: method.to_owned(),
-            result: Some(captions::status(&call.response)),
-            is_refused: !call.response.is_success(),
+            result: Some(captions::status_text(&call.response)),
+            is_error: !call.response.is_success(),
             target: layout.slot(layout.api, index),
-            from,
+            sender_key,
         })
     }
 
-    fn cache_read(&self, text: &str, slot: usize) -> Pill {
-        Pill {
+    fn cache_read_badge(&self, text: &str, slot: usize) -> RequestBadge {
+        RequestBadge {
             text: text.to_owned(),
             result: None,
-            is_refused: false,
+            is_error: false,
             target: self.layout.slot(self.layout.cache, slot),
-            from: Some(OPERATOR_MEMORY_KEY),
+            sender_key: Some(OPERATOR_MEMORY_KEY),
         }
     }
 
-    fn draw_pill(&self, drawing: &mut Drawing, pill: &Pill, is_answered: bool, number: usize) {
-        let text = match pill.result.as_ref().filter(|_| is_answered) {
-            Some(result) => format!("{} {result}", pill.text),
-            None => pill.text.clone(),
+    fn draw_badge(&self, drawing: &mut Drawing, badge: &RequestBadge, show_result: bool, number: usize) {
+        let text = match badge.result.as_ref().filter(|_| show_result) {
+            Some(result) => format!("{} {result}", badge.text),
+            None => badge.text.clone(),
         };
         let (width, height) = (
             text_width(&text, 12.0) + 16.0,
             if self.layout.is_narrow { 17.0 } else { 21.0 },
         );
-        let x = (pill.target.x + pill.target.width - width - 4.0).max(2.0);
-        let group = drawing.group(format!("request-{number}"), x, pill.target.y - height + 5.0);
-        if let Some(from) = pill.from {
-            group.enter_from(from);
+        let x = (badge.target.x + badge.target.width - width - 4.0).max(2.0);
+        let group = drawing.group(format!("request-{number}"), x, badge.target.y - height + 5.0);
+        if let Some(sender_key) = badge.sender_key {
+            group.enter_from(sender_key);
         }
-        let fill = if pill.is_refused && is_answered {
+        let fill = if badge.is_error && show_result {
             Ink::Deleted
         } else {
             Ink::Accent

@@ -1,13 +1,13 @@
 //! Errors in puzzle files name their line, their field and a remedy.
 
-use super::{file, source};
+use super::{puzzle_text, source};
 use crate::is_puzzle;
 use crate::level::Level;
 
 /// Replaces `from` in the first level, and asserts that the error is on the line that contains `marker`.
 #[track_caller]
 fn assert_error((from, to): (&str, &str), marker: &str, expected: &str) {
-    let text = file(1).replacen(from, to, 1);
+    let text = puzzle_text(1).replacen(from, to, 1);
     let line = text.lines().position(|line| line.contains(marker)).unwrap() + 1;
     let error = Level::read(source(&text)).err().unwrap().to_string();
     assert!(
@@ -17,7 +17,7 @@ fn assert_error((from, to): (&str, &str), marker: &str, expected: &str) {
 }
 
 #[test]
-fn a_line_of_a_program_is_located() {
+fn program_error_reports_its_line() {
     let typo = "puzzle.program: Unknown line `cloud.Ensur(bucket)`. Did you mean `cloud.Ensure(bucket)`?";
     assert_error(("cloud.Ensure(", "cloud.Ensur("), "Ensur(", typo);
     assert_error(
@@ -53,7 +53,7 @@ fn a_line_of_a_program_is_located() {
 }
 
 #[test]
-fn each_slip_in_a_program_gets_its_own_remedy() {
+fn program_errors_suggest_specific_remedies() {
     let one_line = (
         "    if db is missing: return",
         "    if db is missing: cloud.Delete(bucket)",
@@ -76,7 +76,7 @@ fn each_slip_in_a_program_gets_its_own_remedy() {
 }
 
 #[test]
-fn a_set_up_that_would_mislead_the_search_is_refused() {
+fn unremoved_finalizer_and_overlong_name_are_rejected() {
     assert_error(
         ("[delete]", "[addFinalizer, delete]"),
         "actions",
@@ -91,7 +91,7 @@ fn a_set_up_that_would_mislead_the_search_is_refused() {
 }
 
 #[test]
-fn a_field_is_located() {
+fn field_error_reports_its_line() {
     assert_error(
         ("fault:", "faults:"),
         "faults",
@@ -120,7 +120,7 @@ fn a_field_is_located() {
 }
 
 #[test]
-fn scenario_fields_without_effect_are_refused() {
+fn unused_scenario_fields_and_unsuitable_objects_are_rejected() {
     assert_error(
         ("objects:", "until: 5s\nobjects:"),
         "until",
@@ -140,14 +140,14 @@ fn scenario_fields_without_effect_are_refused() {
 }
 
 #[test]
-fn input_beyond_the_limits_is_refused() {
+fn input_beyond_the_limits_is_rejected() {
     let long = "    return\n".repeat(9) + "  palette:";
     assert_error(
         ("  palette:", &long),
         "db = cache",
         "puzzle.program: The program has 17 lines, and the limit is 16.",
     );
-    let large = file(1) + &"#\n".repeat(40_000);
+    let large = puzzle_text(1) + &"#\n".repeat(40_000);
     assert!(
         Level::read(source(&large))
             .err()
@@ -159,6 +159,8 @@ fn input_beyond_the_limits_is_refused() {
 
 #[test]
 fn puzzles_are_recognized_in_yaml_and_json() {
-    assert!(is_puzzle(&file(1).replace('\n', "\r\n")) && is_puzzle(r#"{"kubeloupe":"v1","puzzle":{}}"#));
+    assert!(
+        is_puzzle(&puzzle_text(1).replace('\n', "\r\n")) && is_puzzle(r#"{"kubeloupe":"v1","puzzle":{}}"#)
+    );
     assert!(!is_puzzle("title: A puzzle\nlesson:\n  puzzle: 1\n") && !is_puzzle(r#"{"title":"puzzle"}"#));
 }

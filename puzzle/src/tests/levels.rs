@@ -1,6 +1,6 @@
 //! The built-in puzzles, and the checks of `kubeloupe run`.
 
-use super::{built_in, file, level, source};
+use super::{built_in_puzzles, level, puzzle_text, source};
 use crate::failure::Failure;
 use crate::review;
 use crate::search::Search;
@@ -25,8 +25,8 @@ fn failed_checks(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_level_breaks_its_fixes_hold_and_its_wrong_fixes_fail() {
-    for text in built_in() {
+fn every_built_in_puzzle_passes_its_checks() {
+    for text in built_in_puzzles() {
         assert_eq!(failed_checks(&text), [""; 0], "{text}");
         let level = level(&text);
         assert!(level.spec.goal.is_none() || level.wrong_fixes.len() >= 2 && level.spec.rule.is_some());
@@ -47,7 +47,7 @@ fn each_goal_takes_the_expected_number_of_moves() {
         (LeakedChild, 4),
         (DroppedFinalizer, 5),
     ];
-    for (text, (goal, par)) in built_in().iter().zip(expected) {
+    for (text, (goal, move_count)) in built_in_puzzles().iter().zip(expected) {
         let level = level(text);
         assert_eq!(level.spec.goal, Some(goal));
         let mut search = Search::new(
@@ -57,13 +57,13 @@ fn each_goal_takes_the_expected_number_of_moves() {
             Some(goal),
             Lang::En,
         );
-        assert_eq!(search.finish().moves.len(), par, "{goal:?}");
+        assert_eq!(search.finish().moves.len(), move_count, "{goal:?}");
     }
 }
 
 #[test]
 fn a_goal_that_cannot_be_reached_is_reported_with_the_actual_failure() {
-    let failed = failed_checks(&file(1).replace("goal: leakedBucket", "goal: stuck"));
+    let failed = failed_checks(&puzzle_text(1).replace("goal: leakedBucket", "goal: stuck"));
     assert_eq!(
         failed,
         [
@@ -74,8 +74,8 @@ fn a_goal_that_cannot_be_reached_is_reported_with_the_actual_failure() {
 }
 
 #[test]
-fn a_fix_that_fails_is_reported_with_its_order() {
-    let failed = failed_checks(&file(2).replacen("        api.Update(db, remove finalizer)\n", "", 1));
+fn a_fix_that_fails_is_reported_with_its_moves() {
+    let failed = failed_checks(&puzzle_text(2).replacen("        api.Update(db, remove finalizer)\n", "", 1));
     assert_eq!(failed.len(), 1);
     assert!(
         failed[0].starts_with("puzzle.fixes[0]: The deletion of the Database never finishes."),
@@ -91,7 +91,7 @@ fn a_fix_that_fails_is_reported_with_its_order() {
 
 #[test]
 fn a_fix_must_be_possible_with_the_palette() {
-    let failed = failed_checks(&file(3).replace("    - child = cache.Find(Secret)\n", ""));
+    let failed = failed_checks(&puzzle_text(3).replace("    - child = cache.Find(Secret)\n", ""));
     assert_eq!(failed.len(), 1);
     assert!(
         failed[0].contains("cannot add `child = cache.Find(Secret)`"),
@@ -101,8 +101,9 @@ fn a_fix_must_be_possible_with_the_palette() {
 
 #[test]
 fn a_level_must_not_offer_more_than_four_moves() {
-    let failed =
-        failed_checks(&file(4).replace("[deleteForeground]", "[deleteForeground, edit]\n  fault: crash"));
+    let failed = failed_checks(
+        &puzzle_text(4).replace("[deleteForeground]", "[deleteForeground, edit]\n  fault: crash"),
+    );
     assert!(
         failed
             .iter()

@@ -9,7 +9,7 @@ use kubeloupe_formats::Source;
 use std::rc::Rc;
 
 /// The text of each built-in puzzle, in order.
-fn built_in() -> Vec<String> {
+fn built_in_puzzles() -> Vec<String> {
     let entries = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../www/puzzles")).unwrap();
     let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
     paths.sort();
@@ -20,8 +20,8 @@ fn built_in() -> Vec<String> {
 }
 
 /// The text of the built-in puzzle with this number.
-fn file(number: usize) -> String {
-    built_in().swap_remove(number - 1)
+fn puzzle_text(number: usize) -> String {
+    built_in_puzzles().swap_remove(number - 1)
 }
 
 fn source(text: &str) -> Source<'_> {

@@ -1,6 +1,6 @@
-//! What the player receives.
+//! Tests of the data that the player UI receives.
 
-use super::{built_in, file, level, lines, source};
+use super::{built_in_puzzles, level, lines, puzzle_text, source};
 use crate::view::Outcome;
 use crate::{Move, Puzzle, Stage};
 use kubeloupe_engine::picture::Drawing;
@@ -39,7 +39,7 @@ fn assert_well_formed(drawing: &Drawing) {
 
 #[test]
 fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
-    for text in built_in() {
+    for text in built_in_puzzles() {
         for (language, stage) in [("en", WIDE), ("zh-Hans", NARROW)] {
             let (puzzle, program) = open(&text, language);
             let (mut moves, mut heights) = (Vec::new(), BTreeSet::new());
@@ -64,7 +64,7 @@ fn hints_lead_to_the_goal_and_the_picture_keeps_its_size() {
 #[test]
 fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
     use Move::*;
-    let (puzzle, program) = open(&file(2), "en");
+    let (puzzle, program) = open(&puzzle_text(2), "en");
     let mut moves = vec![Act, Deliver, Run, Run, Run, Run];
     let turn = puzzle.play(&program, &moves, WIDE).unwrap();
     assert_eq!(turn.outcome, Outcome::Open);
@@ -82,7 +82,7 @@ fn a_leak_that_the_operator_will_repair_is_not_the_goal() {
 
 #[test]
 fn another_failure_ends_the_run_without_reaching_the_goal() {
-    let (puzzle, program) = open(&file(6), "en");
+    let (puzzle, program) = open(&puzzle_text(6), "en");
     // The deletion makes the status update fail, so the cleanup does not know the bucket.
     let deletion = [Move::Act, Move::Deliver, Move::Deliver];
     let moves = [&[Move::Run; 6][..], &deletion, &[Move::Run; 6]].concat();
@@ -94,7 +94,7 @@ fn another_failure_ends_the_run_without_reaching_the_goal() {
 
 #[test]
 fn an_event_for_the_object_can_overtake_one_for_its_child() {
-    let (puzzle, program) = open(&file(5), "en");
+    let (puzzle, program) = open(&puzzle_text(5), "en");
     let moves = [&[Move::Run; 5][..], &[Move::Act, Move::Overtake], &[Move::Run; 5]].concat();
     assert_eq!(
         puzzle.play(&program, &moves, WIDE).unwrap().outcome,
@@ -109,7 +109,7 @@ fn the_last_caption_gives_the_cause() {
         (7, "is invalid"),
         (8, "example.com/backup is lost"),
     ] {
-        let (puzzle, program) = open(&file(number), "en");
+        let (puzzle, program) = open(&puzzle_text(number), "en");
         let moves = puzzle.search(&program, &[], true).unwrap().finish().moves;
         let caption = puzzle.play(&program, &moves, WIDE).unwrap().caption;
         assert!(caption.contains(cause), "{caption}");
@@ -117,8 +117,8 @@ fn the_last_caption_gives_the_cause() {
 }
 
 #[test]
-fn damaged_programs_and_orders_are_refused() {
-    let (puzzle, program) = open(&file(1), "en");
+fn invalid_programs_and_moves_are_rejected() {
+    let (puzzle, program) = open(&puzzle_text(1), "en");
     let error = |program: &[String], moves: &[Move]| puzzle.play(program, moves, WIDE).err().unwrap();
     assert!(error(&program, &[Move::Run, Move::Collect]).starts_with("Move 2 is not possible"));
     assert!(error(&program, &[Move::Run; 201]).contains("at most 200 moves"));
@@ -127,9 +127,9 @@ fn damaged_programs_and_orders_are_refused() {
 
 #[test]
 fn every_statement_has_its_own_text_and_every_argument_can_be_reached() {
-    let level = level(&file(9));
+    let level = level(&puzzle_text(9));
     let vocabulary = &level.vocabulary;
-    let mut reached = vocabulary.whole_palette();
+    let mut reached = vocabulary.full_palette();
     let mut index = 0;
     while let Some(&statement) = reached.get(index) {
         assert_eq!(

@@ -1,8 +1,8 @@
 //! The search's verdicts, and its state key.
 
-use super::{built_in, file, level, lines};
+use super::{built_in_puzzles, level, lines, puzzle_text};
 use crate::failure::Failure;
-use crate::judge::{Judge, unfinished_work};
+use crate::failure_detector::{FailureDetector, unfinished_work};
 use crate::level::Level;
 use crate::moves::{Game, Move};
 use crate::program::{Line, Program, Statement};
@@ -30,7 +30,7 @@ fn search(level: &Rc<Level>, program: &Program) -> Search {
 
 /// The verdict for a program in the first level.
 fn verdict(parts: &[&str]) -> Verdict {
-    let level = level(&file(1));
+    let level = level(&puzzle_text(1));
     search(
         &level,
         &level.vocabulary.parse(&lines(&parts.concat()), "").unwrap(),
@@ -39,11 +39,11 @@ fn verdict(parts: &[&str]) -> Verdict {
 }
 
 #[test]
-fn a_reconciler_that_avoids_the_work_fails() {
-    let never = "The Database never gets its bucket.";
-    assert_eq!(verdict(&[]).message, never);
-    assert_eq!(verdict(&[READ, CLEAN_UP]).message, never);
-    assert_eq!(verdict(&[READ, "requeue"]).message, never);
+fn a_reconciler_that_never_creates_the_bucket_fails() {
+    let no_bucket = "The Database never gets its bucket.";
+    assert_eq!(verdict(&[]).message, no_bucket);
+    assert_eq!(verdict(&[READ, CLEAN_UP]).message, no_bucket);
+    assert_eq!(verdict(&[READ, "requeue"]).message, no_bucket);
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn a_reconciler_that_blocks_the_deletion_fails() {
 }
 
 #[test]
-fn harmful_shortcuts_fail() {
+fn early_cleanup_and_use_of_a_missing_object_fail() {
     let early = verdict(&[READ, CLEAN_UP, "cloud.Delete(bucket)\n", SET_UP]);
     assert_eq!(
         early.message,
@@ -72,24 +72,28 @@ fn harmful_shortcuts_fail() {
 
 #[test]
 fn a_reconciler_that_never_settles_fails() {
-    let spins = verdict(&[&READ.replace("return", "requeue"), CLEAN_UP, SET_UP]);
+    let endless_requeue = verdict(&[&READ.replace("return", "requeue"), CLEAN_UP, SET_UP]);
     assert!(
-        spins.message.starts_with("The operator never settles"),
+        endless_requeue.message.starts_with("The operator never settles"),
         "{}",
-        spins.message
+        endless_requeue.message
     );
-    let level = level(&file(4));
-    let flaps = "app = api.Get(web)\nif app is missing: return\napi.Update(app, add finalizer)\napi.Update(app, remove finalizer)";
-    let flaps = search(&level, &level.vocabulary.parse(&lines(flaps), "").unwrap()).finish();
+    let level = level(&puzzle_text(4));
+    let flapping_program = "app = api.Get(web)\nif app is missing: return\napi.Update(app, add finalizer)\napi.Update(app, remove finalizer)";
+    let flapping = search(
+        &level,
+        &level.vocabulary.parse(&lines(flapping_program), "").unwrap(),
+    )
+    .finish();
     assert!(
-        flaps.message.starts_with("The operator never settles"),
+        flapping.message.starts_with("The operator never settles"),
         "{}",
-        flaps.message
+        flapping.message
     );
 }
 
 #[test]
-fn correct_fixes_that_are_not_listed_hold() {
+fn correct_fixes_that_are_not_listed_pass() {
     let live_read = READ.replace("cache", "api");
     let patch = SET_UP.replace("Update", "PatchWithLock");
     for parts in [
@@ -108,45 +112,45 @@ fn correct_fixes_that_are_not_listed_hold() {
 
 #[test]
 fn the_search_stops_at_its_limit() {
-    let level = level(&file(1));
+    let level = level(&puzzle_text(1));
     let mut search = search(&level, &level.fixes[0]);
     search.max_states = 20;
     assert_eq!(search.finish().result, SearchResult::TooLarge);
 }
 
-/// What the search uses of a state: its unfinished work, and its moves with the keys of their results.
-type Future = (Option<Failure>, Vec<(Move, Vec<u8>)>);
+/// The parts of a state that the search uses: its unfinished work, and its moves with the keys of their results.
+type Behaviour = (Option<Failure>, Vec<(Move, Vec<u8>)>);
 
-/// Plays every order without merging states, and asserts that states with equal keys have equal futures.
+/// Plays every sequence of moves without merging states, and asserts that states with equal keys behave identically.
 #[derive(Default)]
 struct Explorer {
-    futures: Map<Vec<u8>, Future>,
-    judge: Judge,
+    behaviours: Map<Vec<u8>, Behaviour>,
+    detector: FailureDetector,
 }
 
 impl Explorer {
-    /// Returns the length of the shortest failing order of up to `depth` moves.
+    /// Returns the length of the shortest failing sequence of up to `depth` moves.
     fn explore(&mut self, game: Game<'_>, state: &State, depth: usize) -> Option<usize> {
-        let has_failed = self.judge.failure(game, state).is_some();
+        let has_failed = self.detector.failure(game, state).is_some();
         if has_failed || depth == 0 {
             return has_failed.then_some(0);
         }
         let (cluster, mut results, mut shortest) = (&game.level.cluster, Vec::new(), None);
-        for one in game.moves(state) {
+        for next_move in game.moves(state) {
             let mut next = state.clone();
-            game.apply(&mut next, one).unwrap();
-            results.push((one, next.key(cluster)));
+            game.apply(&mut next, next_move).unwrap();
+            results.push((next_move, next.key(cluster)));
             let length = self.explore(game, &next, depth - 1).map(|length| length + 1);
             shortest = shortest.into_iter().chain(length).min();
         }
-        let future = (unfinished_work(game, state), results);
+        let behaviour = (unfinished_work(game, state), results);
         let earlier = self
-            .futures
+            .behaviours
             .entry(state.key(cluster))
-            .or_insert_with(|| future.clone());
+            .or_insert_with(|| behaviour.clone());
         assert_eq!(
             *earlier,
-            future,
+            behaviour,
             "{:#?}",
             game.level.vocabulary.lines(game.program)
         );
@@ -168,8 +172,8 @@ fn assert_merging_changes_nothing(level: &Rc<Level>, program: &Program, depth: u
 
 #[test]
 fn merging_states_changes_no_result_in_the_levels() {
-    // Each depth covers the level's shortest failing order.
-    for (text, depth) in built_in().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
+    // Each depth covers the level's shortest failing sequence of moves.
+    for (text, depth) in built_in_puzzles().iter().zip([8, 10, 13, 16, 12, 14, 8, 8]) {
         let level = level(text);
         assert_merging_changes_nothing(&level, &level.program, depth);
         assert_merging_changes_nothing(&level, &level.fixes[0], 8);
@@ -178,7 +182,7 @@ fn merging_states_changes_no_result_in_the_levels() {
 
 #[test]
 fn merging_states_changes_no_result_after_random_edits() {
-    let level = level(&file(9));
+    let level = level(&puzzle_text(9));
     let mut statements = level.vocabulary.statements();
     statements.retain(|statement| !matches!(statement, Statement::If(_)));
     let mut random = Random::new(1);

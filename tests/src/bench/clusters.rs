@@ -78,19 +78,20 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
     let (namespace, node) = (names.intern("bench"), names.intern("node-1"));
     let mut version = 0;
     let mut objects = Vec::new();
-    let mut put = |kind: KindId, name: Name, uid: Name, owner: Option<OwnerReference>, facts: Facts| {
-        version += 1;
-        let meta = ObjectMeta {
-            name,
-            namespace,
-            uid,
-            resource_version: version,
-            generation: 1,
-            owner_references: owner.into_iter().collect(),
-            ..ObjectMeta::default()
+    let mut add_object =
+        |kind: KindId, name: Name, uid: Name, owner: Option<OwnerReference>, facts: Facts| {
+            version += 1;
+            let meta = ObjectMeta {
+                name,
+                namespace,
+                uid,
+                resource_version: version,
+                generation: 1,
+                owner_references: owner.into_iter().collect(),
+                ..ObjectMeta::default()
+            };
+            objects.push(Arc::new(Object { kind, meta, facts }));
         };
-        objects.push(Arc::new(Object { kind, meta, facts }));
-    };
     let reference = |kind: Name, name: Name, uid: Name| OwnerReference {
         api_version: apps,
         kind,
@@ -102,11 +103,11 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
     for number in 0..deployments {
         let name = names.intern(&format!("d{number}"));
         let uid = names.intern(&format!("uid-d{number}"));
-        put(kinds[0], name, uid, None, Facts::None);
+        add_object(kinds[0], name, uid, None, Facts::None);
         let owner = reference(deployment, name, uid);
         let name = names.intern(&format!("d{number}-rs"));
         let uid = names.intern(&format!("uid-d{number}-rs"));
-        put(kinds[1], name, uid, Some(owner), Facts::None);
+        add_object(kinds[1], name, uid, Some(owner), Facts::None);
         let owner = reference(replica_set, name, uid);
         for pod in 0..pods {
             let name = names.intern(&format!("d{number}-rs-{pod}"));
@@ -117,7 +118,7 @@ pub fn deployments(cluster: &mut Cluster, deployments: u32, pods: u32) -> Vec<Ar
                 termination_grace_period_s: 30,
                 detail: None,
             };
-            put(kinds[2], name, uid, Some(owner), Facts::Pod(facts));
+            add_object(kinds[2], name, uid, Some(owner), Facts::Pod(facts));
         }
     }
     objects
@@ -128,19 +129,19 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
     let mut text = String::from("{\n    \"apiVersion\": \"v1\",\n    \"items\": [\n");
     let mut version = 0_u32;
     let mut first = true;
-    let mut put = |api: &str,
-                   kind: &str,
-                   name: &str,
-                   uid: &str,
-                   owner: Option<(&str, &str, &str)>,
-                   body: &str| {
+    let mut add_object = |api_version: &str,
+                          kind: &str,
+                          name: &str,
+                          uid: &str,
+                          owner: Option<(&str, &str, &str)>,
+                          body: &str| {
         version += 1;
         if !std::mem::take(&mut first) {
             text.push_str(",\n");
         }
         write!(
             text,
-            "        {{\n            \"apiVersion\": \"{api}\",\n            \"kind\": \"{kind}\",\n            \"metadata\": {{\n                \"creationTimestamp\": \"2026-11-01T10:00:00Z\",\n                \"generation\": 1,\n                \"labels\": {{\n                    \"app\": \"bench\",\n                    \"pod-template-hash\": \"58c44d967\"\n                }},\n                \"name\": \"{name}\",\n                \"namespace\": \"bench\",\n"
+            "        {{\n            \"apiVersion\": \"{api_version}\",\n            \"kind\": \"{kind}\",\n            \"metadata\": {{\n                \"creationTimestamp\": \"2026-11-01T10:00:00Z\",\n                \"generation\": 1,\n                \"labels\": {{\n                    \"app\": \"bench\",\n                    \"pod-template-hash\": \"58c44d967\"\n                }},\n                \"name\": \"{name}\",\n                \"namespace\": \"bench\",\n"
         )
         .expect("writing to a string");
         if let Some((kind, name, uid)) = owner {
@@ -163,13 +164,13 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
             format!("d{number}"),
             format!("{number:08x}-0000-4000-8000-0000000000d0"),
         );
-        put("apps/v1", "Deployment", &name, &uid, None, replicas_spec);
+        add_object("apps/v1", "Deployment", &name, &uid, None, replicas_spec);
         let owner = ("Deployment", name.as_str(), uid.as_str());
         let (set, set_uid) = (
             format!("d{number}-58c44d967"),
             format!("{number:08x}-0000-4000-8000-0000000000e0"),
         );
-        put(
+        add_object(
             "apps/v1",
             "ReplicaSet",
             &set,
@@ -180,7 +181,7 @@ pub fn dump_text(deployments: u32, pods: u32) -> String {
         for pod in 0..pods {
             let name = format!("{set}-{pod:05}");
             let uid = format!("{number:08x}-0000-4000-8000-{pod:012x}");
-            put(
+            add_object(
                 "v1",
                 "Pod",
                 &name,

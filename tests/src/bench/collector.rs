@@ -1,5 +1,5 @@
 use super::clusters::{empty_cluster, one_owner};
-use super::memory::resident;
+use super::memory::resident_memory;
 use kubeloupe_core::analyse::warm_up;
 use kubeloupe_core::apiserver::{DeleteOptions, Policy, Request, Target, Verb};
 use kubeloupe_core::object::Duration;
@@ -22,7 +22,7 @@ pub struct CollectionCost {
 
 /// Measures the background cascading deletion of an owner that has `objects` dependents, without latency or rate
 /// limits.
-pub fn collect(objects: u32) -> CollectionCost {
+pub fn measure_collection(objects: u32) -> CollectionCost {
     let mut cluster = empty_cluster();
     let stored = one_owner(&mut cluster, objects);
     let config = Config {
@@ -33,13 +33,13 @@ pub fn collect(objects: u32) -> CollectionCost {
         ..Config::default()
     };
     let owner = stored[0].key();
-    let before = resident();
+    let before = resident_memory();
     let start = Instant::now();
     let mut world = World::new(config, cluster, 1);
     world.load(stored);
     warm_up(&mut world);
     let warm_up_seconds = start.elapsed().as_secs_f64();
-    let bytes_per_object = match (before, resident()) {
+    let bytes_per_object = match (before, resident_memory()) {
         (Some((before, _)), Some((after, _))) => {
             Some(after.saturating_sub(before) as f64 / f64::from(objects))
         }

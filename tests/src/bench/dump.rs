@@ -1,5 +1,5 @@
 use super::clusters::dump_text;
-use super::memory::resident;
+use super::memory::resident_memory;
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
@@ -22,19 +22,19 @@ pub struct DumpCost {
 }
 
 /// Measures a dump of `deployments` Deployments with `pods` pods each.
-pub fn cost(deployments: u32, pods: u32) -> DumpCost {
+pub fn measure_dump(deployments: u32, pods: u32) -> DumpCost {
     let text = dump_text(deployments, pods);
     let sources = [Source {
         name: "generated.json",
         bytes: text.as_bytes(),
     }];
-    let before = resident();
+    let before = resident_memory();
     let start = Instant::now();
     let forecaster = Forecaster::read(&sources, Config::default(), &Options::default())
         .expect("the generated dump is valid");
     let prepare_seconds = start.elapsed().as_secs_f64();
     let resident_bytes = before
-        .zip(resident())
+        .zip(resident_memory())
         .map(|((before, _), (after, _))| after.saturating_sub(before));
     let objects = forecaster.objects().count();
     let key = forecaster

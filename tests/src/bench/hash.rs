@@ -22,7 +22,7 @@ pub struct HashCost {
 }
 
 /// Measures the first template in `pod-template-hash-real.json` whose ID starts with `id`.
-pub fn hash(id: &str) -> HashCost {
+pub fn measure_hashing(id: &str) -> HashCost {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("vectors/hash/pod-template-hash-real.json");
     let text = std::fs::read_to_string(path).expect("the vectors are readable");
     let rows: Vec<Value> = serde_json::from_str(&text).expect("the vectors are valid JSON");

@@ -1,5 +1,5 @@
 /// Returns the current and peak resident set size in bytes, or `None` if `/proc` is unavailable.
-pub fn resident() -> Option<(u64, u64)> {
+pub fn resident_memory() -> Option<(u64, u64)> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let field = |name: &str| {
         let line = status.lines().find(|line| line.starts_with(name))?;

@@ -1,5 +1,5 @@
 use super::clusters::{empty_cluster, kind};
-use super::memory::resident;
+use super::memory::resident_memory;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::{NodeFault, ZoneKey};
 use kubeloupe_core::object::{
@@ -40,8 +40,8 @@ pub struct OutageCost {
 }
 
 /// Simulates the outage with the garbage collector, the node controllers and the kubelets.
-pub fn outage(size: Outage) -> OutageCost {
-    let before = resident();
+pub fn measure_outage(size: Outage) -> OutageCost {
+    let before = resident_memory();
     let mut cluster = empty_cluster();
     let objects = nodes_and_pods(&mut cluster, size);
     let mut config = Config::default();
@@ -73,7 +73,7 @@ pub fn outage(size: Outage) -> OutageCost {
         passes: nodes.passes().1,
         tainted: zones.iter().map(|zone| zone.metrics.evictions).sum(),
         deleted: nodes.eviction().expect("the controller is enabled").deletions(),
-        resident_bytes: resident()
+        resident_bytes: resident_memory()
             .zip(before)
             .map(|((now, peak), (before, _))| (now.saturating_sub(before), peak)),
     }
@@ -95,7 +95,7 @@ fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
         conditions: [ready(Name::READY)].into_iter().collect(),
         ..NodeFacts::default()
     });
-    let tolerates = |key| Toleration {
+    let toleration = |key| Toleration {
         key,
         operator: TolerationOperator::Exists,
         value: Name::EMPTY,
@@ -115,7 +115,7 @@ fn nodes_and_pods(cluster: &mut Cluster, size: Outage) -> Vec<Arc<Object>> {
         .collect(),
         tolerations: [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
             .into_iter()
-            .map(tolerates)
+            .map(toleration)
             .collect(),
         ..PodDetail::default()
     });

@@ -13,7 +13,7 @@ pub struct RewindCost {
 }
 
 /// Runs up to `target_steps` steps of garbage collection, then seeks to positions throughout the history.
-pub fn rewind(target_steps: usize) -> RewindCost {
+pub fn measure_rewind(target_steps: usize) -> RewindCost {
     let mut cluster = empty_cluster();
     // Create enough Deployments to reach `target_steps`. Deleting one with 50 pods takes about 350 steps.
     let count = u32::try_from(target_steps / 300 + 1).expect("a small number");

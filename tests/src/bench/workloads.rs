@@ -1,4 +1,4 @@
-use super::memory::resident;
+use super::memory::resident_memory;
 use kubeloupe_core::object::{Facts, Object};
 use kubeloupe_core::sim::{Schedule, World};
 use kubeloupe_formats::Source;
@@ -13,7 +13,7 @@ pub struct RolloutCost {
     /// The number of pods per Deployment.
     pub pods: u32,
     /// From creating the Deployments until all pods are ready.
-    pub created: PhaseCost,
+    pub creation: PhaseCost,
     /// From changing the templates until all new pods are ready and the old ones are gone.
     pub update: PhaseCost,
     /// The peak resident memory of the process.
@@ -33,7 +33,7 @@ pub struct PhaseCost {
 ///
 /// # Panics
 /// Panics if a rollout does not complete.
-pub fn roll_out(deployments: u32, pods: u32) -> RolloutCost {
+pub fn measure_rollout(deployments: u32, pods: u32) -> RolloutCost {
     let Scenario {
         config,
         cluster,
@@ -43,16 +43,16 @@ pub fn roll_out(deployments: u32, pods: u32) -> RolloutCost {
     } = scenario(deployments, pods);
     let mut world = World::new(config, cluster, 1);
     world.assume_namespaces();
-    let created = measure_phase(&mut world, |world| world.load(objects));
+    let creation = measure_phase(&mut world, |world| world.load(objects));
     assert_eq!(
         running_pods(&world),
         (deployments * pods) as usize,
         "all pods are ready"
     );
     let update = measure_phase(&mut world, |world| {
-        for timed in &actions {
+        for timed_action in &actions {
             world
-                .apply_silently(&timed.action)
+                .apply_silently(&timed_action.action)
                 .expect("a request is always possible");
         }
     });
@@ -61,21 +61,21 @@ pub fn roll_out(deployments: u32, pods: u32) -> RolloutCost {
         (deployments * pods) as usize,
         "all new pods are ready"
     );
-    let old = world
+    let old_replica_sets = world
         .api()
         .objects()
         .filter(|object| desired_replicas(object) == Some(0))
         .count();
     assert_eq!(
-        old, deployments as usize,
+        old_replica_sets, deployments as usize,
         "each Deployment has an old, empty ReplicaSet"
     );
     RolloutCost {
         deployments,
         pods,
-        created,
+        creation,
         update,
-        peak_bytes: resident().map(|(_, peak)| peak),
+        peak_bytes: resident_memory().map(|(_, peak)| peak),
     }
 }
 

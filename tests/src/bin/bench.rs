@@ -20,37 +20,41 @@ const SECTIONS: [Section; 6] = [
         name: "collector",
         title: "Background deletion of one owner",
         header: "Dependents | Time per object | Steps per second | Memory per object",
-        rows: &[|| collect(10_000), || collect(100_000), || collect(1_000_000)],
+        rows: &[
+            || collector_row(10_000),
+            || collector_row(100_000),
+            || collector_row(1_000_000),
+        ],
     },
     Section {
         name: "dump",
         title: "From JSON to a forecast",
         header: "Objects | Reading and preparation | Forecast | Diagnosis | Memory held",
-        rows: &[|| read(200), || read(1_000)],
+        rows: &[|| dump_row(200), || dump_row(1_000)],
     },
     Section {
         name: "rewind",
         title: "Rewinding",
         header: "Steps | Forward | Slowest of 12 seeks",
-        rows: &[|| seek(100_000)],
+        rows: &[|| rewind_row(100_000)],
     },
     Section {
         name: "hash",
         title: "Pod template hashes",
         header: "Template | Stored, per second | Manifests, per second | All versions | Matching a label | Finding a collision",
-        rows: &[|| hashes("create-nginx"), || hashes("kubeadm-coredns")],
+        rows: &[|| hash_row("create-nginx"), || hash_row("kubeadm-coredns")],
     },
     Section {
         name: "workloads",
         title: "Rolling updates of Deployments with 100 pods",
         header: "Deployments | Creation | Update | Update per pod | Peak memory",
-        rows: &[|| roll_out(10), || roll_out(100), || roll_out(1_000)],
+        rows: &[|| rollout_row(10), || rollout_row(100), || rollout_row(1_000)],
     },
     Section {
         name: "nodes",
         title: "One of three zones fails for an hour",
         header: "Nodes | Pods | Start | Outage | Pods evicted | Peak memory",
-        rows: &[|| outage(500, 15_000), || outage(5_000, 150_000)],
+        rows: &[|| outage_row(500, 15_000), || outage_row(5_000, 150_000)],
     },
 ];
 
@@ -80,8 +84,8 @@ fn section(name: &str) -> &'static Section {
     found.expect("xtask passes only known sections")
 }
 
-fn collect(objects: u32) -> String {
-    let cost = collector::collect(objects);
+fn collector_row(objects: u32) -> String {
+    let cost = collector::measure_collection(objects);
     format!(
         "{objects} | {:.1} µs | {:.0} | {}",
         cost.seconds * 1e6 / f64::from(objects),
@@ -91,66 +95,66 @@ fn collect(objects: u32) -> String {
     )
 }
 
-fn read(deployments: u32) -> String {
-    let cost = dump::cost(deployments, 98);
+fn dump_row(deployments: u32) -> String {
+    let cost = dump::measure_dump(deployments, 98);
     format!(
         "{} | {} | {} | {} | {}",
         cost.objects,
-        time(cost.prepare_seconds),
-        time(cost.forecast_seconds),
-        time(cost.diagnose_seconds),
-        memory(cost.resident_bytes),
+        format_time(cost.prepare_seconds),
+        format_time(cost.forecast_seconds),
+        format_time(cost.diagnose_seconds),
+        format_memory(cost.resident_bytes),
     )
 }
 
-fn seek(steps: usize) -> String {
-    let cost = rewind::rewind(steps);
-    let [forward, slowest] = [cost.forward_seconds, cost.worst_seek_seconds].map(time);
+fn rewind_row(steps: usize) -> String {
+    let cost = rewind::measure_rewind(steps);
+    let [forward, slowest] = [cost.forward_seconds, cost.worst_seek_seconds].map(format_time);
     format!("{} | {forward} | {slowest}", cost.steps)
 }
 
-fn hashes(id: &str) -> String {
-    let cost = hash::hash(id);
-    let [all, label_search, collision] = [
+fn hash_row(id: &str) -> String {
+    let cost = hash::measure_hashing(id);
+    let [all_versions, label_search, collision] = [
         cost.all_versions_seconds,
         cost.label_search_seconds,
         cost.collision_seconds,
     ]
-    .map(time);
+    .map(format_time);
     format!(
-        "{id} | {:.0} | {:.0} | {all} | {label_search} | {collision}",
+        "{id} | {:.0} | {:.0} | {all_versions} | {label_search} | {collision}",
         cost.stored_per_second, cost.manifest_per_second
     )
 }
 
-fn roll_out(deployments: u32) -> String {
-    let cost = workloads::roll_out(deployments, 100);
+fn rollout_row(deployments: u32) -> String {
+    let cost = workloads::measure_rollout(deployments, 100);
     format!(
         "{deployments} | {} | {} | {:.1} µs | {}",
-        time(cost.created.seconds),
-        time(cost.update.seconds),
+        format_time(cost.creation.seconds),
+        format_time(cost.update.seconds),
         cost.update.seconds * 1e6 / f64::from(deployments * 100),
-        memory(cost.peak_bytes),
+        format_memory(cost.peak_bytes),
     )
 }
 
-fn outage(nodes: u32, pods: u32) -> String {
+fn outage_row(nodes: u32, pods: u32) -> String {
     let duration = Duration::from_secs(3_600);
-    let cost = nodes::outage(nodes::Outage {
+    let cost = nodes::measure_outage(nodes::Outage {
         nodes,
         pods,
         duration,
     });
     format!(
         "{nodes} | {pods} | {} | {} | {} | {}",
-        time(cost.load_seconds),
-        time(cost.seconds),
+        format_time(cost.load_seconds),
+        format_time(cost.seconds),
         cost.deleted,
-        memory(cost.resident_bytes.map(|(_, peak)| peak)),
+        format_memory(cost.resident_bytes.map(|(_, peak)| peak)),
     )
 }
 
-fn time(seconds: f64) -> String {
+fn format_time(seconds: f64) -> String {
     if seconds < 0.1 {
         format!("{:.1} ms", seconds * 1e3)
     } else {
@@ -158,7 +162,7 @@ fn time(seconds: f64) -> String {
     }
 }
 
-fn memory(bytes: Option<u64>) -> String {
+fn format_memory(bytes: Option<u64>) -> String {
     bytes.map_or("unknown".to_owned(), |bytes| {
         format!("{:.0} MB", bytes as f64 / 1e6)
     })

@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/hash/schema/table.rs");
-    let written = read_tables().and_then(|tables| std::fs::write(&path, render(&tables)));
-    match written {
+    let result = read_tables().and_then(|tables| std::fs::write(&path, render(&tables)));
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("{error}");

@@ -26,7 +26,7 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
         earlier_events.clear();
     }
     for (number, request) in requests.iter().enumerate() {
-        let at = |difference| {
+        let add_context = |difference| {
             let (verb, kind, name) = (&request["verb"], &request["kind"], &request["name"]);
             format!(
                 "request {number}, {verb} {kind} {name} {}: {difference}",
@@ -34,8 +34,8 @@ pub fn replay_api(recording: &Value) -> Result<usize, String> {
             )
         };
         replay
-            .request(request, std::mem::take(&mut earlier_events))
-            .map_err(at)?;
+            .replay_request(request, std::mem::take(&mut earlier_events))
+            .map_err(add_context)?;
     }
     replay.compare_final(&recording["kind"], &recording["final"])?;
     replay.compare_watched()?;
@@ -62,7 +62,7 @@ impl Replay {
             self.send(&create)?;
         }
         let events = self.api.take_log();
-        self.watch(&events);
+        self.apply_events(&events);
         Ok(events)
     }
 
@@ -76,8 +76,8 @@ impl Replay {
 
     /// Sends one request and compares the result. `earlier_events` are watch events that the recording lists under this
     /// request although they occurred before it.
-    fn request(&mut self, recorded: &Value, earlier_events: Vec<WatchEvent>) -> Result<(), String> {
-        let request = self.symbols.request(recorded);
+    fn replay_request(&mut self, recorded: &Value, earlier_events: Vec<WatchEvent>) -> Result<(), String> {
+        let request = self.symbols.resolve_request(recorded);
         let mut response = self.send(&request)?;
         let mut events = earlier_events;
         let first_new = events.len();
@@ -91,11 +91,11 @@ impl Replay {
                 &mut events,
             );
         }
-        self.watch(&events[first_new..]);
+        self.apply_events(&events[first_new..]);
         compare_exchange(&mut self.symbols, &self.cluster, recorded, &response, &events)
     }
 
-    fn watch(&mut self, events: &[WatchEvent]) {
+    fn apply_events(&mut self, events: &[WatchEvent]) {
         for event in events {
             let key = event.object.key();
             match event.change {
@@ -130,12 +130,12 @@ impl Replay {
             .iter()
             .map(|object| recorded_object(&self.cluster, object))
             .collect();
-        self.symbols.compare("final", &sorted(recorded), &stored)
+        self.symbols.compare("final", &sorted_objects(recorded), &stored)
     }
 }
 
 /// Sorts the objects of `final`, which are recorded in no particular order.
-fn sorted(recorded: &Value) -> Value {
+fn sorted_objects(recorded: &Value) -> Value {
     let mut objects: Vec<Value> = recorded.as_array().cloned().unwrap_or_default();
     let path = |object: &Value| {
         let text = |field: &str| object["metadata"][field].as_str().unwrap_or_default().to_owned();

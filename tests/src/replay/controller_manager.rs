@@ -92,13 +92,13 @@ impl Replay {
         Ok(replay)
     }
 
-    /// Replays one step. `rest` starts with this step and includes all later ones.
-    fn step(&mut self, step: &Value, rest: &[Value]) -> Result<(), String> {
+    /// Replays one step. `remaining_steps` starts with this step and includes all later ones.
+    fn step(&mut self, step: &Value, remaining_steps: &[Value]) -> Result<(), String> {
         let requests = step["requests"].as_array().map_or(&[][..], Vec::as_slice);
         for (number, request) in requests.iter().enumerate() {
             let result = self.request(request)?;
-            if let Some(uid) = result.created
-                && let Some(symbol) = symbol_of_created(request, number, rest)
+            if let Some(uid) = result.created_uid
+                && let Some(symbol) = symbol_of_created(request, number, remaining_steps)
             {
                 self.symbols.bind_uid(&symbol, &uid)?;
             }
@@ -118,20 +118,20 @@ impl Replay {
     }
 
     fn request(&mut self, recorded: &Value) -> Result<RequestResult, String> {
-        let resolved = self.symbols.request(recorded);
+        let resolved = self.symbols.resolve_request(recorded);
         let request =
             wire::read_request(self.world.cluster_mut(), &resolved).map_err(|error| error.to_string())?;
         let calls = self.apply(&Action::Client(Box::new(request)))?;
         let [call] = calls.as_slice() else {
             return Err(format!("{} calls for one request", calls.len()));
         };
-        let created = match (&call.request.verb, call.response.as_object()) {
+        let created_uid = match (&call.request.verb, call.response.as_object()) {
             (Verb::Create(_), Some(object)) => Some(self.text(object.meta.uid)),
             _ => None,
         };
         Ok(RequestResult {
             code: call.response.code,
-            created,
+            created_uid,
         })
     }
 
@@ -153,12 +153,12 @@ impl Replay {
         let since = self.world.now();
         let mut writes = Vec::new();
         for _ in 0..MAX_STEPS {
-            let quiet = self.world.last_write().max(since) + QUIET_PERIOD;
+            let quiet_deadline = self.world.last_write().max(since) + QUIET_PERIOD;
             let next = self
                 .next_action()
-                .filter(|action| *action != Action::Advance || self.due_by(quiet));
+                .filter(|action| *action != Action::Advance || self.due_by(quiet_deadline));
             let Some(action) = next else {
-                self.apply(&Action::Fault(Fault::Sleep(quiet)))?;
+                self.apply(&Action::Fault(Fault::Sleep(quiet_deadline)))?;
                 return Ok(writes);
             };
             let calls = self.apply(&action)?;
@@ -219,8 +219,11 @@ impl Replay {
         let stored: Vec<Value> = stored.filter(|object| object["kind"] != "Namespace").collect();
         let recorded = recorded.as_array().cloned().unwrap_or_default();
         self.compared += recorded.len();
-        self.symbols
-            .compare("objects", &sorted(recorded), &sorted(stored))
+        self.symbols.compare(
+            "objects",
+            &normalized_objects(recorded),
+            &normalized_objects(stored),
+        )
     }
 
     fn compare_writes(&mut self, recorded: &Value, simulated: &[Value]) -> Result<(), String> {
@@ -271,11 +274,11 @@ impl Replay {
 struct RequestResult {
     code: u16,
     /// The UID of the created object.
-    created: Option<String>,
+    created_uid: Option<String>,
 }
 
 /// Sorts objects by kind, namespace and name, and removes their `resourceVersion`.
-fn sorted(mut objects: Vec<Value>) -> Value {
+fn normalized_objects(mut objects: Vec<Value>) -> Value {
     for object in &mut objects {
         if let Some(metadata) = object["metadata"].as_object_mut() {
             metadata.remove("resourceVersion");
@@ -301,8 +304,8 @@ fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<
     let (name, namespace) = (&metadata["name"], &metadata["namespace"]);
     let list = |step: &Value, field: &str| step[field].as_array().cloned().unwrap_or_default();
     let step = steps.first()?;
-    let later = list(step, "requests").split_off(number + 1);
-    let recreated = later.iter().any(|other| {
+    let later_requests = list(step, "requests").split_off(number + 1);
+    let recreated = later_requests.iter().any(|other| {
         other["verb"] == "create"
             && other["kind"] == request["kind"]
             && other["body"]["metadata"]["name"] == *name
@@ -330,20 +333,24 @@ fn symbol_of_created(request: &Value, number: usize, steps: &[Value]) -> Option<
             .cloned()
     });
     let from_references = || {
-        let others = steps[1..].iter().flat_map(|step| list(step, "requests"));
-        later.iter().cloned().chain(others).find_map(|other| {
-            let references = other["body"]["metadata"]["ownerReferences"].as_array().cloned()?;
-            let refers_to_created = |reference: &Value| {
-                reference["kind"] == request["kind"]
-                    && reference["name"] == *name
-                    && reference["apiVersion"] == request["body"]["apiVersion"]
-                    && Some(&reference["uid"]) != remaining_uid.as_ref()
-            };
-            references
-                .iter()
-                .find(|reference| refers_to_created(reference))
-                .map(|reference| reference["uid"].clone())
-        })
+        let later_step_requests = steps[1..].iter().flat_map(|step| list(step, "requests"));
+        later_requests
+            .iter()
+            .cloned()
+            .chain(later_step_requests)
+            .find_map(|other| {
+                let references = other["body"]["metadata"]["ownerReferences"].as_array().cloned()?;
+                let refers_to_created = |reference: &Value| {
+                    reference["kind"] == request["kind"]
+                        && reference["name"] == *name
+                        && reference["apiVersion"] == request["body"]["apiVersion"]
+                        && Some(&reference["uid"]) != remaining_uid.as_ref()
+                };
+                references
+                    .iter()
+                    .find(|reference| refers_to_created(reference))
+                    .map(|reference| reference["uid"].clone())
+            })
     };
     from_writes.or_else(from_references)?.as_str().map(str::to_owned)
 }

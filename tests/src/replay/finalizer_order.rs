@@ -1,5 +1,5 @@
-//! Handles the order of a deleted namespace's finalizers, which is the only order that the real API server leaves to
-//! chance.
+//! Handles the order of a deleted namespace's finalizers, which is the only nondeterministic order in the real API
+//! server.
 
 use kubeloupe_core::apiserver::{ApiServer, Body, Cluster, Response, WatchEvent};
 use kubeloupe_core::object::{List, Name, Object};

@@ -35,7 +35,7 @@ pub fn replay_namespace(recording: &Value) -> Result<usize, String> {
         let result = match step["do"].as_str() {
             Some("namespace") => replay.compare_initial_state(step),
             Some("client") => replay.client_request(&step["request"]).map(|()| compared += 1),
-            Some("pass") => replay.pass(step).map(|calls| compared += calls),
+            Some("pass") => replay.replay_pass(step).map(|calls| compared += calls),
             _ => Err("unknown step".to_owned()),
         };
         result.map_err(|difference| format!("step {number}, {}: {difference}", step["do"]))?;
@@ -49,7 +49,7 @@ struct Replay {
     controller: NamespaceController,
     symbols: SymbolTable,
     /// The ADDED events of the two initial namespaces, which are recorded with the first Namespace request.
-    added: Vec<WatchEvent>,
+    initial_events: Vec<WatchEvent>,
     /// Whether this version deletes pods before all other content (ordered deletion).
     pods_first: bool,
     now: Time,
@@ -60,11 +60,11 @@ struct Calls(Vec<Value>);
 
 impl Replay {
     fn new(recording: &Value) -> Result<Self, String> {
-        let server = match &recording["serverKubernetes"] {
+        let server_minor = match &recording["serverKubernetes"] {
             Value::Null => minor_of(recording)?,
             version => minor_of(&json!({ "kubernetes": version }))?,
         };
-        let mut cluster = recording_cluster(server);
+        let mut cluster = recording_cluster(server_minor);
         let resources: Option<Vec<KindId>> = recording["resources"]
             .as_array()
             .ok_or("no resources")?
@@ -89,7 +89,7 @@ impl Replay {
             send(&mut cluster, &mut api, Time::START, &create)?;
         }
         Ok(Replay {
-            added: api.take_log(),
+            initial_events: api.take_log(),
             controller: NamespaceController::new(&config),
             pods_first: config.minor >= 33,
             cluster,
@@ -173,7 +173,7 @@ impl Replay {
         let mut response = send(&mut self.cluster, &mut self.api, self.now, &request)?;
         let mut events = Vec::new();
         if targets_namespace {
-            events.append(&mut self.added);
+            events.append(&mut self.initial_events);
         }
         events.extend(self.api.take_log());
         if targets_namespace && recorded["verb"] == "delete" {
@@ -190,15 +190,15 @@ impl Replay {
     }
 
     /// Runs one pass of the deleter. Returns the number of calls that it made.
-    fn pass(&mut self, step: &Value) -> Result<usize, String> {
-        let since = step["secondsSinceDeletion"].as_i64().ok_or("no time")?;
+    fn replay_pass(&mut self, step: &Value) -> Result<usize, String> {
+        let seconds_since_deletion = step["secondsSinceDeletion"].as_i64().ok_or("no time")?;
         let deleted_at = self
             .stored_namespace()
             .and_then(|stored| stored.meta.deletion_timestamp);
-        self.now = deleted_at.unwrap_or(self.now) + Duration::from_secs(since);
-        let fails = step["discoveryFails"] == true;
+        self.now = deleted_at.unwrap_or(self.now) + Duration::from_secs(seconds_since_deletion);
+        let discovery_fails = step["discoveryFails"] == true;
         let error = Arc::make_mut(&mut self.cluster.names).intern(BROKEN_DISCOVERY);
-        self.cluster.discovery_failure = fails.then_some(DiscoveryFailure::Whole(error));
+        self.cluster.discovery_failure = discovery_fails.then_some(DiscoveryFailure::Whole(error));
         let mut fx = Effects::default();
         self.start_worker(&mut fx)?;
         let (calls, events) = self.serve_requests(&mut fx);
@@ -249,8 +249,8 @@ impl Replay {
     fn serve_requests(&mut self, fx: &mut Effects) -> (Vec<Value>, Vec<Value>) {
         let mut calls = Vec::new();
         while let Some(request) = self.controller.request(WORKER).cloned() {
-            let by = Actor::NamespaceController;
-            let response = self.api.handle(&mut self.cluster, self.now, by, &request, fx);
+            let actor = Actor::NamespaceController;
+            let response = self.api.handle(&mut self.cluster, self.now, actor, &request, fx);
             calls.push(self.render_call(&request, &response));
             let mut cx = NamespaceContext {
                 cluster: &self.cluster,
@@ -324,7 +324,7 @@ impl Replay {
     /// Compares the watch events of each object in order, ignoring the order between objects.
     fn compare_events(&mut self, recorded: &Value, events: &[Value]) -> Result<(), String> {
         let recorded = recorded.as_array().map_or(&[][..], Vec::as_slice);
-        let (recorded, events) = (by_object(recorded), by_object(events));
+        let (recorded, events) = (group_by_object(recorded), group_by_object(events));
         self.symbols.compare("watch", &recorded, &events)
     }
 
@@ -357,7 +357,7 @@ impl Replay {
             return Err(format!("outcome\n  recorded {recorded}\n  simulated {simulated}"));
         }
         let requeue = effects.iter().rev().find_map(|effect| match effect {
-            Effect::Enqueued { why, due, .. } => Some((*why, *due)),
+            Effect::Enqueued { why: reason, due, .. } => Some((*reason, *due)),
             _ => None,
         });
         let expected = match (step["error"].is_null(), recorded["estimateSeconds"].as_i64()) {
@@ -365,7 +365,7 @@ impl Replay {
             (true, Some(_)) => Some(QueueReason::Remaining),
             (true, None) => None,
         };
-        if requeue.map(|(why, _)| why) != expected {
+        if requeue.map(|(reason, _)| reason) != expected {
             return Err(format!("requeue: {expected:?} recorded, {requeue:?} simulated"));
         }
         match (requeue, recorded["estimateSeconds"].as_i64()) {
@@ -392,16 +392,16 @@ impl Calls {
         let length = self.0[first..].iter().take_while(|call| is_content(call)).count();
         let content = &mut self.0[first..first + length];
         // With ordered deletion, the leading pod calls stay in place, so a later pod call fails the comparison.
-        let pods = content
+        let pod_calls = content
             .iter()
             .take_while(|call| pods_first && resource(call) == "pods")
             .count();
-        content[pods..].sort_by_key(resource);
+        content[pod_calls..].sort_by_key(resource);
         self
     }
 }
 
-fn by_object(events: &[Value]) -> Value {
+fn group_by_object(events: &[Value]) -> Value {
     let mut objects: BTreeMap<String, Vec<Value>> = BTreeMap::new();
     for event in events {
         let meta = &event["metadata"];

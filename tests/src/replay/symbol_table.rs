@@ -15,9 +15,9 @@ pub struct SymbolTable {
 #[derive(Default, Debug)]
 struct Bindings {
     /// The simulated value of each symbol.
-    actual: BTreeMap<String, String>,
+    value_by_symbol: BTreeMap<String, String>,
     /// The symbol of each simulated value.
-    symbol: BTreeMap<String, String>,
+    symbol_by_value: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,17 +44,17 @@ fn is_symbol(kind: SymbolKind, text: &str) -> bool {
 impl SymbolTable {
     /// Returns the simulated UID for a symbol. An unbound symbol was made up by a client, and gets a placeholder UID.
     pub fn uid(&mut self, symbol: &str) -> String {
-        self.actual(SymbolKind::Uid, symbol)
+        self.resolve_symbol(SymbolKind::Uid, symbol)
     }
 
     /// Returns the simulated resourceVersion for a symbol, or a placeholder if it is unbound.
     pub fn version(&mut self, symbol: &str) -> String {
-        self.actual(SymbolKind::ResourceVersion, symbol)
+        self.resolve_symbol(SymbolKind::ResourceVersion, symbol)
     }
 
     /// Returns the symbol bound to a simulated UID.
     pub fn symbol_of_uid(&self, actual: &str) -> Option<&str> {
-        self.uids.symbol.get(actual).map(String::as_str)
+        self.uids.symbol_by_value.get(actual).map(String::as_str)
     }
 
     /// Binds `symbol` to the UID `actual`. Fails if either is already bound differently.
@@ -68,7 +68,7 @@ impl SymbolTable {
     }
 
     /// Converts a recorded request to the one to send: removes the response fields and resolves the symbols.
-    pub fn request(&mut self, recorded: &Value) -> Value {
+    pub fn resolve_request(&mut self, recorded: &Value) -> Value {
         let mut request = recorded.clone();
         if let Value::Object(fields) = &mut request {
             for response_field in ["code", "status", "watch", "result"] {
@@ -87,7 +87,7 @@ impl SymbolTable {
                 for (key, value) in fields {
                     let value = match (symbol_kind(key), value) {
                         (Some(kind), Value::String(text)) if is_symbol(kind, text) => {
-                            Value::String(self.actual(kind, text))
+                            Value::String(self.resolve_symbol(kind, text))
                         }
                         _ => self.resolve(value),
                     };
@@ -160,15 +160,15 @@ impl SymbolTable {
         }
     }
 
-    fn actual(&mut self, kind: SymbolKind, symbol: &str) -> String {
+    fn resolve_symbol(&mut self, kind: SymbolKind, symbol: &str) -> String {
         let bindings = self.bindings(kind);
-        if let Some(actual) = bindings.actual.get(symbol) {
+        if let Some(actual) = bindings.value_by_symbol.get(symbol) {
             return actual.clone();
         }
         let placeholder = match kind {
             SymbolKind::Uid => format!("00000000-0000-4000-8000-invented-{symbol}"),
             // Count down from the maximum, which simulated versions never reach.
-            SymbolKind::ResourceVersion => (u64::MAX - 1 - bindings.actual.len() as u64).to_string(),
+            SymbolKind::ResourceVersion => (u64::MAX - 1 - bindings.value_by_symbol.len() as u64).to_string(),
         };
         bindings.bind(symbol, &placeholder);
         placeholder
@@ -176,22 +176,29 @@ impl SymbolTable {
 
     fn bind_or_check(&mut self, kind: SymbolKind, symbol: &str, actual: &str) -> Result<(), String> {
         let bindings = self.bindings(kind);
-        match (bindings.actual.get(symbol), bindings.symbol.get(actual)) {
+        match (
+            bindings.value_by_symbol.get(symbol),
+            bindings.symbol_by_value.get(actual),
+        ) {
             (None, None) => {
                 bindings.bind(symbol, actual);
                 Ok(())
             }
-            (Some(bound), _) if bound == actual => Ok(()),
-            (Some(bound), _) => Err(format!("{symbol} recorded, which is {bound}; {actual} simulated")),
-            (None, Some(other)) => Err(format!("{symbol} recorded; {actual} simulated, which is {other}")),
+            (Some(bound_value), _) if bound_value == actual => Ok(()),
+            (Some(bound_value), _) => Err(format!(
+                "{symbol} recorded, which is {bound_value}; {actual} simulated"
+            )),
+            (None, Some(other_symbol)) => Err(format!(
+                "{symbol} recorded; {actual} simulated, which is {other_symbol}"
+            )),
         }
     }
 }
 
 impl Bindings {
     fn bind(&mut self, symbol: &str, actual: &str) {
-        self.actual.insert(symbol.to_owned(), actual.to_owned());
-        self.symbol.insert(actual.to_owned(), symbol.to_owned());
+        self.value_by_symbol.insert(symbol.to_owned(), actual.to_owned());
+        self.symbol_by_value.insert(actual.to_owned(), symbol.to_owned());
     }
 }
 

@@ -49,17 +49,17 @@ impl Replay {
                 self.queue.add_after(item()?, duration, self.now);
             }
             "addRateLimited" => {
-                let limited = self.queue.add_rate_limited(item()?, self.now);
-                check_eq("delayNs", limited.delay.0, out["delayNs"].as_i64().unwrap_or(-1))?;
-                if let Added::At(due) = limited.added
-                    && due > self.now + limited.delay
+                let requeue = self.queue.add_rate_limited(item()?, self.now);
+                check_eq("delayNs", requeue.delay.0, out["delayNs"].as_i64().unwrap_or(-1))?;
+                if let Added::At(due) = requeue.added
+                    && due > self.now + requeue.delay
                 {
                     return Err("the item is due later than its delay allows".to_owned());
                 }
             }
             "get" => {
-                let got = self.queue.take().map(|item| self.items[item].as_str());
-                check_eq("got", got, out["got"].as_str())?;
+                let item_name = self.queue.take().map(|item| self.items[item].as_str());
+                check_eq("got", item_name, out["got"].as_str())?;
             }
             "done" => {
                 let item = item()?;
@@ -110,7 +110,7 @@ impl Replay {
         }
         let recorded = strings(&out["list"]);
         let simulated = self.names(self.queue.queued());
-        let shape = |list: &[String]| -> Vec<String> {
+        let label_ties = |list: &[String]| -> Vec<String> {
             let group = |item: &String| groups.iter().position(|group| group.contains(item));
             let label = |(index, item): (usize, &String)| match group(item) {
                 Some(group) if index >= len_before => format!("tie {group}"),
@@ -118,7 +118,7 @@ impl Replay {
             };
             list.iter().enumerate().map(label).collect()
         };
-        check_eq("list with ties", shape(&simulated), shape(&recorded))?;
+        check_eq("list with ties", label_ties(&simulated), label_ties(&recorded))?;
         let order: Result<Vec<usize>, String> = recorded
             .iter()
             .map(|item| self.index(&Value::from(item.as_str())))

@@ -34,10 +34,10 @@ pub fn render(tables: &Tables) -> String {
     let mut indexes = TypeIndexes::default();
     indexes.index_of("core.PodTemplateSpec");
     let (mut types, mut fields, mut field_count) = (String::new(), String::new(), 0);
-    let mut done = 0;
-    while done < indexes.order.len() {
-        let name = indexes.order[done].clone();
-        done += 1;
+    let mut next_index = 0;
+    while next_index < indexes.order.len() {
+        let name = indexes.order[next_index].clone();
+        next_index += 1;
         let mut rows = Vec::new();
         let definition = newest_definition(tables, &name);
         let kind = match definition {
@@ -85,8 +85,8 @@ fn merge(tables: &Tables, name: &str) -> Vec<Row> {
                 .iter()
                 .position(|row| row.field == *field && row.until + 1 == minor);
             match existing {
-                Some(skipped) => {
-                    next += skipped;
+                Some(offset) => {
+                    next += offset;
                     rows[next].until = minor;
                 }
                 None => {
@@ -154,8 +154,8 @@ fn type_row(name: &str, kind: &str) -> String {
     } else {
         "Named"
     };
-    let printed = name.replace("core.", "v1.").replace("meta.", "v1.");
-    format!("t({printed:?}, {package}, {kind})")
+    let printed_name = name.replace("core.", "v1.").replace("meta.", "v1.");
+    format!("t({printed_name:?}, {package}, {kind})")
 }
 
 fn field_row(row: &Row, indexes: &mut TypeIndexes) -> String {
@@ -164,11 +164,11 @@ fn field_row(row: &Row, indexes: &mut TypeIndexes) -> String {
         .flags
         .iter()
         .enumerate()
-        .map(|(bit, &set)| u8::from(set) << bit);
+        .map(|(bit, &is_set)| u8::from(is_set) << bit);
     format!(
         "f({:?}, {:?}, {}, {}, {}, {})",
         row.field.go_name,
-        row.field.json,
+        row.field.json_name,
         indexes.index_of(&row.field.go_type),
         flags.sum::<u8>(),
         row.since,

@@ -17,7 +17,7 @@ pub struct Definition {
     /// `struct`, `map`, `slice`, or the underlying scalar type.
     pub kind: String,
     /// The name that Go reflection prints.
-    pub printed: String,
+    pub printed_name: String,
     /// Key type of a map.
     pub key: String,
     /// Element type of a map or slice.
@@ -32,11 +32,11 @@ pub struct FieldDefinition {
     /// The Go name.
     pub go_name: String,
     /// The JSON name, or empty.
-    pub json: String,
+    pub json_name: String,
     /// The field's type, named as in [`Tables`].
     pub go_type: String,
     /// The field's type, as Go reflection prints it.
-    pub printed: String,
+    pub printed_type: String,
     /// Whether the field is embedded, inline, omitempty and exported, in that order.
     pub flags: [bool; 4],
 }
@@ -60,7 +60,7 @@ fn definitions(table: &Value) -> BTreeMap<String, Definition> {
             let fields = definition["fields"].as_array().into_iter().flatten();
             let definition = Definition {
                 kind: text(definition, "kind"),
-                printed: text(definition, "dumpName"),
+                printed_name: text(definition, "dumpName"),
                 key: text(definition, "key"),
                 element: text(definition, "elem"),
                 fields: fields.map(field_definition).collect(),
@@ -74,9 +74,9 @@ fn field_definition(field: &Value) -> FieldDefinition {
     let flag = |name: &str| field[name].as_bool().unwrap_or(false);
     FieldDefinition {
         go_name: text(field, "goName"),
-        json: text(field, "jsonName"),
+        json_name: text(field, "jsonName"),
         go_type: text(field, "goType"),
-        printed: text(field, "dumpType"),
+        printed_type: text(field, "dumpType"),
         flags: [
             flag("embedded"),
             flag("inline"),

@@ -29,13 +29,14 @@
 //! | `repeat` | Repeats steps: `{"times": n, "steps": […]}`. |
 //! | `assert` | Checks the state; see [`expect`](super::expect). |
 
-use super::notation::{ObjectTable, cluster};
-use super::{calls, each_step, expect, parse_duration_ns, requests, strings, view};
+use super::notation::{ObjectTable, build_cluster};
+use super::{calls, expect, for_each_step, parse_duration_ns, requests, strings, view};
 use kubeloupe_core::Map;
 use kubeloupe_core::apiserver::{Change, Cluster, Reason, Response};
 use kubeloupe_core::object::{Duration, KindId, Object, ObjectKey};
 use kubeloupe_core::sim::{
-    Action, Actor, Config, Effect, Fault, InformerId, Injected, QueueName, Schedule, Watcher, WorkerId, World,
+    Action, Actor, Config, Effect, Fault, InformerId, InjectedError, QueueName, Schedule, Watcher, WorkerId,
+    World,
 };
 use serde_json::Value;
 use std::sync::Arc;
@@ -45,20 +46,20 @@ pub(super) struct Harness {
     pub(super) table: ObjectTable,
     pub(super) world: World,
     pub(super) calls: Vec<String>,
-    pub(super) watch: Vec<String>,
+    pub(super) watch_events: Vec<String>,
     pub(super) events: Vec<String>,
     pub(super) last_response: Option<Response>,
     /// The latest objects from `add` and `update` steps, which take the place of the informer caches.
-    observed: Map<ObjectKey, Arc<Object>>,
-    rate_limited_at_once: bool,
+    observed_objects: Map<ObjectKey, Arc<Object>>,
+    skip_rate_limit_delay: bool,
 }
 
 pub(super) fn run(vector: &Value) -> Result<(), String> {
     let mut harness = Harness::new(vector)?;
-    each_step(vector, |verb, args| harness.step(verb, args))
+    for_each_step(vector, |verb, args| harness.step(verb, args))
 }
 
-fn config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
+fn parse_config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
     let mut config = Config {
         minor: cluster.minor,
         kubelet: false,
@@ -85,7 +86,7 @@ fn config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
             }
             "unsyncedMonitors" => {
                 for text in strings(value)? {
-                    config.unsynced_monitors.push(kind(cluster, &text)?);
+                    config.unsynced_monitors.push(parse_kind(cluster, &text)?);
                 }
             }
             "rateLimitedAtOnce" => {}
@@ -95,7 +96,7 @@ fn config(args: &Value, cluster: &Cluster) -> Result<Config, String> {
     Ok(config)
 }
 
-fn kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
+fn parse_kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
     let (api_version, kind) = text
         .split_once(' ')
         .ok_or(format!("{text} is not a valid kind"))?;
@@ -106,7 +107,7 @@ fn kind(cluster: &Cluster, text: &str) -> Result<KindId, String> {
         .ok_or(format!("{text} is unknown"))
 }
 
-fn queue(name: &Value) -> Result<QueueName, String> {
+fn parse_queue_name(name: &Value) -> Result<QueueName, String> {
     match name.as_str() {
         Some("D") => Ok(QueueName::AttemptToDelete),
         Some("O") => Ok(QueueName::AttemptToOrphan),
@@ -119,7 +120,7 @@ impl Harness {
     fn new(vector: &Value) -> Result<Self, String> {
         let minor = vector["minor"].as_u64().unwrap_or(37);
         let minor = u32::try_from(minor).map_err(|error| error.to_string())?;
-        let mut cluster = cluster(vector, minor)?;
+        let mut cluster = build_cluster(vector, minor)?;
         let table = ObjectTable::read(vector, &mut cluster)?;
         let mut stored = Vec::new();
         for args in vector["api"].as_array().into_iter().flatten() {
@@ -129,7 +130,7 @@ impl Harness {
             }
             stored.push(Arc::new(object));
         }
-        let mut world = World::new(config(&vector["config"], &cluster)?, cluster, 1);
+        let mut world = World::new(parse_config(&vector["config"], &cluster)?, cluster, 1);
         world.load(stored);
         if world.config().unsynced_monitors.is_empty() {
             // The steps supply the informer events, so do not wait for the caches to sync.
@@ -139,11 +140,11 @@ impl Harness {
             table,
             world,
             calls: Vec::new(),
-            watch: Vec::new(),
+            watch_events: Vec::new(),
             events: Vec::new(),
             last_response: None,
-            observed: Map::default(),
-            rate_limited_at_once: vector["config"]["rateLimitedAtOnce"] == Value::Bool(true),
+            observed_objects: Map::default(),
+            skip_rate_limit_delay: vector["config"]["rateLimitedAtOnce"] == Value::Bool(true),
         })
     }
 
@@ -155,23 +156,23 @@ impl Harness {
             "observe" => self.observe(Change::Added, &args["add"], false)?,
             "run" if args == "G" => self.apply(Action::Graph)?,
             "run" => self.apply(Action::Attempt(WorkerId {
-                queue: queue(args)?,
+                queue: parse_queue_name(args)?,
                 number: 0,
             }))?,
             "take" => self.apply(Action::Take(WorkerId {
-                queue: queue(args)?,
+                queue: parse_queue_name(args)?,
                 number: 0,
             }))?,
             "call" => {
-                let answer = match args["answer"].as_str() {
+                let injected_error = match args["answer"].as_str() {
                     None => None,
-                    Some("Conflict") => Some(Injected {
+                    Some("Conflict") => Some(InjectedError {
                         reason: Reason::Conflict,
                     }),
                     Some(other) => return Err(format!("unknown answer {other}")),
                 };
                 for _ in 0..args["times"].as_u64().unwrap_or(1) {
-                    self.call(&args["of"], answer)?;
+                    self.call(&args["of"], injected_error)?;
                 }
             }
             "finish" => while self.call(args, None).is_ok() {},
@@ -198,18 +199,18 @@ impl Harness {
             "restart" => self.apply(Action::Fault(Fault::RestartControllers))?,
             "repeat" => {
                 for _ in 0..args["times"].as_u64().ok_or("repeat needs times")? {
-                    each_step(args, |verb, args| self.step(verb, args))?;
+                    for_each_step(args, |verb, args| self.step(verb, args))?;
                 }
             }
             "assert" => {
                 expect::check(self, args)?;
                 self.calls.clear();
-                self.watch.clear();
+                self.watch_events.clear();
                 self.events.clear();
             }
             other => return Err(format!("unknown step {other}")),
         }
-        while self.rate_limited_at_once && self.world.gc().next_due().is_some() {
+        while self.skip_rate_limit_delay && self.world.gc().next_due().is_some() {
             self.apply(Action::Advance)?;
         }
         let violations = self.world.gc().check();
@@ -225,7 +226,7 @@ impl Harness {
         let step = self
             .world
             .apply(&action)
-            .map_err(|rejected| format!("{rejected:?}: {action:?}"))?;
+            .map_err(|error| format!("{error:?}: {action:?}"))?;
         let cluster = self.world.cluster();
         for effect in &step.effects {
             match effect {
@@ -239,7 +240,7 @@ impl Harness {
                         Change::Modified => "MODIFIED",
                         Change::Deleted => "DELETED",
                     };
-                    self.watch
+                    self.watch_events
                         .push(format!("{change} {}", self.table.format_object(cluster, after)));
                 }
                 Effect::EventRecorded(event) => self.events.push(view::event(&self.table, cluster, event)),
@@ -254,8 +255,8 @@ impl Harness {
         let object = Arc::new(object);
         let key = object.key();
         let old = match change {
-            Change::Deleted => self.observed.remove(&key),
-            Change::Added | Change::Modified => self.observed.insert(key, object.clone()),
+            Change::Deleted => self.observed_objects.remove(&key),
+            Change::Added | Change::Modified => self.observed_objects.insert(key, object.clone()),
         };
         self.world.gc_mut().observe(change, old, object);
         if process {
@@ -264,16 +265,19 @@ impl Harness {
         Ok(())
     }
 
-    fn call(&mut self, queue_name: &Value, answer: Option<Injected>) -> Result<(), String> {
+    fn call(&mut self, queue_name: &Value, injected_error: Option<InjectedError>) -> Result<(), String> {
         let worker = WorkerId {
-            queue: queue(queue_name)?,
+            queue: parse_queue_name(queue_name)?,
             number: 0,
         };
-        self.apply(Action::Call { worker, answer })
+        self.apply(Action::Call {
+            worker,
+            answer: injected_error,
+        })
     }
 
     fn informer(&self, args: &Value) -> Result<InformerId, String> {
-        let kind = kind(self.world.cluster(), args.as_str().ok_or("expected a kind")?)?;
+        let kind = parse_kind(self.world.cluster(), args.as_str().ok_or("expected a kind")?)?;
         Ok(InformerId {
             watcher: Watcher::GarbageCollector,
             kind,
@@ -284,7 +288,7 @@ impl Harness {
         let mut kinds = Vec::new();
         if args.is_array() {
             for text in strings(args)? {
-                kinds.push(kind(self.world.cluster(), &text)?);
+                kinds.push(parse_kind(self.world.cluster(), &text)?);
             }
         }
         loop {

@@ -9,7 +9,7 @@
 //! | `run` | Runs for a duration. |
 //! | `assert` | Checks the state. |
 
-use super::{check_eq, each_step, parse_duration_ns, strings};
+use super::{check_eq, for_each_step, parse_duration_ns, strings};
 use kubeloupe_core::gc::{
     Deletable, Discovery, DiscoveryError, Monitors, Resource, ResourceList, ResourceSync, deletable_resources,
 };
@@ -45,17 +45,17 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
         sync: ResourceSync::new(Time::START, Duration(period), Switches::of_minor(minor)),
         now: Time::START,
     };
-    each_step(vector, |verb, args| harness.step(verb, args))
+    for_each_step(vector, |verb, args| harness.step(verb, args))
 }
 
 impl Harness {
     fn step(&mut self, verb: &str, args: &Value) -> Result<(), String> {
         match verb {
             "discovery" => self.discovery = self.read_discovery(args)?,
-            "unmapped" => self.unmapped = self.resources(args)?,
-            "unsyncable" => self.unsyncable = self.resources(args)?,
+            "unmapped" => self.unmapped = self.parse_resources(args)?,
+            "unsyncable" => self.unsyncable = self.parse_resources(args)?,
             "monitors" => {
-                let resources = self.resources(args)?;
+                let resources = self.parse_resources(args)?;
                 let unmapped = &self.unmapped;
                 self.manual_monitors
                     .sync(&self.names, &resources, |resource| !unmapped.contains(&resource));
@@ -82,8 +82,8 @@ impl Harness {
             let due = self.sync.next_due();
             if due <= self.now {
                 let is_mapped = |resource| !unmapped.contains(&resource);
-                let found = Deletable::of(&self.names, &self.discovery);
-                self.sync.round(&self.names, &found, is_mapped, self.now);
+                let deletable = Deletable::of(&self.names, &self.discovery);
+                self.sync.round(&self.names, &deletable, is_mapped, self.now);
             } else if due < end {
                 self.now = due;
             } else {
@@ -120,11 +120,14 @@ impl Harness {
         Ok(Discovery { lists, error })
     }
 
-    fn resources(&mut self, list: &Value) -> Result<SortedSet<Resource>, String> {
-        strings(list)?.iter().map(|text| self.resource(text)).collect()
+    fn parse_resources(&mut self, list: &Value) -> Result<SortedSet<Resource>, String> {
+        strings(list)?
+            .iter()
+            .map(|text| self.parse_resource(text))
+            .collect()
     }
 
-    fn resource(&mut self, text: &str) -> Result<Resource, String> {
+    fn parse_resource(&mut self, text: &str) -> Result<Resource, String> {
         let (api_version, resource) = text
             .rsplit_once(' ')
             .ok_or(format!("{text} is not a valid resource"))?;

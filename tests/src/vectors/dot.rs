@@ -7,7 +7,7 @@
 //! A `write` step dumps the graph in the `form` `upstream` or `corrected`, optionally only the part reachable from
 //! `uids`. An `assert` step checks `lines`, `edges`, `nodes` or `contains`.
 
-use super::{check_eq, each_step, strings};
+use super::{check_eq, for_each_step, strings};
 use kubeloupe_core::gc::{DotForm, DotNode, Identity, reached_from, write_dot};
 use kubeloupe_core::object::{Names, OwnerReference};
 use serde_json::Value;
@@ -22,7 +22,7 @@ pub(super) fn run(vector: &Value) -> Result<(), String> {
         .collect();
     link_dependents(&mut nodes);
     let mut text = String::new();
-    each_step(vector, |verb, args| match verb {
+    for_each_step(vector, |verb, args| match verb {
         "write" => {
             let form = match args["form"].as_str() {
                 Some("upstream") => DotForm::Upstream,

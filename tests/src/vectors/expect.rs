@@ -66,10 +66,14 @@ fn check_field(harness: &mut Harness, field: &str, expected: &Value) -> Result<(
         ),
         "G" => check_eq(field, &view::graph_changes(harness), &strings(expected)?),
         "delayed" => check_delayed(harness, field, expected),
-        "cache" => check_eq(field, &sorted(view::cache(harness)), &sorted(strings(expected)?)),
+        "cache" => check_eq(
+            field,
+            &sorted(view::absent_owners(harness)),
+            &sorted(strings(expected)?),
+        ),
         "calls" => check_eq(field, &harness.calls, &strings(expected)?),
         "events" => check_eq(field, &harness.events, &strings(expected)?),
-        "watch" => check_eq(field, &harness.watch, &strings(expected)?),
+        "watch" => check_eq(field, &harness.watch_events, &strings(expected)?),
         "code" => {
             let code = harness
                 .last_response

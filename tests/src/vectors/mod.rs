@@ -70,7 +70,10 @@ pub fn run(vector: &Value) -> Result<(), String> {
 }
 
 /// Runs the steps of a vector in order, and names the step that failed in the error message.
-fn each_step(vector: &Value, mut step: impl FnMut(&str, &Value) -> Result<(), String>) -> Result<(), String> {
+fn for_each_step(
+    vector: &Value,
+    mut step: impl FnMut(&str, &Value) -> Result<(), String>,
+) -> Result<(), String> {
     let steps = vector["steps"].as_array().ok_or("no steps")?;
     for (number, entry) in steps.iter().enumerate() {
         let fields = entry

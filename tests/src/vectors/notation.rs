@@ -25,7 +25,7 @@ pub(super) struct ObjectTable {
 /// Returns a cluster with the built-in kinds of `1.minor` and those in the vector's `kinds` field.
 ///
 /// A kind is written `apiVersion Kind resource`, followed by any of `cluster` (for its scope) and `unmonitored`.
-pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
+pub(super) fn build_cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
     let mut cluster = Cluster {
         minor,
         ..Cluster::default()
@@ -33,8 +33,8 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
     let names = Arc::make_mut(&mut cluster.names);
     let mut kinds = builtin_kinds(names, minor);
     for text in strings(&vector["kinds"])? {
-        let words: Vec<&str> = text.split(' ').collect();
-        let [api_version, kind, resource, options @ ..] = words.as_slice() else {
+        let tokens: Vec<&str> = text.split(' ').collect();
+        let [api_version, kind, resource, options @ ..] = tokens.as_slice() else {
             return Err(format!("{text} is not a valid kind"));
         };
         let group = names.intern(api_version.split_once('/').map_or("", |(group, _)| group));
@@ -43,14 +43,14 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
             served: true,
         };
         let kind = names.intern(kind);
-        let known = kinds.find_by_group(group, kind).map(|id| kinds.get(id).clone());
-        let declared = match known {
-            Some(mut known) => {
-                known
+        let existing_kind = kinds.find_by_group(group, kind).map(|id| kinds.get(id).clone());
+        let definition = match existing_kind {
+            Some(mut existing_kind) => {
+                existing_kind
                     .versions
                     .retain(|served| served.api_version != version.api_version);
-                known.versions.push(version);
-                known
+                existing_kind.versions.push(version);
+                existing_kind
             }
             None => Kind {
                 group,
@@ -70,7 +70,7 @@ pub(super) fn cluster(vector: &Value, minor: u32) -> Result<Cluster, String> {
                 monitored: !options.contains(&"unmonitored"),
             },
         };
-        kinds.add(declared);
+        kinds.add(definition);
     }
     cluster.kinds = Arc::new(kinds);
     Ok(cluster)
@@ -102,14 +102,22 @@ impl ObjectTable {
 
     /// Points `name` at the newly created object with this UID.
     pub(super) fn rebind(&mut self, name: &str, uid: Name) {
-        if let Some((_, identity)) = self.identities.iter_mut().find(|(known, _)| known == name) {
+        if let Some((_, identity)) = self
+            .identities
+            .iter_mut()
+            .find(|(short_name, _)| short_name == name)
+        {
             identity.uid = uid;
         }
     }
 
     /// Returns the short name of an identity, or the full identity if it has none.
     pub(super) fn format_identity(&self, cluster: &Cluster, identity: &Identity) -> String {
-        match self.identities.iter().find(|(_, known)| known == identity) {
+        match self
+            .identities
+            .iter()
+            .find(|(_, candidate)| candidate == identity)
+        {
             Some((name, _)) => name.clone(),
             None => format!(
                 "{}#{}",
@@ -125,7 +133,11 @@ impl ObjectTable {
         let kind = cluster.kinds.get(object.kind);
         for version in &kind.versions {
             let identity = Identity::of(object, version.api_version, kind.kind);
-            if let Some((name, _)) = self.identities.iter().find(|(_, known)| *known == identity) {
+            if let Some((name, _)) = self
+                .identities
+                .iter()
+                .find(|(_, candidate)| *candidate == identity)
+            {
                 return name.clone();
             }
         }
@@ -168,11 +180,10 @@ impl ObjectTable {
     }
 
     pub(super) fn format_reference(&self, cluster: &Cluster, reference: &OwnerReference) -> String {
-        let named = self
-            .identities
-            .iter()
-            .find(|(_, known)| known.same_coordinates(&Identity::of_reference(reference, known.namespace)));
-        let mut text = match named {
+        let entry = self.identities.iter().find(|(_, candidate)| {
+            candidate.same_coordinates(&Identity::of_reference(reference, candidate.namespace))
+        });
+        let mut text = match entry {
             Some((name, _)) => name.clone(),
             None => self.format_identity(cluster, &Identity::of_reference(reference, Name::EMPTY)),
         };
@@ -254,10 +265,10 @@ impl ObjectTable {
                 ..NamespaceFacts::default()
             })),
             ("apiextensions.k8s.io/v1", "CustomResourceDefinition") => {
-                let defines = field("defines")
+                let defined_kind = field("defines")
                     .as_str()
                     .ok_or("a CustomResourceDefinition needs defines")?;
-                let (api_version, kind) = defines.split_once(' ').ok_or("defines: apiVersion Kind")?;
+                let (api_version, kind) = defined_kind.split_once(' ').ok_or("defines: apiVersion Kind")?;
                 let (api_version, kind) = (names.intern(api_version), names.intern(kind));
                 Facts::Crd(CrdFacts {
                     defines: cluster.kinds.known(api_version, kind),
@@ -282,8 +293,8 @@ fn pod_phase(text: &Value) -> Result<PodPhase, String> {
 fn parse_identity(cluster: &mut Cluster, text: &str) -> Result<Identity, String> {
     let invalid = || format!("{text} is not a valid identity");
     let (path, uid) = text.rsplit_once('#').ok_or_else(invalid)?;
-    let mut words = path.splitn(3, ' ');
-    let (Some(api_version), Some(kind), Some(path)) = (words.next(), words.next(), words.next()) else {
+    let mut tokens = path.splitn(3, ' ');
+    let (Some(api_version), Some(kind), Some(path)) = (tokens.next(), tokens.next(), tokens.next()) else {
         return Err(invalid());
     };
     let (namespace, name) = path.split_once('/').unwrap_or(("", path));

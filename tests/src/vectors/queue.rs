@@ -3,7 +3,7 @@
 //! The step `{"failAll": N}` requeues N items at once with rate limiting. An `assert` step checks `due`, the number of
 //! delayed items that are due at each time.
 
-use super::{check_eq, each_step, parse_duration_ns};
+use super::{check_eq, for_each_step, parse_duration_ns};
 use kubeloupe_core::object::Time;
 use kubeloupe_core::queue::{QueueConfig, WorkQueue};
 use serde_json::Value;
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 pub(super) fn run(vector: &Value) -> Result<(), String> {
     let mut queue: WorkQueue<u64> = WorkQueue::new(QueueConfig::CONTROLLER);
-    each_step(vector, |verb, args| match verb {
+    for_each_step(vector, |verb, args| match verb {
         "failAll" => {
             for item in 0..args.as_u64().ok_or("failAll must be a number")? {
                 queue.add_rate_limited(item, Time::START);

@@ -58,14 +58,22 @@ pub(super) fn read(table: &ObjectTable, cluster: &mut Cluster, args: &Value) -> 
         name,
     };
     let verb = match verb {
-        "patch" => Verb::Patch(Box::new(patch(table, cluster, args, &identity)?)),
-        "delete" => Verb::Delete(options(Arc::make_mut(&mut cluster.names), args, &identity)),
-        _ => Verb::DeleteCollection(options(Arc::make_mut(&mut cluster.names), args, &identity)),
+        "patch" => Verb::Patch(Box::new(read_patch(table, cluster, args, &identity)?)),
+        "delete" => Verb::Delete(read_delete_options(
+            Arc::make_mut(&mut cluster.names),
+            args,
+            &identity,
+        )),
+        _ => Verb::DeleteCollection(read_delete_options(
+            Arc::make_mut(&mut cluster.names),
+            args,
+            &identity,
+        )),
     };
     Ok(Request { target, verb })
 }
 
-fn uid(names: &mut Names, args: &Value, identity: &Identity) -> Option<Name> {
+fn uid_precondition(names: &mut Names, args: &Value, identity: &Identity) -> Option<Name> {
     match &args["uid"] {
         Value::Bool(true) => Some(identity.uid),
         Value::String(text) => Some(names.intern(text)),
@@ -73,7 +81,7 @@ fn uid(names: &mut Names, args: &Value, identity: &Identity) -> Option<Name> {
     }
 }
 
-fn options(names: &mut Names, args: &Value, identity: &Identity) -> DeleteOptions {
+fn read_delete_options(names: &mut Names, args: &Value, identity: &Identity) -> DeleteOptions {
     DeleteOptions {
         grace_period_s: args["grace"].as_i64(),
         orphan_dependents: args["orphanDependents"].as_bool(),
@@ -83,13 +91,13 @@ fn options(names: &mut Names, args: &Value, identity: &Identity) -> DeleteOption
             "Orphan" => Policy::Orphan,
             other => Policy::Unknown(names.intern(other)),
         }),
-        uid: uid(names, args, identity),
+        uid: uid_precondition(names, args, identity),
         resource_version: args["resourceVersion"].as_u64(),
         ..DeleteOptions::default()
     }
 }
 
-fn patch(
+fn read_patch(
     table: &ObjectTable,
     cluster: &mut Cluster,
     args: &Value,
@@ -123,7 +131,7 @@ fn patch(
         } else {
             PatchForm::Merge
         },
-        uid: uid(names, args, identity),
+        uid: uid_precondition(names, args, identity),
         resource_version: args["resourceVersion"].as_u64(),
         finalizers,
         owner_references,

@@ -40,7 +40,7 @@ pub(super) fn graph(harness: &Harness) -> Vec<String> {
         .collect()
 }
 
-fn find(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
+fn find_node(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
     let identity = harness.table.identity(harness.world.cluster_mut(), name)?;
     harness
         .world
@@ -51,7 +51,7 @@ fn find(harness: &mut Harness, name: &str) -> Result<NodeId, String> {
 }
 
 pub(super) fn dependents(harness: &mut Harness, name: &str) -> Result<Vec<String>, String> {
-    let id = find(harness, name)?;
+    let id = find_node(harness, name)?;
     let graph = harness.world.gc().graph();
     Ok(graph
         .dependents(id)
@@ -60,7 +60,7 @@ pub(super) fn dependents(harness: &mut Harness, name: &str) -> Result<Vec<String
 }
 
 pub(super) fn owners(harness: &mut Harness, name: &str) -> Result<Vec<String>, String> {
-    let id = find(harness, name)?;
+    let id = find_node(harness, name)?;
     let owners = harness.world.gc().graph()[id].owners().iter();
     Ok(owners
         .map(|owner| harness.table.format_reference(harness.world.cluster(), owner))
@@ -69,7 +69,7 @@ pub(super) fn owners(harness: &mut Harness, name: &str) -> Result<Vec<String>, S
 
 /// `B` if the node is being deleted, followed by `F` if it is deleting its dependents (foreground deletion).
 pub(super) fn flags(harness: &mut Harness, name: &str) -> Result<String, String> {
-    let id = find(harness, name)?;
+    let id = find_node(harness, name)?;
     let node = &harness.world.gc().graph()[id];
     let flags = [
         ('B', node.is_being_deleted()),
@@ -77,18 +77,18 @@ pub(super) fn flags(harness: &mut Harness, name: &str) -> Result<String, String>
     ];
     Ok(flags
         .into_iter()
-        .filter_map(|(flag, set)| set.then_some(flag))
+        .filter_map(|(flag, is_set)| is_set.then_some(flag))
         .collect())
 }
 
 pub(super) fn queue(harness: &Harness, queue: QueueName) -> Vec<String> {
-    let listed = harness
+    let node_ids = harness
         .world
         .gc()
         .queue(queue)
         .into_iter()
         .flat_map(|queue| queue.queued());
-    listed.map(|id| format_item(harness, id)).collect()
+    node_ids.map(|id| format_item(harness, id)).collect()
 }
 
 pub(super) fn delayed(harness: &Harness) -> Vec<(String, Time)> {
@@ -120,7 +120,7 @@ pub(super) fn graph_changes(harness: &Harness) -> Vec<String> {
 }
 
 /// The entries of the absent owner cache.
-pub(super) fn cache(harness: &Harness) -> Vec<String> {
+pub(super) fn absent_owners(harness: &Harness) -> Vec<String> {
     let owners = harness.world.gc().absent_owners().owners();
     owners
         .map(|owner| harness.table.format_identity(harness.world.cluster(), &owner))

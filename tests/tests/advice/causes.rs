@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_mounted_claim_keeps_its_protection_finalizer() {
-    let report = input("claim-in-use.json");
+    let report = diagnose_input("claim-in-use.json");
     assert_eq!(
         report.causes[0].what,
         "Pod shop/db-0 still uses PersistentVolumeClaim shop/data."
@@ -21,16 +21,23 @@ fn a_mounted_claim_keeps_its_protection_finalizer() {
 }
 
 #[test]
-fn a_finished_pod_holds_a_claim_and_data_loss_follows_the_reclaim_policy() {
-    for (policy, lost) in [("Delete", &["PersistentVolume c"][..]), ("Retain", &[])] {
+fn a_finished_pod_blocks_claim_deletion_and_data_loss_follows_the_reclaim_policy() {
+    for (policy, lost_volumes) in [("Delete", &["PersistentVolume c"][..]), ("Retain", &[])] {
         let pod = object(
             "v1 Pod a/p",
-            [running("n", "c"), json!({"status": {"phase": "Succeeded"}})],
+            [
+                running_pod_fields("n", "c"),
+                json!({"status": {"phase": "Succeeded"}}),
+            ],
         );
-        let report = diagnose(storage("c", policy, deleted(600, &[])).into_iter().chain([pod]));
+        let report = diagnose(
+            claim_and_volume("c", policy, deleted_ago(600, &[]))
+                .into_iter()
+                .chain([pod]),
+        );
         assert_eq!(
             report.causes[0].steps[1].effects.as_ref().unwrap().data_loss,
-            lost
+            lost_volumes
         );
     }
 }
@@ -39,15 +46,15 @@ fn a_finished_pod_holds_a_claim_and_data_loss_follows_the_reclaim_policy() {
 fn data_loss_that_needs_both_of_two_fixes_is_reported_for_each_fix() {
     let owner = object(
         "example.com/v1 Database a/db",
-        [deleted(600, &["example.com/a", "example.com/b"])],
+        [deleted_ago(600, &["example.com/a", "example.com/b"])],
     );
-    let pod = object("v1 Pod a/p", [running("n", "c"), owned_by(&owner)]);
+    let pod = object("v1 Pod a/p", [running_pod_fields("n", "c"), owned_by(&owner)]);
     let report = diagnose(
-        storage("c", "Delete", owned_by(&owner))
+        claim_and_volume("c", "Delete", owned_by(&owner))
             .into_iter()
             .chain([owner, pod]),
     );
-    assert_eq!(ids(&report), ["finalizer", "finalizer"]);
+    assert_eq!(cause_ids(&report), ["finalizer", "finalizer"]);
     for cause in &report.causes {
         let effects = cause.steps[2].effects.as_ref().unwrap();
         assert!(effects.frees.is_empty() && effects.deletes.is_empty());
@@ -63,7 +70,10 @@ fn restoring_argo_cd_deletes_what_the_application_manages() {
         json!({"spec": {"destination": {"name": "in-cluster"}}, "status": {"resources": [resource]}});
     let application = object(
         "argoproj.io/v1alpha1 Application a/app",
-        [deleted(600, &["resources-finalizer.argocd.argoproj.io"]), fields],
+        [
+            deleted_ago(600, &["resources-finalizer.argocd.argoproj.io"]),
+            fields,
+        ],
     );
     let report = diagnose([application, object("v1 ConfigMap a/managed", [])]);
     let deletes = |step: usize| report.causes[0].steps[step].effects.clone().unwrap().deletes;
@@ -76,14 +86,14 @@ fn restoring_argo_cd_deletes_what_the_application_manages() {
 #[test]
 fn advice_has_no_mutating_command_for_a_bound_volume_and_names_the_finalizer_of_a_released_one() {
     let finalizer = "external-provisioner.volume.kubernetes.io/finalizer";
-    let [claim, mut volume] = storage("c", "Delete", json!({}));
+    let [claim, mut volume] = claim_and_volume("c", "Delete", json!({}));
     merge_fields(
         &mut volume,
-        &deleted(600, &["kubernetes.io/pv-protection", finalizer]),
+        &deleted_ago(600, &["kubernetes.io/pv-protection", finalizer]),
     );
     let report = diagnose([claim, volume.clone()]);
     assert_eq!(
-        (ids(&report), mutating_commands(&report).len()),
+        (cause_ids(&report), mutating_commands(&report).len()),
         (vec!["volume-bound"], 0)
     );
     merge_fields(
@@ -97,9 +107,9 @@ fn advice_has_no_mutating_command_for_a_bound_volume_and_names_the_finalizer_of_
 
 #[test]
 fn advice_fixes_the_webhook_before_removing_the_finalizer() {
-    let report = input("76-dead-webhook-holds-the-namespace.yaml");
+    let report = diagnose_input("76-dead-webhook-holds-the-namespace.yaml");
     assert_eq!(
-        (ids(&report), outcomes(&report)),
+        (cause_ids(&report), outcomes(&report)),
         (vec!["webhook"], vec!["stuck"])
     );
     assert_contains(&report.report.findings[0].what, "validator.longhorn.io");
@@ -125,12 +135,14 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
             "finalizer",
         ),
     ] {
-        let held = [
+        let blocked_objects = [
             object("v1 Namespace a", []),
-            object("v1 ConfigMap a/c", [deleted(600, &["example.com/a"])]),
+            object("v1 ConfigMap a/c", [deleted_ago(600, &["example.com/a"])]),
         ];
         assert_eq!(
-            ids(&diagnose(unreachable_webhook(&change).into_iter().chain(held))),
+            cause_ids(&diagnose(
+                unreachable_webhook(&change).into_iter().chain(blocked_objects)
+            )),
             [cause],
             "{change}"
         );
@@ -139,7 +151,7 @@ fn a_webhook_is_the_cause_only_if_it_rejects_the_request() {
 
 #[test]
 fn conditions_name_the_finalizer_of_content_that_was_not_dumped() {
-    let report = input("78-namespace-condition-names-the-finalizer.yaml");
+    let report = diagnose_input("78-namespace-condition-names-the-finalizer.yaml");
     let finding = &report.report.findings[0];
     assert_eq!(
         (finding.outcome, finding.deleted_for.as_deref()),
@@ -156,7 +168,7 @@ fn conditions_name_the_finalizer_of_content_that_was_not_dumped() {
 
 #[test]
 fn commands_use_the_kind_when_the_plural_is_unknown() {
-    let report = input("guessed-plural.json");
+    let report = diagnose_input("guessed-plural.json");
     assert_eq!(mutating_commands(&report).len(), 5);
     assert_contains(
         mutating_commands(&report)[4],
@@ -166,10 +178,10 @@ fn commands_use_the_kind_when_the_plural_is_unknown() {
 
 #[test]
 fn a_recorded_cluster_is_grouped_by_cause() {
-    let dump = read("dumps/stuck-cluster/everything.json");
+    let dump = read_dump("dumps/stuck-cluster/everything.json");
     let report = diagnose_dump(&dump, None);
     assert_eq!((report.report.counts[&"stuck"], report.causes.len()), (20, 11));
-    assert_eq!(ids(&report)[..3], ["node-down"; 3]);
+    assert_eq!(cause_ids(&report)[..3], ["node-down"; 3]);
     let node = &report.causes[0];
     assert_eq!(node.evidence[0], "The node's Lease was last renewed 17m ago.");
     assert!(
@@ -178,17 +190,17 @@ fn a_recorded_cluster_is_grouped_by_cause() {
             .any(|index| report.report.findings[*index].reference == "PersistentVolumeClaim data/data-pg-0")
     );
 
-    let scoped = diagnose_dump(&dump, Some("team-x"));
+    let namespace_report = diagnose_dump(&dump, Some("team-x"));
     assert_eq!(
-        (ids(&scoped), outcomes(&scoped).len()),
+        (cause_ids(&namespace_report), outcomes(&namespace_report).len()),
         (vec!["finalizer", "api-unavailable"], 2)
     );
-    assert_contains(&scoped.summary[1], "(20)");
+    assert_contains(&namespace_report.summary[1], "(20)");
 }
 
 #[test]
 fn recorded_stuck_states_have_their_causes() {
-    let report = diagnose_dump(&read("dumps/stuck-states/stuck.json.gz"), None);
+    let report = diagnose_dump(&read_dump("dumps/stuck-states/stuck.json.gz"), None);
     for id in [
         "claim-in-use",
         "finalizer",
@@ -197,12 +209,12 @@ fn recorded_stuck_states_have_their_causes() {
         "cycle",
         "namespace-finalizer",
     ] {
-        assert!(ids(&report).contains(&id), "{id}");
+        assert!(cause_ids(&report).contains(&id), "{id}");
     }
-    assert!(!ids(&report).contains(&"unexplained"));
+    assert!(!cause_ids(&report).contains(&"unexplained"));
     assert!(
-        ids(&diagnose_dump(
-            &read("dumps/stuck-states/api-unavailable.json.gz"),
+        cause_ids(&diagnose_dump(
+            &read_dump("dumps/stuck-states/api-unavailable.json.gz"),
             None
         ))
         .contains(&"api-unavailable")
@@ -211,24 +223,24 @@ fn recorded_stuck_states_have_their_causes() {
 
 #[test]
 fn saturated_namespace_queue_settles_despite_a_long_timer() {
-    let stuck = (0..400).flat_map(|index| {
+    let stuck_objects = (0..400).flat_map(|index| {
         [
-            object(&format!("v1 Namespace n{index}"), [deleted(600, &[])]),
+            object(&format!("v1 Namespace n{index}"), [deleted_ago(600, &[])]),
             object(
                 &format!("v1 ConfigMap n{index}/c"),
-                [deleted(600, &["example.com/a"])],
+                [deleted_ago(600, &["example.com/a"])],
             ),
         ]
     });
     let grace = json!({"metadata": {"deletionGracePeriodSeconds": 86_400}});
-    let dump = dump(stuck.chain([object(
+    let dump = build_dump(stuck_objects.chain([object(
         "v1 Pod a/p",
-        [running("n", "c"), deleted(-86_400, &[]), grace],
+        [running_pod_fields("n", "c"), deleted_ago(-86_400, &[]), grace],
     )]));
     let report = kubeloupe_formats::diagnosis::Findings::new(&dump).full_report(Lang::En);
     assert!(report.report.quiescent && dump.run_baseline().steps() < 50_000);
     assert_eq!(
-        (ids(&report), report.report.counts[&"stuck"]),
+        (cause_ids(&report), report.report.counts[&"stuck"]),
         (vec!["finalizer", "in-progress"], 800)
     );
 }
@@ -238,7 +250,7 @@ fn causes_beyond_the_simulation_limit_get_no_mutating_command() {
     let report = diagnose((0..52).map(|index| {
         object(
             &format!("v1 ConfigMap a/c{index}"),
-            [deleted(600, &[&format!("example.com/f{index}")])],
+            [deleted_ago(600, &[&format!("example.com/f{index}")])],
         )
     }));
     assert_eq!((report.causes.len(), mutating_commands(&report).len()), (52, 50));
@@ -251,11 +263,15 @@ fn advice_is_to_delete_a_job_that_blocks_its_namespace_because_it_cannot_retry_a
         let spec = json!({"backoffLimitPerIndex": 1, "completions": 1, "template": {"spec": {}}});
         let job = object("batch/v1 Job a/render", [json!({"spec": spec})]);
         let metadata = json!({"deletionGracePeriodSeconds": 0, "labels": {"batch.kubernetes.io/job-completion-index": "0"}});
-        let failed = json!({"metadata": metadata, "spec": {"nodeName": "n"}, "status": {"phase": "Failed"}});
-        let tracked = deleted(age, &["batch.kubernetes.io/job-tracking"]);
-        let pod = object("v1 Pod a/render-0", [failed, tracked, owned_by(&job)]);
-        let report = diagnose([object("v1 Namespace a", [deleted(age, &[])]), job, pod]);
-        assert_eq!(ids(&report), ["job-retry"]);
+        let failed_fields =
+            json!({"metadata": metadata, "spec": {"nodeName": "n"}, "status": {"phase": "Failed"}});
+        let deletion_fields = deleted_ago(age, &["batch.kubernetes.io/job-tracking"]);
+        let pod = object(
+            "v1 Pod a/render-0",
+            [failed_fields, deletion_fields, owned_by(&job)],
+        );
+        let report = diagnose([object("v1 Namespace a", [deleted_ago(age, &[])]), job, pod]);
+        assert_eq!(cause_ids(&report), ["job-retry"]);
         assert_eq!(
             mutating_commands(&report),
             ["kubectl delete jobs.batch/render -n a --cascade=background --wait=false"]

@@ -1,7 +1,7 @@
 //! Healthy, partial and anonymized dumps get no false alarm and no mutating command.
 
 use super::*;
-use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
 use kubeloupe_formats::dump::Note;
 
 #[test]
@@ -11,7 +11,7 @@ fn one_object_in_two_api_groups_is_not_reported() {
         "event-in-two-groups.json",
         "namespace-and-project.json",
     ] {
-        assert_eq!(input(name).report.findings, [], "{name}");
+        assert_eq!(diagnose_input(name).report.findings, [], "{name}");
     }
     let project = object(
         "project.openshift.io/v1 Project a",
@@ -28,7 +28,7 @@ fn one_object_in_two_api_groups_is_not_reported() {
 
 #[test]
 fn overwritten_uids_give_one_note_and_no_finding() {
-    let dump = read("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
+    let dump = read_dump("diagnosis/inputs/75-uids-blanked-before-sharing.yaml");
     assert_eq!(diagnose_dump(&dump, None).report.findings, []);
     assert_eq!(
         dump.notes()
@@ -38,13 +38,17 @@ fn overwritten_uids_give_one_note_and_no_finding() {
         1
     );
 
-    let blank = |id, part| object(id, [part, json!({"metadata": {"uid": "hidden"}})]);
-    let owner = blank("v1 ConfigMap a/owner", deleted(600, &["example.com/a"]));
-    let orphan = blank(
+    let object_with_shared_uid = |id, part| object(id, [part, json!({"metadata": {"uid": "hidden"}})]);
+    let owner = object_with_shared_uid("v1 ConfigMap a/owner", deleted_ago(600, &["example.com/a"]));
+    let orphan = object_with_shared_uid(
         "v1 ConfigMap a/orphan",
-        owned_by(&blank("v1 ConfigMap a/renamed", json!({}))),
+        owned_by(&object_with_shared_uid("v1 ConfigMap a/renamed", json!({}))),
     );
-    let report = diagnose([blank("v1 Secret a/s", owned_by(&owner)), owner, orphan]);
+    let report = diagnose([
+        object_with_shared_uid("v1 Secret a/s", owned_by(&owner)),
+        owner,
+        orphan,
+    ]);
     assert_eq!(
         (outcomes(&report), mutating_commands(&report).len()),
         (vec!["stuck", "cannot verify"], 0)
@@ -59,7 +63,7 @@ fn a_missing_owner_cannot_be_verified_if_the_dump_does_not_show_whether_its_kind
         "one-other-definition.json",
         "aggregated-owner.json",
     ] {
-        let report = input(name);
+        let report = diagnose_input(name);
         assert_eq!(
             (outcomes(&report), mutating_commands(&report).len()),
             (vec!["cannot verify"], 0),
@@ -72,14 +76,14 @@ fn a_missing_owner_cannot_be_verified_if_the_dump_does_not_show_whether_its_kind
 #[test]
 fn recorded_deletions_in_progress_are_not_stuck() {
     assert_eq!(
-        diagnose_dump(&read("dumps/stuck-states/healthy.json.gz"), None)
+        diagnose_dump(&read_dump("dumps/stuck-states/healthy.json.gz"), None)
             .report
             .findings,
         []
     );
     for seconds in [1, 8, 33] {
         let report = diagnose_dump(
-            &read(&format!("dumps/stuck-states/mid-deletion-{seconds}s.json.gz")),
+            &read_dump(&format!("dumps/stuck-states/mid-deletion-{seconds}s.json.gz")),
             None,
         );
         assert!(
@@ -95,8 +99,8 @@ fn recorded_deletions_in_progress_are_not_stuck() {
 fn finalizer_counts_as_stuck_after_30_seconds() {
     for (seconds, outcome, commands) in [(8, "slow", 0), (29, "slow", 0), (30, "stuck", 1)] {
         let report = diagnose([
-            object("v1 Namespace a", [deleted(60, &[])]),
-            object("v1 ConfigMap a/c", [deleted(seconds, &["example.com/a"])]),
+            object("v1 Namespace a", [deleted_ago(60, &[])]),
+            object("v1 ConfigMap a/c", [deleted_ago(seconds, &["example.com/a"])]),
         ]);
         assert_eq!(
             (outcomes(&report), mutating_commands(&report).len()),
@@ -107,7 +111,10 @@ fn finalizer_counts_as_stuck_after_30_seconds() {
 
 #[test]
 fn a_stale_lease_does_not_make_a_deletion_look_recent() {
-    let report = diagnose([object("v1 ConfigMap a/c", [deleted(-3600, &["example.com/a"])])]);
+    let report = diagnose([object(
+        "v1 ConfigMap a/c",
+        [deleted_ago(-3600, &["example.com/a"])],
+    )]);
     assert_eq!(outcomes(&report), ["stuck"]);
     assert_contains(&report.causes[0].evidence[0], "--now");
 }
@@ -115,9 +122,9 @@ fn a_stale_lease_does_not_make_a_deletion_look_recent() {
 #[test]
 fn an_old_deletion_without_a_visible_blocker_is_reported_as_unexplained() {
     assert_eq!(
-        ids(&diagnose([object(
+        cause_ids(&diagnose([object(
             "v1 ConfigMap a/c",
-            [deleted(3600, &["foregroundDeletion"])]
+            [deleted_ago(3600, &["foregroundDeletion"])]
         )])),
         ["unexplained"]
     );
@@ -125,14 +132,18 @@ fn an_old_deletion_without_a_visible_blocker_is_reported_as_unexplained() {
 
 #[test]
 fn an_unused_claim_does_not_block_its_namespace() {
-    let pod = object("v1 Pod a/p", [running("n", "other")]);
-    let dump = dump(storage("c", "Retain", json!({})).into_iter().chain([pod]));
+    let pod = object("v1 Pod a/p", [running_pod_fields("n", "other")]);
+    let dump = build_dump(
+        claim_and_volume("c", "Retain", json!({}))
+            .into_iter()
+            .chain([pod]),
+    );
     let forecast = dump.forecast(&[dump.object("ns/a", None).unwrap()], Cascade::Background);
     assert_eq!(
         forecast
             .verdicts
             .iter()
-            .filter(|verdict| verdict.fate == Fate::Deleted)
+            .filter(|verdict| verdict.fate == ObjectOutcome::Deleted)
             .count(),
         3
     );
@@ -140,10 +151,13 @@ fn an_unused_claim_does_not_block_its_namespace() {
 
 #[test]
 fn an_owner_missing_from_the_dump_leads_to_no_command_that_deletes_pods() {
-    let missing = owned_by(&object("v1 ConfigMap a/filtered", []));
+    let missing_owner = owned_by(&object("v1 ConfigMap a/filtered", []));
     let pods = [
-        object("v1 Pod a/user", [running("n0", "c")]),
-        object("v1 Pod a/lost", [running("n1", "none"), missing.clone()]),
+        object("v1 Pod a/user", [running_pod_fields("n0", "c")]),
+        object(
+            "v1 Pod a/lost",
+            [running_pod_fields("n1", "none"), missing_owner.clone()],
+        ),
     ];
     let others = [
         object("v1 ConfigMap a/other", []),
@@ -151,11 +165,11 @@ fn an_owner_missing_from_the_dump_leads_to_no_command_that_deletes_pods() {
         node("n1", "Unknown", "z"),
     ];
     let report = diagnose(
-        storage("c", "Delete", missing)
+        claim_and_volume("c", "Delete", missing_owner)
             .into_iter()
             .chain(pods)
             .chain(others),
     );
-    assert!(ids(&report).contains(&"claim-in-use") && ids(&report).contains(&"node-down"));
+    assert!(cause_ids(&report).contains(&"claim-in-use") && cause_ids(&report).contains(&"node-down"));
     assert_eq!(mutating_commands(&report), [""; 0]);
 }

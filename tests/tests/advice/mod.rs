@@ -26,28 +26,28 @@ fn load(bytes: &[u8]) -> Forecaster {
         .expect("the dump is valid")
 }
 
-fn read(path: &str) -> Forecaster {
+fn read_dump(path: &str) -> Forecaster {
     load(&read_data(path))
 }
 
 fn diagnose_dump(dump: &Forecaster, namespace: Option<&str>) -> FullReport {
     let mut options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
     options.namespace = namespace.map(str::to_owned);
-    let findings = DiagnosisRun::new(dump.settled(), options).finish();
+    let findings = DiagnosisRun::new(dump.start_baseline(), options).finish();
     rules::check(dump, &findings);
     findings.full_report(Lang::En)
 }
 
 /// Diagnoses a file in `tests/diagnosis/inputs`.
-fn input(name: &str) -> FullReport {
-    diagnose_dump(&read(&format!("diagnosis/inputs/{name}")), None)
+fn diagnose_input(name: &str) -> FullReport {
+    diagnose_dump(&read_dump(&format!("diagnosis/inputs/{name}")), None)
 }
 
 /// Loads the objects as a dump, with an added Lease whose `renewTime` sets the current time.
-fn dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
+fn build_dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
     let lease = object(
         "coordination.k8s.io/v1 Lease kube-system/clock",
-        [json!({"spec": {"renewTime": ago(0)}})],
+        [json!({"spec": {"renewTime": timestamp_ago(0)}})],
     );
     let items: Vec<Value> = objects.into_iter().chain([lease]).collect();
     load(
@@ -58,20 +58,20 @@ fn dump(objects: impl IntoIterator<Item = Value>) -> Forecaster {
 }
 
 fn diagnose(objects: impl IntoIterator<Item = Value>) -> FullReport {
-    diagnose_dump(&dump(objects), None)
+    diagnose_dump(&build_dump(objects), None)
 }
 
-fn ago(seconds: i64) -> String {
+fn timestamp_ago(seconds: i64) -> String {
     Epoch::DEFAULT.timestamp(Time::from_secs(-seconds))
 }
 
 /// Builds the object that `id` names as `APIVERSION KIND [NAMESPACE/]NAME`, and merges the fields of `parts` into it.
 fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
-    let words: Vec<&str> = id.split(' ').collect();
-    let (namespace, name) = words[2].split_once('/').unwrap_or(("", words[2]));
+    let tokens: Vec<&str> = id.split(' ').collect();
+    let (namespace, name) = tokens[2].split_once('/').unwrap_or(("", tokens[2]));
     let metadata =
-        json!({"name": name, "namespace": namespace, "uid": format!("{}-{namespace}-{name}", words[1])});
-    let mut object = json!({"apiVersion": words[0], "kind": words[1], "metadata": metadata});
+        json!({"name": name, "namespace": namespace, "uid": format!("{}-{namespace}-{name}", tokens[1])});
+    let mut object = json!({"apiVersion": tokens[0], "kind": tokens[1], "metadata": metadata});
     parts
         .into_iter()
         .for_each(|part| merge_fields(&mut object, &part));
@@ -79,8 +79,8 @@ fn object(id: &str, parts: impl IntoIterator<Item = Value>) -> Value {
 }
 
 /// The metadata of an object whose `deletionTimestamp` is `seconds` in the past.
-fn deleted(seconds: i64, finalizers: &[&str]) -> Value {
-    json!({"metadata": {"deletionTimestamp": ago(seconds), "finalizers": finalizers}})
+fn deleted_ago(seconds: i64, finalizers: &[&str]) -> Value {
+    json!({"metadata": {"deletionTimestamp": timestamp_ago(seconds), "finalizers": finalizers}})
 }
 
 fn owned_by(owner: &Value) -> Value {
@@ -90,24 +90,27 @@ fn owned_by(owner: &Value) -> Value {
 }
 
 /// The fields of a pod that runs on `node` and mounts the PersistentVolumeClaim `claim`.
-fn running(node: &str, claim: &str) -> Value {
+fn running_pod_fields(node: &str, claim: &str) -> Value {
     let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}});
     json!({"spec": {"nodeName": node, "volumes": [volume]}, "status": {"phase": "Running"}})
 }
 
 /// A PersistentVolumeClaim in namespace `a` with the extra fields in `claim`, and its PersistentVolume of the same name
 /// with the reclaim policy `policy`.
-fn storage(name: &str, policy: &str, claim: Value) -> [Value; 2] {
-    let bound =
+fn claim_and_volume(name: &str, policy: &str, claim: Value) -> [Value; 2] {
+    let binding_fields =
         json!({"metadata": {"finalizers": ["kubernetes.io/pvc-protection"]}, "spec": {"volumeName": name}});
-    let claim = object(&format!("v1 PersistentVolumeClaim a/{name}"), [claim, bound]);
+    let claim = object(
+        &format!("v1 PersistentVolumeClaim a/{name}"),
+        [claim, binding_fields],
+    );
     let spec = json!({"claimRef": claim["metadata"], "persistentVolumeReclaimPolicy": policy});
     let fields = json!({"metadata": {"finalizers": ["kubernetes.io/pv-protection"]}, "spec": spec, "status": {"phase": "Bound"}});
     [claim, object(&format!("v1 PersistentVolume {name}"), [fields])]
 }
 
 fn node(name: &str, ready: &str, zone: &str) -> Value {
-    let status = json!({"conditions": [{"type": "Ready", "status": ready, "lastTransitionTime": ago(3600)}]});
+    let status = json!({"conditions": [{"type": "Ready", "status": ready, "lastTransitionTime": timestamp_ago(3600)}]});
     object(
         &format!("v1 Node {name}"),
         [json!({"metadata": {"labels": {"topology.kubernetes.io/zone": zone}}, "status": status})],
@@ -130,7 +133,7 @@ fn unreachable_webhook(changes: &Value) -> [Value; 2] {
     ]
 }
 
-fn ids(report: &FullReport) -> Vec<&str> {
+fn cause_ids(report: &FullReport) -> Vec<&str> {
     report.causes.iter().map(|cause| cause.id).collect()
 }
 

@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_toleration_keeps_a_pod_on_a_failed_node() {
-    let report = input("79-pod-never-leaves-a-dead-node.yaml");
+    let report = diagnose_input("79-pod-never-leaves-a-dead-node.yaml");
     let finding = &report.report.findings[0];
     assert_eq!(
         (finding.id, &*finding.others[0]),
@@ -17,13 +17,13 @@ fn a_toleration_keeps_a_pod_on_a_failed_node() {
 #[test]
 fn the_toleration_timer_counts_from_the_taint() {
     for (seconds, expected) in [(210, "evicted from Node n0 in 90s"), (900, "expired 10m ago")] {
-        let mut failed = node("n0", "Unknown", "a");
-        failed["spec"]["taints"] = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": ago(seconds)}]);
+        let mut failed_node = node("n0", "Unknown", "a");
+        failed_node["spec"]["taints"] = json!([{"key": "node.kubernetes.io/unreachable", "effect": "NoExecute", "timeAdded": timestamp_ago(seconds)}]);
         let tolerations = json!({"spec": {"tolerations": [{"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 300}]}});
         let report = diagnose([
-            failed,
+            failed_node,
             node("n1", "True", "a"),
-            object("v1 Pod a/p", [running("n0", "c"), tolerations]),
+            object("v1 Pod a/p", [running_pod_fields("n0", "c"), tolerations]),
         ]);
         assert_contains(&report.report.findings[0].what, expected);
         assert!(mutating_commands(&report).is_empty());
@@ -32,7 +32,7 @@ fn the_toleration_timer_counts_from_the_taint() {
 
 #[test]
 fn the_zone_state_explains_a_missing_taint() {
-    for (failed, size, other_zone, expected) in [
+    for (failed_count, size, other_zone_ready, expected) in [
         (1, 3, "True", "every 10 seconds"),
         (3, 3, "True", "every 10 seconds"),
         (
@@ -47,13 +47,13 @@ fn the_zone_state_explains_a_missing_taint() {
         let zone = (0..size).map(|index| {
             node(
                 &format!("n{index}"),
-                if index < failed { "Unknown" } else { "True" },
+                if index < failed_count { "Unknown" } else { "True" },
                 "a",
             )
         });
         let report = diagnose(zone.chain([
-            node("other", other_zone, "b"),
-            object("v1 Pod a/p", [running("n0", "c")]),
+            node("other", other_zone_ready, "b"),
+            object("v1 Pod a/p", [running_pod_fields("n0", "c")]),
         ]));
         assert_contains(&report.report.findings[0].what, expected);
         assert!(mutating_commands(&report).is_empty());
@@ -63,7 +63,7 @@ fn the_zone_state_explains_a_missing_taint() {
 #[test]
 fn daemon_set_pods_on_a_failed_node_are_not_reported() {
     let set = object("apps/v1 DaemonSet a/agent", []);
-    let pod = object("v1 Pod a/p", [running("n0", "c"), owned_by(&set)]);
+    let pod = object("v1 Pod a/p", [running_pod_fields("n0", "c"), owned_by(&set)]);
     assert_eq!(
         diagnose([node("n0", "Unknown", "a"), set, pod]).report.findings,
         []

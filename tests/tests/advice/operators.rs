@@ -4,25 +4,27 @@ use super::*;
 
 #[test]
 fn leftover_dependents_point_to_the_garbage_collector() {
-    let dump = read("diagnosis/inputs/98-collector-has-stopped.yaml");
+    let dump = read_dump("diagnosis/inputs/98-collector-has-stopped.yaml");
     let report = diagnose_dump(&dump, None);
-    assert_eq!(ids(&report), ["owner-absent"]);
+    assert_eq!(cause_ids(&report), ["owner-absent"]);
     assert_eq!(outcomes(&report), ["will be deleted"; 3]);
     assert_contains(&report.causes[0].evidence.concat(), "within seconds");
     assert_contains(&report.causes[0].steps[1].what, "kube-controller-manager");
     assert!(mutating_commands(&report).is_empty());
 
     let options = DiagnosisOptions::new(Coverage::Dump, Some(dump.epoch()));
-    let text = DiagnosisRun::new(dump.settled(), options).finish().text(Lang::En);
+    let text = DiagnosisRun::new(dump.start_baseline(), options)
+        .finish()
+        .text(Lang::En);
     assert_contains(&text, "(will be deleted, if the garbage collector is working)");
     assert!(!text.contains("within 0s"), "{text}");
 }
 
 #[test]
-fn snapshot_that_is_not_ready_holds_its_source_claim() {
+fn snapshot_that_is_not_ready_blocks_deletion_of_its_source_claim() {
     let path = "diagnosis/inputs/106-snapshot-holds-the-claim.yaml";
-    let report = diagnose_dump(&read(path), None);
-    assert_eq!(ids(&report), ["snapshot-not-ready"]);
+    let report = diagnose_dump(&read_dump(path), None);
+    assert_eq!(cause_ids(&report), ["snapshot-not-ready"]);
     let cause = &report.causes[0];
     assert_contains(
         &cause.evidence.concat(),
@@ -46,7 +48,7 @@ fn snapshot_that_is_not_ready_holds_its_source_claim() {
         ("ClaimName: orders", "ClaimName: other"),
     ] {
         assert_eq!(
-            ids(&diagnose_dump(&load(text.replace(old, new).as_bytes()), None)),
+            cause_ids(&diagnose_dump(&load(text.replace(old, new).as_bytes()), None)),
             ["finalizer"]
         );
     }
@@ -64,7 +66,7 @@ fn application_blocked_by_approval_or_missing_project_is_diagnosed() {
             "uid: app\n  deletionTimestamp: '2026-01-01T00:00:00Z'",
         );
         let report = diagnose_dump(&load(text.as_bytes()), None);
-        assert_eq!(ids(&report), ["argo-cd-waits"]);
+        assert_eq!(cause_ids(&report), ["argo-cd-waits"]);
         let step = &report.causes[0].steps[1];
         assert_contains(&step.what, fix);
         assert_eq!(

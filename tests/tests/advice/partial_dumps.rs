@@ -13,19 +13,25 @@ fn terminating_pod(seconds_since_end: i64) -> Value {
     object(
         "v1 Pod a/p",
         [
-            running("n", "c"),
-            deleted(seconds_since_end, &[]),
+            running_pod_fields("n", "c"),
+            deleted_ago(seconds_since_end, &[]),
             json!({"metadata": {"deletionGracePeriodSeconds": 30}}),
         ],
     )
 }
 
 #[test]
-fn deleting_a_claim_is_data_loss_even_while_a_pod_may_hold_it() {
-    for pod in [None, Some(object("v1 Pod a/backup", [running("n", "c")]))] {
-        let owner = object("example.com/v1 Database a/db", [deleted(600, &["example.com/a"])]);
+fn deleting_a_claim_is_data_loss_even_while_a_pod_may_block_the_deletion() {
+    for pod in [
+        None,
+        Some(object("v1 Pod a/backup", [running_pod_fields("n", "c")])),
+    ] {
+        let owner = object(
+            "example.com/v1 Database a/db",
+            [deleted_ago(600, &["example.com/a"])],
+        );
         let report = diagnose(
-            storage("c", "Delete", owned_by(&owner))
+            claim_and_volume("c", "Delete", owned_by(&owner))
                 .into_iter()
                 .chain([owner])
                 .chain(pod),
@@ -39,13 +45,13 @@ fn deleting_a_claim_is_data_loss_even_while_a_pod_may_hold_it() {
 
 #[test]
 fn a_claim_that_will_be_garbage_collected_has_a_warning() {
-    let missing = owned_by(&object("v1 Pod a/gone", []));
+    let missing_owner = owned_by(&object("v1 Pod a/gone", []));
     let report = diagnose(
-        storage("c", "Delete", missing)
+        claim_and_volume("c", "Delete", missing_owner)
             .into_iter()
-            .chain([object("v1 Pod a/p", [running("n", "other")])]),
+            .chain([object("v1 Pod a/p", [running_pod_fields("n", "other")])]),
     );
-    assert_eq!(ids(&report), ["owner-absent"]);
+    assert_eq!(cause_ids(&report), ["owner-absent"]);
     assert_contains(
         &report.causes[0].steps[0].warnings[0],
         "destroys the data in PersistentVolume c",
@@ -55,7 +61,7 @@ fn a_claim_that_will_be_garbage_collected_has_a_warning() {
 #[test]
 fn a_mounted_claim_that_was_not_dumped_is_at_risk_when_its_namespace_is_deleted() {
     let report = diagnose([
-        object("v1 Namespace a", [deleted(700, &[])]),
+        object("v1 Namespace a", [deleted_ago(700, &[])]),
         terminating_pod(600),
     ]);
     assert_eq!(
@@ -66,7 +72,7 @@ fn a_mounted_claim_that_was_not_dumped_is_at_risk_when_its_namespace_is_deleted(
 
 #[test]
 fn a_deletion_is_reported_as_slow_if_the_current_time_is_unknown() {
-    let [claim, _] = storage("c", "Delete", deleted(0, &[]));
+    let [claim, _] = claim_and_volume("c", "Delete", deleted_ago(0, &[]));
     for object in [terminating_pod(0), claim] {
         let report = diagnose_at_unknown_time(&object);
         assert_eq!(outcomes(&report), ["slow"]);
@@ -79,30 +85,34 @@ fn a_deletion_is_reported_as_slow_if_the_current_time_is_unknown() {
 fn a_stale_lease_alone_leads_to_no_forced_deletion_during_the_grace_period() {
     let lease = object(
         "coordination.k8s.io/v1 Lease kube-node-lease/n",
-        [json!({"spec": {"renewTime": ago(90)}})],
+        [json!({"spec": {"renewTime": timestamp_ago(90)}})],
     );
     let report = diagnose([node("n", "True", "z"), lease, terminating_pod(-20)]);
     assert_eq!(
-        (ids(&report), mutating_commands(&report).len()),
+        (cause_ids(&report), mutating_commands(&report).len()),
         (vec!["node-down"], 0)
     );
 }
 
 #[test]
-fn a_pod_long_held_by_the_job_finalizer_is_stuck_and_an_openshift_project_gets_no_mutating_command() {
+fn a_pod_long_blocked_by_the_job_finalizer_is_stuck_and_an_openshift_project_gets_no_mutating_command() {
     let pod = object(
         "v1 Pod a/p",
         [
-            deleted(7200, &["batch.kubernetes.io/job-tracking"]),
+            deleted_ago(7200, &["batch.kubernetes.io/job-tracking"]),
             json!({"status": {"phase": "Succeeded"}}),
         ],
     );
     let report = diagnose([
         pod,
-        object("project.openshift.io/v1 Project b", [deleted(7200, &[])]),
+        object("project.openshift.io/v1 Project b", [deleted_ago(7200, &[])]),
     ]);
     assert_eq!(
-        (ids(&report), outcomes(&report), mutating_commands(&report).len()),
+        (
+            cause_ids(&report),
+            outcomes(&report),
+            mutating_commands(&report).len()
+        ),
         (vec!["finalizer", "unexplained"], vec!["stuck"; 2], 1)
     );
 }

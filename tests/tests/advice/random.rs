@@ -4,30 +4,30 @@ use super::*;
 use kubeloupe_core::sim::Random;
 use std::collections::BTreeSet;
 
-fn cluster(random: &mut Random) -> Vec<Value> {
+fn random_cluster(random: &mut Random) -> Vec<Value> {
     let mut objects = vec![node("n0", "True", "z"), node("n1", "Unknown", "z")];
-    let state = |random: &mut Random| {
+    let random_deletion_state = |random: &mut Random| {
         let finalizers = ["example.com/a", "example.com/b", "foregroundDeletion"];
         let finalizers: Vec<&str> = finalizers.into_iter().filter(|_| random.below(3) == 0).collect();
         match random.below(5) {
             _ if finalizers.is_empty() => json!({}),
             0 => json!({"metadata": {"finalizers": ["example.com/a"]}}),
-            1 => deleted(5, &finalizers),
-            _ => deleted(600, &finalizers),
+            1 => deleted_ago(5, &finalizers),
+            _ => deleted_ago(600, &finalizers),
         }
     };
     for name in ["c0", "c1"] {
-        objects.extend(storage(
+        objects.extend(claim_and_volume(
             name,
             ["Delete", "Retain"][random.below(2)],
-            state(random),
+            random_deletion_state(random),
         ));
     }
     for index in 0..3 + random.below(6) {
         let kind = ["v1 ConfigMap", "v1 Pod", "example.com/v1 Chaos"][random.below(3)];
-        let mut parts = vec![state(random)];
+        let mut parts = vec![random_deletion_state(random)];
         if kind == "v1 Pod" {
-            parts.push(running(
+            parts.push(running_pod_fields(
                 ["n0", "n1"][random.below(2)],
                 ["c0", "c1", "none"][random.below(3)],
             ));
@@ -55,7 +55,7 @@ fn cluster(random: &mut Random) -> Vec<Value> {
         objects.push(object(
             "v1 Namespace a",
             [
-                deleted(600, &[]),
+                deleted_ago(600, &[]),
                 json!({"spec": {"finalizers": spec_finalizers}}),
             ],
         ));
@@ -76,11 +76,11 @@ fn cluster(random: &mut Random) -> Vec<Value> {
 
 #[test]
 fn advice_for_random_clusters_follows_the_rules() {
-    let mut fixed = BTreeSet::new();
+    let mut causes_with_commands = BTreeSet::new();
     for seed in 0..500 {
         println!("seed {seed}");
-        let causes = diagnose(cluster(&mut Random::new(seed))).causes;
-        fixed.extend(
+        let causes = diagnose(random_cluster(&mut Random::new(seed))).causes;
+        causes_with_commands.extend(
             causes
                 .iter()
                 .filter(|cause| cause.steps[1..].iter().any(|step| !step.commands.is_empty()))
@@ -98,6 +98,9 @@ fn advice_for_random_clusters_follows_the_rules() {
         "namespace-finalizer",
         "invalid-reference",
     ] {
-        assert!(fixed.contains(id), "no cluster had a command for {id}");
+        assert!(
+            causes_with_commands.contains(id),
+            "no cluster had a command for {id}"
+        );
     }
 }

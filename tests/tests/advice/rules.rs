@@ -10,12 +10,17 @@ use std::collections::BTreeSet;
 
 pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
     let (report, text) = (findings.full_report(Lang::En), findings.text(Lang::En));
-    let all = &findings.diagnosis().findings;
+    let all_findings = &findings.diagnosis().findings;
     assert!(!report.to_json().contains("replace --force"), "{text}");
-    let grouped: BTreeSet<_> = report.causes.iter().flat_map(|cause| &cause.findings).collect();
-    assert_eq!(grouped.len(), all.len(), "a finding has no cause: {text}");
+    let grouped_findings: BTreeSet<_> = report.causes.iter().flat_map(|cause| &cause.findings).collect();
+    assert_eq!(
+        grouped_findings.len(),
+        all_findings.len(),
+        "a finding has no cause: {text}"
+    );
     assert!(
-        all.iter()
+        all_findings
+            .iter()
             .all(|finding| finding.outcome != Outcome::CannotVerify || finding.fixes.is_empty()),
         "{text}"
     );
@@ -24,14 +29,14 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
         fixes.all(|fix| !fix.confirm.is_empty() && !fix.risks.is_empty()),
         "{text}"
     );
-    let blocking = report.causes.iter().filter(|cause| cause.outcome == "stuck");
+    let stuck_causes = report.causes.iter().filter(|cause| cause.outcome == "stuck");
     assert!(
-        blocking.rev().is_sorted_by_key(|cause| cause.findings.len()),
+        stuck_causes.rev().is_sorted_by_key(|cause| cause.findings.len()),
         "{text}"
     );
 
     let baseline = dump.run_baseline();
-    for (number, cause) in report.causes.iter().enumerate() {
+    for (cause_index, cause) in report.causes.iter().enumerate() {
         let order = ["confirm", "fix", "force"];
         assert!(
             cause
@@ -49,7 +54,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 && cause.steps[0].commands.iter().all(is_read_only),
             "{text}"
         );
-        for (index, step) in cause.steps.iter().enumerate().skip(1) {
+        for (step_index, step) in cause.steps.iter().enumerate().skip(1) {
             for command in &step.commands {
                 assert!(
                     cause.outcome != "cannot verify" && step.risk.is_some() && step.effects.is_some(),
@@ -70,7 +75,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                     "{command}"
                 );
             }
-            let Some(fix) = findings.fix(number, index) else {
+            let Some(fix) = findings.fix(cause_index, step_index) else {
                 continue;
             };
             for object in fix
@@ -80,7 +85,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
                 .filter(|_| !step.commands.is_empty())
             {
                 let (kind, names) = (dump.cluster().kinds.get(object.kind), &dump.cluster().names);
-                let has_finding = all
+                let has_finding = all_findings
                     .iter()
                     .any(|finding| finding.object.key() == object.key() && finding.is_confirmed());
                 let is_cause =
@@ -107,7 +112,7 @@ pub(crate) fn check(dump: &Forecaster, findings: &Findings) {
 }
 
 /// Checks that the step's reported effects match the difference between the worlds without and with the fix.
-fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &StepReport, text: &str) {
+fn check_effects(dump: &Forecaster, baseline: &World, fixed_world: &World, step: &StepReport, text: &str) {
     let (effects, cluster) = (
         step.effects.as_ref().expect("the fix was simulated"),
         dump.cluster(),
@@ -117,8 +122,8 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &Step
         let stored = world
             .api()
             .get(&object.key())
-            .filter(|now| now.meta.uid == object.meta.uid);
-        stored.map_or(2, |now| u8::from(now.meta.is_deleting()))
+            .filter(|current| current.meta.uid == object.meta.uid);
+        stored.map_or(2, |current| u8::from(current.meta.is_deleting()))
     };
     for object in dump.objects() {
         let [kind, namespace, name] = [
@@ -130,15 +135,15 @@ fn check_effects(dump: &Forecaster, baseline: &World, fixed: &World, step: &Step
         let name = format!("{kind} {namespace}/{name}").replace(" /", " ");
         if effects.frees.contains(&name) {
             assert_eq!(
-                progress(fixed, object),
+                progress(fixed_world, object),
                 2,
                 "{name} is not freed by `{}`: {text}",
                 step.what
             );
-        } else if progress(fixed, object) > progress(baseline, object) {
+        } else if progress(fixed_world, object) > progress(baseline, object) {
             assert!(
                 effects.deletes.contains(&name),
-                "{name} is deleted unannounced by `{}`: {text}",
+                "{name} is missing from the reported deletions of `{}`: {text}",
                 step.what
             );
         }

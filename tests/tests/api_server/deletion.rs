@@ -46,12 +46,22 @@ fn shortened_grace_period_does_not_end_in_the_past_since_1_33() {
 
 #[test]
 fn pods_have_a_generation_since_1_33() {
-    for (minor, created, deleted) in [(32, Value::Null, Value::Null), (33, 1.into(), 2.into())] {
+    for (minor, generation_after_create, generation_after_delete) in
+        [(32, Value::Null, Value::Null), (33, 1.into(), 2.into())]
+    {
         let mut server = Server::new(minor);
         server.create("Pod", pod(30));
-        assert_eq!(server.stored("Pod", "a", "p")["generation"], created, "1.{minor}");
+        assert_eq!(
+            server.stored_metadata("Pod", "a", "p")["generation"],
+            generation_after_create,
+            "1.{minor}"
+        );
         server.delete("Pod", "a", "p", json!({}));
-        assert_eq!(server.stored("Pod", "a", "p")["generation"], deleted, "1.{minor}");
+        assert_eq!(
+            server.stored_metadata("Pod", "a", "p")["generation"],
+            generation_after_delete,
+            "1.{minor}"
+        );
     }
 }
 
@@ -70,18 +80,24 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
     assert_eq!(server.create("Widget", widget.clone()).code, 201);
     server.api.take_log();
 
-    let shown = delete(
+    let dry_run_response = delete(
         &mut server,
         json!({ "dryRun": ["All"], "propagationPolicy": "Orphan" }),
     );
-    assert!(shown.as_object().expect("the definition").meta.is_deleting());
+    assert!(
+        dry_run_response
+            .as_object()
+            .expect("the definition")
+            .meta
+            .is_deleting()
+    );
     assert_eq!(server.events(), [""; 0]);
     assert_eq!(
         delete(&mut server, json!({ "propagationPolicy": "Orphan" })).code,
         200
     );
     assert_eq!(server.events(), ["MODIFIED widgets.example.com"]);
-    let stored = server.stored("CustomResourceDefinition", "", "widgets.example.com");
+    let stored = server.stored_metadata("CustomResourceDefinition", "", "widgets.example.com");
     assert_eq!(
         stored["finalizers"],
         json!(["customresourcecleanup.apiextensions.k8s.io"])
@@ -91,17 +107,17 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
         (&1.into(), &Value::Null)
     );
 
-    let another = json!({ "metadata": { "namespace": "a", "name": "v" } });
-    assert_eq!(server.create("Widget", another).code, 405);
+    let second_widget = json!({ "metadata": { "namespace": "a", "name": "v" } });
+    assert_eq!(server.create("Widget", second_widget).code, 405);
     assert_eq!(server.delete("Widget", "a", "w", json!({})).code, 200);
     server.api.take_log();
-    let empty = json!({ "metadata": { "finalizers": null } });
+    let clear_finalizers = json!({ "metadata": { "finalizers": null } });
     server.patch(
         "CustomResourceDefinition",
         "",
         "widgets.example.com",
         "merge",
-        empty,
+        clear_finalizers,
     );
     assert_eq!(server.events(), ["DELETED widgets.example.com"]);
 
@@ -133,7 +149,7 @@ fn crd_deletion_waits_for_its_cleanup_finalizer() {
 #[test]
 fn ip_addresses_are_deleted_with_their_service() {
     let mut server = Server::new(37);
-    let (namespace, web, other) = (server.name("a"), server.name("web"), server.name("other"));
+    let (namespace, web, other) = (server.intern("a"), server.intern("web"), server.intern("other"));
     server.load("Service", "a", "web", Facts::None);
     for (address, parent_name) in [("10.0.0.1", web), ("10.0.0.2", other), ("10.0.0.3", web)] {
         let facts = IpAddressFacts {
@@ -153,15 +169,15 @@ fn ip_addresses_are_deleted_with_their_service() {
         server.events(),
         ["DELETED web", "DELETED 10.0.0.1", "DELETED 10.0.0.3"]
     );
-    let written = server.effects.take();
-    let by: Vec<Actor> = written
+    let effects = server.effects.take();
+    let actors: Vec<Actor> = effects
         .iter()
         .filter_map(|effect| match effect {
-            Effect::Written { by, .. } => Some(*by),
+            Effect::Written { by: actor, .. } => Some(*actor),
             _ => None,
         })
         .collect();
-    assert_eq!(by, [Actor::Client, Actor::ApiServer, Actor::ApiServer]);
+    assert_eq!(actors, [Actor::Client, Actor::ApiServer, Actor::ApiServer]);
 }
 
 #[test]
@@ -180,7 +196,10 @@ fn negative_grace_period_becomes_one_second_since_1_22() {
     server.create("Pod", pod(30));
     server.delete("Pod", "a", "p", json!({}));
     server.delete("Pod", "a", "p", json!({ "gracePeriodSeconds": -1 }));
-    assert_eq!(server.stored("Pod", "a", "p")["deletionGracePeriodSeconds"], 1);
+    assert_eq!(
+        server.stored_metadata("Pod", "a", "p")["deletionGracePeriodSeconds"],
+        1
+    );
 }
 
 #[test]
@@ -195,9 +214,9 @@ fn deletecollection_shares_options_between_objects_up_to_1_21() {
         }
         let request = wire::read_request(&mut server.cluster, &collection).expect("a readable request");
         assert_eq!(server.send(&request).code, 200);
-        let graces =
-            ["p", "q"].map(|name| server.stored("Pod", "a", name)["deletionGracePeriodSeconds"].clone());
-        assert_eq!(graces, [json!(10), json!(grace_s)], "1.{minor}");
+        let grace_periods = ["p", "q"]
+            .map(|name| server.stored_metadata("Pod", "a", name)["deletionGracePeriodSeconds"].clone());
+        assert_eq!(grace_periods, [json!(10), json!(grace_s)], "1.{minor}");
     }
 }
 

@@ -69,7 +69,7 @@ impl Server {
         }))
     }
 
-    fn name(&mut self, text: &str) -> Name {
+    fn intern(&mut self, text: &str) -> Name {
         Arc::make_mut(&mut self.cluster.names).intern(text)
     }
 
@@ -80,8 +80,8 @@ impl Server {
     fn key(&mut self, kind: &str, namespace: &str, name: &str) -> ObjectKey {
         ObjectKey {
             kind: self.kind(kind).0,
-            namespace: self.name(namespace),
-            name: self.name(name),
+            namespace: self.intern(namespace),
+            name: self.intern(name),
         }
     }
 
@@ -90,7 +90,7 @@ impl Server {
     }
 
     /// The stored metadata, or `null`.
-    fn stored(&mut self, kind: &str, namespace: &str, name: &str) -> Value {
+    fn stored_metadata(&mut self, kind: &str, namespace: &str, name: &str) -> Value {
         let key = self.key(kind, namespace, name);
         self.api
             .get(&key)
@@ -103,7 +103,7 @@ impl Server {
         let meta = ObjectMeta {
             name: key.name,
             namespace: key.namespace,
-            uid: self.name(&format!("uid-of-{name}")),
+            uid: self.intern(&format!("uid-of-{name}")),
             resource_version: self.api.last_version() + 1,
             generation: 1,
             ..ObjectMeta::default()
@@ -120,7 +120,7 @@ impl Server {
     /// The watch events since the last call, as `TYPE name`.
     fn events(&mut self) -> Vec<String> {
         let log = self.api.take_log();
-        let shown = |event: &WatchEvent| {
+        let format_event = |event: &WatchEvent| {
             let change = match event.change {
                 Change::Added => "ADDED",
                 Change::Modified => "MODIFIED",
@@ -128,7 +128,7 @@ impl Server {
             };
             format!("{change} {}", self.cluster.names.text(event.object.meta.name))
         };
-        log.iter().map(shown).collect()
+        log.iter().map(format_event).collect()
     }
 }
 

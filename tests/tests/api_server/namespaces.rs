@@ -28,13 +28,13 @@ fn put_on_a_missing_namespace_returns_404_since_1_34() {
 
 #[test]
 fn updates_require_an_existing_namespace_up_to_1_36() {
-    let touch = json!({ "metadata": { "labels": { "t": "1" } } });
-    for (minor, assumed, code) in [(36, false, 404), (36, true, 200), (37, false, 200)] {
+    let label_patch = json!({ "metadata": { "labels": { "t": "1" } } });
+    for (minor, namespaces_assumed, code) in [(36, false, 404), (36, true, 200), (37, false, 200)] {
         let mut server = Server::new(minor);
-        server.api.namespaces_assumed = assumed;
+        server.api.namespaces_assumed = namespaces_assumed;
         server.load("ConfigMap", "elsewhere", "x", Facts::None);
-        let response = server.patch("ConfigMap", "elsewhere", "x", "merge", touch.clone());
-        assert_eq!(response.code, code, "1.{minor}, assumed {assumed}");
+        let response = server.patch("ConfigMap", "elsewhere", "x", "merge", label_patch.clone());
+        assert_eq!(response.code, code, "1.{minor}, assumed {namespaces_assumed}");
     }
 }
 
@@ -52,7 +52,7 @@ fn create_requires_an_active_namespace() {
     let rejection = server.create("ConfigMap", body("a"));
     assert_eq!(rejection.code, 403);
     assert_eq!(causes(&rejection), ["NamespaceTerminating metadata.namespace"]);
-    assert_eq!(server.stored("ConfigMap", "a", "x"), Value::Null);
+    assert_eq!(server.stored_metadata("ConfigMap", "a", "x"), Value::Null);
 }
 
 #[test]
@@ -87,8 +87,8 @@ fn system_namespaces_cannot_be_deleted() {
         assert_eq!(server.delete("Namespace", "", name, json!({})).code, 403);
         assert_eq!(server.events(), [""; 0]);
     }
-    let all = json!({ "verb": "deletecollection", "kind": "Namespace" });
-    assert_eq!(server.send_json(all).code, 405);
+    let delete_all = json!({ "verb": "deletecollection", "kind": "Namespace" });
+    assert_eq!(server.send_json(delete_all).code, 405);
 }
 
 #[test]
@@ -107,5 +107,5 @@ fn body_namespace_must_match_the_path_and_is_dropped_for_cluster_scope() {
     // Cluster-scoped collections do not exist below a namespace path.
     assert_eq!(create("ClusterRole", "a", "a").code, 404);
     assert_eq!(create("Namespace", "", "a").code, 201);
-    assert!(server.stored("ClusterRole", "", "x").is_object());
+    assert!(server.stored_metadata("ClusterRole", "", "x").is_object());
 }

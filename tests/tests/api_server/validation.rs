@@ -84,7 +84,7 @@ fn invalid_paths_return_404_or_405() {
     );
     let (kind, _) = server.kind("ConfigMap");
     let target = Target {
-        api_version: server.name("v2"),
+        api_version: server.intern("v2"),
         ..server.target("ConfigMap", "a", "x")
     };
     assert_eq!(
@@ -106,12 +106,20 @@ fn invalid_paths_return_404_or_405() {
             .code,
         200
     );
-    let status = Verb::Finalize(Box::new(Finalize {
+    let finalize = Verb::Finalize(Box::new(Finalize {
         resource_version: 1,
         spec_finalizers: List::EMPTY,
     }));
     let target = server.target("ConfigMap", "a", "x");
-    assert_eq!(server.send(&Request { target, verb: status }).reason(), None);
+    assert_eq!(
+        server
+            .send(&Request {
+                target,
+                verb: finalize
+            })
+            .reason(),
+        None
+    );
 }
 
 #[test]
@@ -149,7 +157,7 @@ fn malformed_request_error_names_the_field() {
 #[test]
 fn name_and_label_validation_matches_upstream() {
     let lines = include_str!("../../vectors/names.jsonl").lines();
-    let mut refused = 0;
+    let mut rejected_count = 0;
     for line in lines {
         let vector: Value = serde_json::from_str(line).expect("a vector");
         let string = |key: &str| vector[key].as_str().expect("a string");
@@ -170,11 +178,11 @@ fn name_and_label_validation_matches_upstream() {
             .map(|status| status_message(&server.cluster, &request, status));
         if string("message").is_empty() {
             // The vectors include the name of a namespace that the test server already has.
-            let taken = response.reason() == Some(Reason::AlreadyExists);
-            assert!(response.is_success() || taken, "{line}: {message:?}");
+            let already_exists = response.reason() == Some(Reason::AlreadyExists);
+            assert!(response.is_success() || already_exists, "{line}: {message:?}");
             continue;
         }
-        refused += 1;
+        rejected_count += 1;
         let message = message.unwrap_or_default();
         let detail = message
             .split_once(" is invalid: ")
@@ -183,7 +191,7 @@ fn name_and_label_validation_matches_upstream() {
         let causes = response.as_status().map_or(0, |status| status.causes.len());
         assert_eq!(causes, vector["causes"], "{line}");
     }
-    assert_eq!(refused, 52);
+    assert_eq!(rejected_count, 52);
 }
 
 #[test]
@@ -198,8 +206,14 @@ fn patched_labels_are_validated() {
             .code,
         201
     );
-    let wrong = json!({ "metadata": { "labels": { "a b": "v" } } });
-    assert_eq!(server.patch("ConfigMap", "a", "x", "merge", wrong).code, 422);
-    let right = json!({ "metadata": { "labels": { "a": "v" } } });
-    assert_eq!(server.patch("ConfigMap", "a", "x", "merge", right).code, 200);
+    let invalid_patch = json!({ "metadata": { "labels": { "a b": "v" } } });
+    assert_eq!(
+        server.patch("ConfigMap", "a", "x", "merge", invalid_patch).code,
+        422
+    );
+    let valid_patch = json!({ "metadata": { "labels": { "a": "v" } } });
+    assert_eq!(
+        server.patch("ConfigMap", "a", "x", "merge", valid_patch).code,
+        200
+    );
 }

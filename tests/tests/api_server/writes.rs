@@ -9,9 +9,9 @@ use std::sync::Arc;
 
 /// Applies `patch` to the owner references `live` as a strategic merge patch. Returns each resulting reference as its
 /// uid, or as `[uid, blockOwnerDeletion]` if that field is set.
-fn merged(live: Value, patch: Value) -> Value {
+fn merge_owner_references(live: Value, patch: Value) -> Value {
     let mut server = Server::new(37);
-    let full = |entry: &Value| {
+    let add_required_fields = |entry: &Value| {
         let mut entry = entry.clone();
         if entry["$patch"].is_null() {
             for (key, value) in [("apiVersion", "v1"), ("kind", "ConfigMap"), ("name", "o")] {
@@ -25,14 +25,14 @@ fn merged(live: Value, patch: Value) -> Value {
             .as_array()
             .expect("a list")
             .iter()
-            .map(full)
+            .map(add_required_fields)
             .collect::<Value>()
     };
     let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": list(&live) } });
     assert_eq!(server.create("ConfigMap", body).code, 201);
     let body = json!({ "metadata": { "ownerReferences": list(&patch) } });
     assert_eq!(server.patch("ConfigMap", "a", "x", "strategic", body).code, 200);
-    let stored = server.stored("ConfigMap", "a", "x");
+    let stored = server.stored_metadata("ConfigMap", "a", "x");
     let references = stored["ownerReferences"].as_array().cloned().unwrap_or_default();
     let summarize = |entry: &Value| match &entry["blockOwnerDeletion"] {
         Value::Null => entry["uid"].clone(),
@@ -44,24 +44,28 @@ fn merged(live: Value, patch: Value) -> Value {
 #[test]
 fn strategic_merge_matches_owner_references_by_uid() {
     let entry = |uid: &str| json!({ "uid": uid });
-    let with = |uid: &str, blocks: bool| json!({ "uid": uid, "blockOwnerDeletion": blocks });
-    let without = |uid: &str| json!({ "uid": uid, "$patch": "delete" });
-    let live = json!([with("1", true), entry("2"), with("3", false)]);
+    let entry_with_flag = |uid: &str, blocks: bool| json!({ "uid": uid, "blockOwnerDeletion": blocks });
+    let delete_directive = |uid: &str| json!({ "uid": uid, "$patch": "delete" });
+    let live = json!([
+        entry_with_flag("1", true),
+        entry("2"),
+        entry_with_flag("3", false)
+    ]);
     for (patch, expected) in [
         (json!([]), json!([["1", true], "2", ["3", false]])),
         (
-            json!([without("2"), without("9")]),
+            json!([delete_directive("2"), delete_directive("9")]),
             json!([["1", true], ["3", false]]),
         ),
         (
-            json!([with("1", false)]),
+            json!([entry_with_flag("1", false)]),
             json!([["1", false], "2", ["3", false]]),
         ),
         (json!([entry("1")]), json!([["1", true], "2", ["3", false]])),
         // Entries listed in the patch take the patch's order. If the patch both deletes and lists an entry, the entry
         // is added again. An entry missing from the patch stays before the entries that followed it in `live`.
         (
-            json!([with("3", true), with("1", true)]),
+            json!([entry_with_flag("3", true), entry_with_flag("1", true)]),
             json!(["2", ["3", true], ["1", true]]),
         ),
         (
@@ -69,11 +73,15 @@ fn strategic_merge_matches_owner_references_by_uid() {
             json!(["4", ["1", true], "2", ["3", false]]),
         ),
         (
-            json!([without("2"), entry("2")]),
+            json!([delete_directive("2"), entry("2")]),
             json!(["2", ["1", true], ["3", false]]),
         ),
     ] {
-        assert_eq!(merged(live.clone(), patch.clone()), expected, "{patch}");
+        assert_eq!(
+            merge_owner_references(live.clone(), patch.clone()),
+            expected,
+            "{patch}"
+        );
     }
 }
 
@@ -94,7 +102,10 @@ fn strategic_merge_combines_finalizers() {
             "strategic",
             json!({ "metadata": { "finalizers": patch } }),
         );
-        assert_eq!(server.stored("ConfigMap", "a", "x")["finalizers"], expected);
+        assert_eq!(
+            server.stored_metadata("ConfigMap", "a", "x")["finalizers"],
+            expected
+        );
     }
 }
 
@@ -164,8 +175,8 @@ fn new_uids_do_not_collide_with_imported_ones() {
         json!({ "metadata": { "namespace": "a", "name": "y" } }),
     );
     assert_ne!(
-        second.stored("ConfigMap", "a", "y")["uid"],
-        first.stored("ConfigMap", "a", "x")["uid"]
+        second.stored_metadata("ConfigMap", "a", "y")["uid"],
+        first.stored_metadata("ConfigMap", "a", "x")["uid"]
     );
 }
 
@@ -173,15 +184,15 @@ fn new_uids_do_not_collide_with_imported_ones() {
 fn duplicate_owner_references_are_kept_up_to_1_19() {
     let owner = json!({ "apiVersion": "v1", "kind": "ConfigMap", "name": "o", "uid": "o" });
     let body = json!({ "metadata": { "namespace": "a", "name": "x", "ownerReferences": [owner, owner] } });
-    for (minor, kept) in [(19, 2), (20, 1), (37, 1)] {
+    for (minor, expected_count) in [(19, 2), (20, 1), (37, 1)] {
         let mut server = Server::new(minor);
         let created = server.create("ConfigMap", body.clone());
         let object = created.as_object().expect("the object");
-        assert_eq!(object.meta.owner_references.len(), kept, "1.{minor}");
+        assert_eq!(object.meta.owner_references.len(), expected_count, "1.{minor}");
         server.patch("ConfigMap", "a", "x", "merge", body.clone());
         let key = server.key("ConfigMap", "a", "x");
         let stored = server.api.get(&key).expect("the object is stored");
-        assert_eq!(stored.meta.owner_references.len(), kept, "1.{minor}");
+        assert_eq!(stored.meta.owner_references.len(), expected_count, "1.{minor}");
     }
 }
 
@@ -198,7 +209,7 @@ fn generated_name_is_retried_on_collision_since_1_31() {
         server.send(&request)
     }
     /// Inserts an object without advancing the server's resourceVersion, because the next generated name depends on it.
-    fn occupy(server: &mut Server, name: &str) {
+    fn reserve_name(server: &mut Server, name: &str) {
         let key = server.key("ConfigMap", "a", name);
         let meta = ObjectMeta {
             name: key.name,
@@ -220,12 +231,12 @@ fn generated_name_is_retried_on_collision_since_1_31() {
                 name.starts_with("web-") && name.len() == 9 && !names.contains(&name),
                 "{name}"
             );
-            occupy(&mut server, &name);
+            reserve_name(&mut server, &name);
             names.push(name);
         }
         assert_eq!(names.len(), attempts, "1.{minor}");
-        let refused = server.create("ConfigMap", body.clone());
-        assert_eq!(refused.reason(), Some(Reason::AlreadyExists), "1.{minor}");
+        let response = server.create("ConfigMap", body.clone());
+        assert_eq!(response.reason(), Some(Reason::AlreadyExists), "1.{minor}");
     }
 }
 
@@ -244,7 +255,7 @@ fn put_creates_the_object_if_the_kind_allows_it() {
         let meta = ObjectMeta {
             name: target.name,
             namespace: target.namespace,
-            uid: server.name(uid),
+            uid: server.intern(uid),
             ..ObjectMeta::default()
         };
         let object = Object {
@@ -267,7 +278,10 @@ fn put_creates_the_object_if_the_kind_allows_it() {
             code,
             "1.{minor} {kind} {namespace} {uid}"
         );
-        assert_eq!(server.stored(kind, namespace, "x").is_null(), code != 201);
+        assert_eq!(
+            server.stored_metadata(kind, namespace, "x").is_null(),
+            code != 201
+        );
         if code == 201 {
             assert_eq!(server.events(), ["ADDED x"]);
         }

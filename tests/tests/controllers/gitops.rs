@@ -14,7 +14,7 @@ fn gitops_dump(name: &str, edits: &[(&str, &str)]) -> Forecaster {
         assert!(text.contains(old), "{name} lacks {old}");
         text = text.replacen(old, new, 1);
     }
-    read(text.as_bytes())
+    load_dump(text.as_bytes())
 }
 
 /// Returns two lists: the volumes that are destroyed once operators have removed their finalizers, and the claims whose
@@ -35,8 +35,11 @@ fn helm_keep_annotation_added_with_kubectl_puts_the_claim_at_risk() {
     assert_mentions(&result["warnings"], "Helm did not set it");
     assert!(analyse_deletion(&dump, "helmrelease/db", &[Cascade::Background]).loses_data());
 
-    let retained = gitops_dump("helm-keep-added-by-hand", &[("Policy: Delete", "Policy: Retain")]);
-    assert_eq!(data_loss(&forecast(&retained, "helmrelease/db")), json!([[], []]));
+    let retain_dump = gitops_dump("helm-keep-added-by-hand", &[("Policy: Delete", "Policy: Retain")]);
+    assert_eq!(
+        data_loss(&forecast(&retain_dump, "helmrelease/db")),
+        json!([[], []])
+    );
 }
 
 #[test]
@@ -49,12 +52,12 @@ fn managed_fields_are_read_in_a_yaml_list_and_survive_an_export() {
         "apiVersion: v1\nitems:\n{}kind: List\n",
         items.collect::<String>()
     );
-    let dump = read(list.as_bytes());
+    let dump = load_dump(list.as_bytes());
     let export = dump
         .objects()
         .map(|object| kubeloupe_formats::wire::object_json(dump.cluster(), dump.epoch(), &[], object));
-    let exported = read(Value::from_iter(export).to_string().as_bytes());
-    for dump in [&dump, &exported] {
+    let exported_dump = load_dump(Value::from_iter(export).to_string().as_bytes());
+    for dump in [&dump, &exported_dump] {
         assert_eq!(data_loss(&forecast(dump, "helmrelease/db")), json!([[], [CLAIM]]));
     }
 }
@@ -76,14 +79,17 @@ fn helm_policy_is_assumed_to_be_from_the_chart_unless_another_manager_set_it() {
 fn helm_keeps_the_crds_of_the_crds_directory() {
     let result = forecast(&gitops_dump("helm-crds-directory", &[]), "helmrelease/db");
     assert_eq!(
-        with_fate(&result["ifFinalized"], "deleted"),
+        refs_with_outcome(&result["ifFinalized"], "deleted"),
         ["HelmRelease shop/db"]
     );
-    let templated = [(
+    let helm_label_edits = [(
         "labels: {helm",
         "labels: {app.kubernetes.io/managed-by: Helm, helm",
     )];
-    let result = forecast(&gitops_dump("helm-crds-directory", &templated), "helmrelease/db");
+    let result = forecast(
+        &gitops_dump("helm-crds-directory", &helm_label_edits),
+        "helmrelease/db",
+    );
     assert_eq!(data_loss(&result), json!([[VOLUME], []]));
 }
 
@@ -93,13 +99,13 @@ fn delete_option_of_an_application_needs_argo_cd_3_4() {
     let result = forecast(&gitops_dump(name, &[]), "application/shop");
     assert_eq!(data_loss(&result), json!([[], []]));
     assert_mentions(&result["assumptions"], "3.4 or later");
-    for (version, destroyed) in [("v3.3.14", json!([VOLUME])), ("v3.10.0", json!([]))] {
+    for (version, destroyed_volumes) in [("v3.3.14", json!([VOLUME])), ("v3.10.0", json!([]))] {
         let controller = format!(
             "---\n{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: c, namespace: argocd, labels: \
              {{app.kubernetes.io/name: argocd-application-controller, app.kubernetes.io/version: {version}}}}}}}\n---\n"
         );
         let result = forecast(&gitops_dump(name, &[("---\n", &controller)]), "application/shop");
-        assert_eq!(data_loss(&result), json!([destroyed, []]));
+        assert_eq!(data_loss(&result), json!([destroyed_volumes, []]));
         assert!(!result["assumptions"].to_string().contains("3.4"));
     }
 }
@@ -109,11 +115,11 @@ fn application_set_with_the_create_update_policy_orphans_its_applications() {
     let dump = gitops_dump("appset-create-update", &[]);
     let result = forecast(&dump, "applicationset/all");
     assert_eq!(
-        with_fate(&result["ifFinalized"], "orphaned"),
+        refs_with_outcome(&result["ifFinalized"], "orphaned"),
         ["Application argocd/shop"]
     );
     assert_eq!(
-        with_fate(&result["ifFinalized"], "deleted"),
+        refs_with_outcome(&result["ifFinalized"], "deleted"),
         ["ApplicationSet argocd/all"]
     );
     assert_mentions(&result["assumptions"], "--policy");
@@ -140,7 +146,7 @@ fn application_waits_for_approval_or_for_its_project() {
     ] {
         let result = forecast(&gitops_dump(name, &[]), "application/shop");
         assert_eq!(
-            with_fate(&result["objects"], "stuck"),
+            refs_with_outcome(&result["objects"], "stuck"),
             ["Application argocd/shop"]
         );
         assert_eq!(result["ifFinalized"], json!([]));
@@ -153,17 +159,20 @@ fn application_waits_for_approval_or_for_its_project() {
 #[test]
 fn deletion_approval_counts_only_if_the_application_is_already_terminating() {
     let approval = "uid: app\n  annotations: {argocd.argoproj.io/deletion-approved: '2026-01-01T00:05:00Z'}";
-    let earlier = gitops_dump("argo-delete-confirm", &[("uid: app", approval)]);
+    let approved_before_deletion = gitops_dump("argo-delete-confirm", &[("uid: app", approval)]);
     assert_eq!(
-        data_loss(&forecast(&earlier, "application/shop")),
+        data_loss(&forecast(&approved_before_deletion, "application/shop")),
         json!([[], [CLAIM]])
     );
 
-    let started = format!("{approval}\n  deletionTimestamp: '2026-01-01T00:00:00Z'");
-    let clock = ("uid: pod", "uid: pod, creationTimestamp: '2026-01-01T00:06:00Z'");
-    let approved = gitops_dump("argo-delete-confirm", &[("uid: app", &started), clock]);
+    let terminating_with_approval = format!("{approval}\n  deletionTimestamp: '2026-01-01T00:00:00Z'");
+    let clock_edit = ("uid: pod", "uid: pod, creationTimestamp: '2026-01-01T00:06:00Z'");
+    let approved_after_deletion = gitops_dump(
+        "argo-delete-confirm",
+        &[("uid: app", &terminating_with_approval), clock_edit],
+    );
     assert_eq!(
-        data_loss(&forecast(&approved, "application/shop")),
+        data_loss(&forecast(&approved_after_deletion, "application/shop")),
         json!([[VOLUME], []])
     );
 }
@@ -188,39 +197,42 @@ fn project_waits_for_its_applications() {
         "argo-project-missing",
         &[("name: default, namespace: argocd", project)],
     );
-    let alone = forecast(&dump, "appproject/team");
-    assert_eq!(alone["ifFinalized"], json!([]));
-    assert_mentions(&alone["warnings"], "belong to it: Application argocd/shop");
+    let project_only = forecast(&dump, "appproject/team");
+    assert_eq!(project_only["ifFinalized"], json!([]));
+    assert_mentions(&project_only["warnings"], "belong to it: Application argocd/shop");
 
-    let both = forecast(&dump, "appproject/team application/shop");
+    let with_application = forecast(&dump, "appproject/team application/shop");
     assert_eq!(
-        with_fate(&both["ifFinalized"], "deleted"),
+        refs_with_outcome(&with_application["ifFinalized"], "deleted"),
         ["AppProject argocd/team", "Application argocd/shop", VOLUME, CLAIM]
     );
-    assert_eq!(both["warnings"], json!([]));
+    assert_eq!(with_application["warnings"], json!([]));
 }
 
 #[test]
 fn argo_cd_deletes_what_it_tracks() {
-    let own = ("storage:/", "shop:/");
-    let unlisted = ("resources: [", "other: [");
-    let owned = (
+    let tracked_by_app = ("storage:/", "shop:/");
+    let not_in_status = ("resources: [", "other: [");
+    let with_owner = (
         "labels: {}",
         "ownerReferences: [{apiVersion: v1, kind: Pod, name: other, uid: pod}]",
     );
-    let elsewhere = ("status:\n", "status:\n  controllerNamespace: other\n");
-    for (edits, destroyed) in [
+    let other_controller_namespace = ("status:\n", "status:\n  controllerNamespace: other\n");
+    for (edits, is_destroyed) in [
         (&[][..], false),
-        (&[own], true),
-        (&[own, unlisted], true),
-        (&[own, owned], false),
-        (&[own, elsewhere], false),
-        (&[("storage:/", "argocd_shop:/"), elsewhere], true),
+        (&[tracked_by_app], true),
+        (&[tracked_by_app, not_in_status], true),
+        (&[tracked_by_app, with_owner], false),
+        (&[tracked_by_app, other_controller_namespace], false),
+        (
+            &[("storage:/", "argocd_shop:/"), other_controller_namespace],
+            true,
+        ),
     ] {
         let result = forecast(&gitops_dump("argo-tracked-by-another", edits), "application/shop");
-        let volumes = Vec::from_iter(destroyed.then_some(VOLUME));
+        let volumes = Vec::from_iter(is_destroyed.then_some(VOLUME));
         assert_eq!(data_loss(&result), json!([volumes, []]), "{edits:?}");
-        assert!(with_fate(&result["ifFinalized"], "deleted").contains(&"Application argocd/shop"));
+        assert!(refs_with_outcome(&result["ifFinalized"], "deleted").contains(&"Application argocd/shop"));
     }
 }
 
@@ -233,7 +245,7 @@ fn flux_does_not_prune_without_its_service_account() {
     for (edits, target) in [(&[][..], "kustomization/shop"), (&[release], "helmrelease/shop")] {
         let result = forecast(&gitops_dump("flux-account-missing", edits), target);
         assert_eq!(data_loss(&result), json!([[], []]));
-        assert_eq!(with_fate(&result["ifFinalized"], "deleted").len(), 1);
+        assert_eq!(refs_with_outcome(&result["ifFinalized"], "deleted").len(), 1);
         assert_mentions(&result["warnings"], &format!("leaves {CLAIM} in place"));
     }
 
@@ -242,9 +254,9 @@ fn flux_does_not_prune_without_its_service_account() {
         data_loss(&forecast(&dump, "kustomization/shop")),
         json!([[VOLUME], []])
     );
-    let tenant = forecast(&dump, "ns/ops");
-    assert_eq!(data_loss(&tenant), json!([[], [CLAIM]]));
-    assert_mentions(&tenant["warnings"], "If Flux acts before");
+    let namespace_forecast = forecast(&dump, "ns/ops");
+    assert_eq!(data_loss(&namespace_forecast), json!([[], [CLAIM]]));
+    assert_mentions(&namespace_forecast["warnings"], "If Flux acts before");
 }
 
 #[test]
@@ -260,35 +272,35 @@ fn object_with_a_remaining_owner_is_not_reported_as_orphaned() {
         json!({"apiVersion": "v1", "kind": "ConfigMap",
             "metadata": {"name": name, "namespace": "shop", "uid": name, "ownerReferences": owners}})
     });
-    let dump = read(json!(objects).to_string().as_bytes());
-    for (targets, cascade, orphaned, keeping) in [
+    let dump = load_dump(json!(objects).to_string().as_bytes());
+    for (targets, cascade, orphaned_count, still_owned_count) in [
         ("cm/a", Cascade::Background, 0, 1),
         ("cm/a", Cascade::Orphan, 1, 1),
         ("cm/a cm/b", Cascade::Orphan, 2, 0),
     ] {
-        let text = analyse_deletion(&dump, targets, &[cascade]).table(Lang::En);
-        assert_eq!(text.matches(": orphaned").count(), orphaned, "{text}");
-        assert_eq!(text.contains("Objects orphaned"), orphaned > 0, "{text}");
+        let text = analyse_deletion(&dump, targets, &[cascade]).text(Lang::En);
+        assert_eq!(text.matches(": orphaned").count(), orphaned_count, "{text}");
+        assert_eq!(text.contains("Objects orphaned"), orphaned_count > 0, "{text}");
         assert_eq!(
             text.matches("shared: loses one of its owners").count(),
-            keeping,
+            still_owned_count,
             "{text}"
         );
         assert_eq!(
             text.matches("lose one of their owners: 1").count(),
-            keeping,
+            still_owned_count,
             "{text}"
         );
         assert_eq!(
             forecast_with(&dump, targets, cascade)["summary"]["orphaned"],
-            orphaned + keeping
+            orphaned_count + still_owned_count
         );
     }
 }
 
 #[test]
 fn namespace_known_only_from_the_flux_inventory_is_at_risk() {
-    let dump = read(
+    let dump = load_dump(
         b"apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata: {name: shop, namespace: flux-system, uid: k, finalizers: [finalizers.fluxcd.io]}
@@ -300,6 +312,6 @@ status: {inventory: {entries: [{id: _app__Namespace, v: v1}]}}",
         data_loss(&forecast(&dump, target)),
         json!([[], ["Namespace app"]])
     );
-    let report = analyse_deletion(&dump, target, &[Cascade::Background]).table(Lang::En);
+    let report = analyse_deletion(&dump, target, &[Cascade::Background]).text(Lang::En);
     assert!(report.contains("Volumes at risk: 1 (Namespace app)"), "{report}");
 }

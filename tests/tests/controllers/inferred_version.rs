@@ -2,14 +2,14 @@
 
 use super::*;
 use kubeloupe_formats::dump::DumpReader;
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::Limits;
 use kubeloupe_formats::scenario::read_tree;
 
 const CASE: &str = "forecasts/102-version-of-a-dump-without-nodes.yaml";
 
-fn infer(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
-    let mut reader = DumpReader::new(built_in(37), Options::default());
+fn load_with_inferred_version(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
+    let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
     reader.add("dump", bytes);
     while !reader.advance(1 << 20).expect("a valid dump").done {}
     let version = reader
@@ -28,7 +28,7 @@ fn infer(bytes: &[u8]) -> (Option<(u32, &'static str)>, Forecaster) {
 
 #[test]
 fn forecast_for_a_dump_without_nodes_uses_the_version_inferred_from_its_hashes() {
-    let (version, dump) = infer(&read_data(CASE));
+    let (version, dump) = load_with_inferred_version(&read_data(CASE));
     assert_eq!(version, Some((31, "pod-template-hash")));
     let forecast = forecast(&dump, "ns/ci");
     let seconds = |kind: &str| {
@@ -70,7 +70,7 @@ fn newest_replica_set_decides_the_version_at_any_position_in_the_dump() {
                 "creationTimestamp": "2020-01-01T00:00:00Z", "labels": {"pod-template-hash": "unknown"}});
         }
         assert_eq!(
-            infer(json!(items).to_string().as_bytes()).0,
+            load_with_inferred_version(json!(items).to_string().as_bytes()).0,
             Some((31, "pod-template-hash"))
         );
     }

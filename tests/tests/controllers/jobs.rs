@@ -13,7 +13,7 @@ const ON_DISRUPTION: &str = "onPodConditions:\n        - status: 'True'\n       
 #[test]
 fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
     assert_eq!(
-        fates(&case(FAILURE_POLICY_CASE), "node/w3"),
+        deletion_outcomes(&load_case(FAILURE_POLICY_CASE), "node/w3"),
         ["created Pod", "deleted train-8v2lz", "deleted w3"]
     );
 }
@@ -21,7 +21,7 @@ fn a_job_that_ignores_disruptions_replaces_the_pod_of_a_deleted_node() {
 #[test]
 fn deleting_a_pod_is_not_a_disruption() {
     assert_eq!(
-        fates(&case(FAILURE_POLICY_CASE), "pod/shop/train-8v2lz"),
+        deletion_outcomes(&load_case(FAILURE_POLICY_CASE), "pod/shop/train-8v2lz"),
         ["deleted train-8v2lz"]
     );
 }
@@ -33,17 +33,17 @@ fn on_exit_codes_rule_matches_a_deleted_pod_but_not_the_pod_of_a_deleted_node() 
         ("In, values: [1]", false),
         ("NotIn, values: [1]", true),
     ] {
-        let dump = case_with(
+        let dump = load_case_with(
             FAILURE_POLICY_CASE,
             &[(ON_DISRUPTION, &format!("onExitCodes: {{ operator: {codes} }}"))],
         );
         assert_eq!(
-            fates(&dump, "pod/shop/train-8v2lz")[0] == "created Pod",
+            deletion_outcomes(&dump, "pod/shop/train-8v2lz")[0] == "created Pod",
             replaced,
             "{codes}"
         );
         assert_eq!(
-            fates(&dump, "node/w3"),
+            deletion_outcomes(&dump, "node/w3"),
             ["deleted train-8v2lz", "deleted w3"],
             "{codes}"
         );
@@ -53,38 +53,48 @@ fn on_exit_codes_rule_matches_a_deleted_pod_but_not_the_pod_of_a_deleted_node() 
 #[test]
 fn fail_job_action_overrides_the_backoff_limit() {
     for (action, replaced) in [("action: FailJob", false), ("action: Count", true)] {
-        let dump = case_with(
+        let dump = load_case_with(
             FAILURE_POLICY_CASE,
             &[("action: Ignore", action), ("backoffLimit: 0", "backoffLimit: 6")],
         );
-        assert_eq!(fates(&dump, "node/w3")[0] == "created Pod", replaced, "{action}");
+        assert_eq!(
+            deletion_outcomes(&dump, "node/w3")[0] == "created Pod",
+            replaced,
+            "{action}"
+        );
     }
 }
 
 #[test]
 fn a_failed_job_is_deleted_by_its_ttl() {
     assert_eq!(
-        fates(&case(TTL_CASE), "pod/shop/import-ttckt"),
+        deletion_outcomes(&load_case(TTL_CASE), "pod/shop/import-ttckt"),
         ["deleted import", "deleted import-ttckt"]
     );
 }
 
 #[test]
 fn the_ttl_starts_when_the_last_pod_has_stopped() {
-    let dump = case_with(TTL_CASE, &[("Finished: 0", "Finished: 604800")]);
+    let dump = load_case_with(TTL_CASE, &[("Finished: 0", "Finished: 604800")]);
     let forecast = forecast(&dump, "pod/shop/import-ttckt");
-    assert_eq!(seconds(object_with(&forecast, "deleted", "Job")), 604_830);
+    assert_eq!(
+        seconds_until_outcome(object_with_outcome(&forecast, "deleted", "Job")),
+        604_830
+    );
 }
 
 #[test]
 fn a_job_stays_if_it_retries_or_its_ttl_outlasts_the_forecast() {
-    let retries = case_with(TTL_CASE, &[("backoffLimit: 0", "backoffLimit: 1")]);
+    let retry_dump = load_case_with(TTL_CASE, &[("backoffLimit: 0", "backoffLimit: 1")]);
     assert_eq!(
-        fates(&retries, "pod/shop/import-ttckt"),
+        deletion_outcomes(&retry_dump, "pod/shop/import-ttckt"),
         ["created Pod", "deleted import-ttckt"]
     );
-    let long = case_with(TTL_CASE, &[("Finished: 0", "Finished: 2147483647")]);
-    assert_eq!(fates(&long, "pod/shop/import-ttckt"), ["deleted import-ttckt"]);
+    let long_ttl_dump = load_case_with(TTL_CASE, &[("Finished: 0", "Finished: 2147483647")]);
+    assert_eq!(
+        deletion_outcomes(&long_ttl_dump, "pod/shop/import-ttckt"),
+        ["deleted import-ttckt"]
+    );
 }
 
 #[test]
@@ -95,46 +105,52 @@ fn a_work_queue_job_completes_when_its_last_pod_is_deleted() {
         ("active: 1", "active: 1\n    succeeded: 1"),
     ];
     assert_eq!(
-        fates(&case_with(TTL_CASE, &edits), "pod/shop/import-ttckt"),
+        deletion_outcomes(&load_case_with(TTL_CASE, &edits), "pod/shop/import-ttckt"),
         ["deleted import", "deleted import-ttckt"]
     );
 }
 
 #[test]
 fn ttl_expiry_of_an_already_finished_job_is_not_an_effect_of_the_deletion() {
-    let dump = case_with(
+    let dump = load_case_with(
         CRON_JOB_HISTORY_CASE,
         &[("    manualSelector: false", "    ttlSecondsAfterFinished: 3600")],
     );
-    assert_eq!(fates(&dump, "pod/shop/sync-1-t2qcp"), ["deleted sync-1-t2qcp"]);
+    assert_eq!(
+        deletion_outcomes(&dump, "pod/shop/sync-1-t2qcp"),
+        ["deleted sync-1-t2qcp"]
+    );
 }
 
 #[test]
 fn the_oldest_failed_job_is_deleted_when_the_history_limit_is_exceeded() {
     let target = "pod/shop/sync-2-hgq8q";
     assert_eq!(
-        fates(&case(CRON_JOB_HISTORY_CASE), target),
+        deletion_outcomes(&load_case(CRON_JOB_HISTORY_CASE), target),
         ["deleted sync-1", "deleted sync-1-t2qcp", "deleted sync-2-hgq8q"]
     );
-    let higher_limit = case_with(
+    let higher_limit = load_case_with(
         CRON_JOB_HISTORY_CASE,
         &[("failedJobsHistoryLimit: 1", "failedJobsHistoryLimit: 2")],
     );
-    assert_eq!(fates(&higher_limit, target), ["deleted sync-2-hgq8q"]);
-    let older = case_with(
+    assert_eq!(deletion_outcomes(&higher_limit, target), ["deleted sync-2-hgq8q"]);
+    let earlier_start_dump = load_case_with(
         CRON_JOB_HISTORY_CASE,
         &[(
             "startTime: '2026-12-25T22:01:14Z'",
             "startTime: '2026-12-25T22:01:00Z'",
         )],
     );
-    assert_eq!(fates(&older, target), ["deleted sync-2", "deleted sync-2-hgq8q"]);
+    assert_eq!(
+        deletion_outcomes(&earlier_start_dump, target),
+        ["deleted sync-2", "deleted sync-2-hgq8q"]
+    );
 }
 
 #[test]
 fn a_failed_index_is_not_replaced() {
     assert_eq!(
-        fates(&case(INDEXED_JOB_CASE), "pod/shop/render-0-gsv4f"),
+        deletion_outcomes(&load_case(INDEXED_JOB_CASE), "pod/shop/render-0-gsv4f"),
         ["deleted render-0-gsv4f"]
     );
 }
@@ -142,8 +158,8 @@ fn a_failed_index_is_not_replaced() {
 #[test]
 fn an_index_is_retried_until_its_limit() {
     let limit = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 2");
-    let failures = |count| {
-        case_with(
+    let dump_with_failures = |count| {
+        load_case_with(
             INDEXED_JOB_CASE,
             &[
                 limit,
@@ -151,14 +167,17 @@ fn an_index_is_retried_until_its_limit() {
             ],
         )
     };
-    let forecast = forecast(&failures(1), "pod/shop/render-0-gsv4f");
+    let forecast = forecast(&dump_with_failures(1), "pod/shop/render-0-gsv4f");
     assert_eq!(
-        seconds(object_with(&forecast, "created", "Pod shop/render-0-")),
+        seconds_until_outcome(object_with_outcome(&forecast, "created", "Pod shop/render-0-")),
         20
     );
-    assert_eq!(seconds(object_with(&forecast, "deleted", "Pod")), 30);
     assert_eq!(
-        fates(&failures(2), "pod/shop/render-0-gsv4f"),
+        seconds_until_outcome(object_with_outcome(&forecast, "deleted", "Pod")),
+        30
+    );
+    assert_eq!(
+        deletion_outcomes(&dump_with_failures(2), "pod/shop/render-0-gsv4f"),
         ["deleted render-0-gsv4f"]
     );
 }
@@ -169,21 +188,24 @@ fn the_next_pending_index_starts_without_a_back_off() {
         ("completions: 2", "completions: 9"),
         ("active: 2", "active: 2\n    completedIndexes: 2-4,6"),
     ];
-    let forecast = forecast(&case_with(INDEXED_JOB_CASE, &edits), "pod/shop/render-0-gsv4f");
+    let forecast = forecast(
+        &load_case_with(INDEXED_JOB_CASE, &edits),
+        "pod/shop/render-0-gsv4f",
+    );
     assert_eq!(
-        seconds(object_with(&forecast, "created", "Pod shop/render-5-")),
+        seconds_until_outcome(object_with_outcome(&forecast, "created", "Pod shop/render-5-")),
         0
     );
 }
 
 #[test]
 fn too_many_failed_indexes_fail_the_job() {
-    let dump = case_with(
+    let dump = load_case_with(
         INDEXED_JOB_CASE,
         &[("completions: 2", "completions: 2\n    maxFailedIndexes: 0")],
     );
     assert_eq!(
-        fates(&dump, "pod/shop/render-0-gsv4f"),
+        deletion_outcomes(&dump, "pod/shop/render-0-gsv4f"),
         ["deleted render-0-gsv4f", "deleted render-1-m46cz"]
     );
 }
@@ -193,32 +215,41 @@ fn too_many_failed_indexes_fail_the_job() {
 /// Job.
 #[test]
 fn an_index_with_retries_left_blocks_the_deletion_of_its_namespace() {
-    let retries = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");
+    let allow_retry = ("backoffLimitPerIndex: 0", "backoffLimitPerIndex: 1");
     assert_eq!(
-        fates(&case_with(INDEXED_JOB_CASE, &[retries]), "namespace/shop"),
+        deletion_outcomes(
+            &load_case_with(INDEXED_JOB_CASE, &[allow_retry]),
+            "namespace/shop"
+        ),
         ["stuck render-0-gsv4f", "stuck render-1-m46cz", "stuck shop"]
     );
-    let deleted = [
+    let all_deleted = [
         "deleted render",
         "deleted render-0-gsv4f",
         "deleted render-1-m46cz",
         "deleted shop",
     ];
-    assert_eq!(fates(&case(INDEXED_JOB_CASE), "namespace/shop"), deleted);
     assert_eq!(
-        fates(
-            &case_with(INDEXED_JOB_CASE, &[retries]),
+        deletion_outcomes(&load_case(INDEXED_JOB_CASE), "namespace/shop"),
+        all_deleted
+    );
+    assert_eq!(
+        deletion_outcomes(
+            &load_case_with(INDEXED_JOB_CASE, &[allow_retry]),
             "job/shop/render namespace/shop"
         ),
-        deleted
+        all_deleted
     );
 }
 
 #[test]
 fn a_job_fails_and_is_deleted_by_its_ttl_while_another_pod_blocks_the_namespace_deletion() {
-    let held = "\nitems:\n- { apiVersion: v1, kind: Pod, metadata: { name: held, namespace: shop, uid: held, finalizers: [example.com/hold] } }\n";
+    let blocking_pod = "\nitems:\n- { apiVersion: v1, kind: Pod, metadata: { name: held, namespace: shop, uid: held, finalizers: [example.com/hold] } }\n";
     assert_eq!(
-        fates(&case_with(TTL_CASE, &[("\nitems:\n", held)]), "namespace/shop"),
+        deletion_outcomes(
+            &load_case_with(TTL_CASE, &[("\nitems:\n", blocking_pod)]),
+            "namespace/shop"
+        ),
         [
             "deleted import",
             "deleted import-ttckt",

@@ -19,7 +19,7 @@ fn cluster(objects: &str, template_field: &str) -> Forecaster {
     let items: String = objects.lines().map(|object| format!("- {object}\n")).collect();
     let template =
         "        restartPolicy: Always\n        terminationGracePeriodSeconds: 30\n    updateStrategy";
-    case_with(
+    load_case_with(
         "142-local-volume-on-a-deleted-node",
         &[
             ("items:\n", &format!("items:\n{items}")),
@@ -52,7 +52,7 @@ fn policy(action: &str) -> String {
     )
 }
 
-fn limits(dump: &Forecaster, targets: &str) -> Vec<String> {
+fn reported_limits(dump: &Forecaster, targets: &str) -> Vec<String> {
     let forecast = forecast(dump, targets);
     let limits = forecast["summary"]["notSimulated"]
         .as_array()
@@ -63,10 +63,10 @@ fn limits(dump: &Forecaster, targets: &str) -> Vec<String> {
 
 #[test]
 fn each_limit_is_reported_only_with_evidence() {
-    let mut reported = Set::default();
+    let mut reported_ids = Set::default();
     let mut check = |dump: &Forecaster, targets: &str, expected: &'static str| {
-        assert_eq!(limits(dump, targets).join(" "), expected, "{targets}");
-        reported.insert(expected);
+        assert_eq!(reported_limits(dump, targets).join(" "), expected, "{targets}");
+        reported_ids.insert(expected);
     };
     let namespaced = |kind: &str, metadata: &str, rest: &str| {
         object(kind, &format!("name: a, namespace: shop, {metadata}"), rest)
@@ -94,7 +94,7 @@ fn each_limit_is_reported_only_with_evidence() {
             webhook("", "CONNECT", &format!("{backend}, {fields}"))
         )
     };
-    let owned = |owner: &str, kind: &str| {
+    let owner_and_dependent = |owner: &str, kind: &str| {
         let (api_version, owner_kind) = owner.split_once(' ').expect("an apiVersion and a kind");
         let reference = format!(
             "ownerReferences: [{{apiVersion: {api_version}, kind: {owner_kind}, name: a, uid: o, controller: true}}]"
@@ -105,25 +105,26 @@ fn each_limit_is_reported_only_with_evidence() {
             namespaced(kind, &reference, "status: {conditions: []}")
         )
     };
-    let flux = "labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: shop}";
+    let flux_labels =
+        "labels: {kustomize.toolkit.fluxcd.io/name: a, kustomize.toolkit.fluxcd.io/namespace: shop}";
     let flux = |suspend: bool| {
         let owner = namespaced(
             "kustomize.toolkit.fluxcd.io/v1 Kustomization",
             "",
             &format!("spec: {{suspend: {suspend}}}"),
         );
-        format!("{owner}\n{}", namespaced("v1 Secret", flux, ""))
+        format!("{owner}\n{}", namespaced("v1 Secret", flux_labels, ""))
     };
-    let argo = |heals: bool| {
+    let argo = |self_heal: bool| {
         let fields = format!(
-            "spec: {{syncPolicy: {{automated: {{selfHeal: {heals}}}}}}}, status: {{resources: [{{group: apps, kind: StatefulSet, namespace: shop, name: db}}]}}"
+            "spec: {{syncPolicy: {{automated: {{selfHeal: {self_heal}}}}}}}, status: {{resources: [{{group: apps, kind: StatefulSet, namespace: shop, name: db}}]}}"
         );
         namespaced("argoproj.io/v1alpha1 Application", "", &fields)
     };
     let role = namespaced("rbac.authorization.k8s.io/v1 RoleBinding", "", "");
     let spread = |action: &str| format!("topologySpreadConstraints: [{{whenUnsatisfiable: {action}}}]");
     let anti_affinity = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}}";
-    let none = String::new;
+    let no_objects = String::new;
     for (objects, field, targets, expected) in [
         (webhook("", "DELETE", ""), "", POD, "admission-webhook"),
         (webhook("", "DELETE", ""), "", "sts/db", "admission-webhook"),
@@ -180,32 +181,32 @@ fn each_limit_is_reported_only_with_evidence() {
             "priorityclass/system-node-critical",
             "system-priority-class",
         ),
-        (none(), anti_affinity, "node/w2", "pod-placement"),
-        (none(), anti_affinity, POD, ""),
-        (none(), &spread("DoNotSchedule"), "node/w2", "pod-placement"),
-        (none(), &spread("ScheduleAnyway"), "node/w2", ""),
-        (none(), "schedulerName: batch", POD, "custom-scheduling"),
-        (none(), "schedulerName: default-scheduler", POD, ""),
+        (no_objects(), anti_affinity, "node/w2", "pod-placement"),
+        (no_objects(), anti_affinity, POD, ""),
+        (no_objects(), &spread("DoNotSchedule"), "node/w2", "pod-placement"),
+        (no_objects(), &spread("ScheduleAnyway"), "node/w2", ""),
+        (no_objects(), "schedulerName: batch", POD, "custom-scheduling"),
+        (no_objects(), "schedulerName: default-scheduler", POD, ""),
         (
-            none(),
+            no_objects(),
             "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]",
             POD,
             "device-claims",
         ),
         (
-            owned("batch/v1 CronJob", "batch/v1 Job"),
+            owner_and_dependent("batch/v1 CronJob", "batch/v1 Job"),
             "",
             "job/a",
             "cron-schedule",
         ),
         (
-            owned("example.com/v1 Database", "v1 Secret"),
+            owner_and_dependent("example.com/v1 Database", "v1 Secret"),
             "",
             "secret/a",
             "other-controller",
         ),
         (
-            owned("example.com/v1 Database", "v1 Secret"),
+            owner_and_dependent("example.com/v1 Database", "v1 Secret"),
             "",
             "database/a",
             "",
@@ -236,7 +237,7 @@ fn each_limit_is_reported_only_with_evidence() {
         check(&cluster(&objects, field), targets, expected);
     }
 
-    let full = edited_full_cluster(|object| {
+    let full_dump = edited_full_cluster(|object| {
         match text(&object["metadata"]["name"]) {
             "reindex" => object["spec"]["activeDeadlineSeconds"] = 3600.into(),
             "web-67cd7f8d8f-rctnr" => object["status"]["qosClass"] = "Burstable".into(),
@@ -244,13 +245,17 @@ fn each_limit_is_reported_only_with_evidence() {
         }
         object["metadata"]["name"] != "legacy-4kq6t"
     });
-    let driver = full.objects().find(|object| {
-        full.cluster()
+    let driver = full_dump.objects().find(|object| {
+        full_dump
+            .cluster()
             .is_kind(object.kind, ("storage.k8s.io", "CSIDriver"))
     });
     let driver = format!(
         "csidriver/{}",
-        full.cluster().names.text(driver.expect("a CSIDriver").meta.name)
+        full_dump
+            .cluster()
+            .names
+            .text(driver.expect("a CSIDriver").meta.name)
     );
     for (targets, expected) in [
         ("pod/reindex-kt42k", "job-deadline"),
@@ -262,28 +267,35 @@ fn each_limit_is_reported_only_with_evidence() {
         (&driver, "storage-driver"),
         ("node/worker-2", "node-capacity job-deadline"),
     ] {
-        check(&full, targets, expected);
+        check(&full_dump, targets, expected);
     }
-    let partial = edited_full_cluster(|object| {
+    let partial_dump = edited_full_cluster(|object| {
         if object["metadata"]["name"] == "reindex" {
             let rule = json!({ "action": "FailJob", "onExitCodes": { "operator": "In", "values": [42] } });
             object["spec"]["podFailurePolicy"] = json!({ "rules": [rule] });
         }
         object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"
     });
-    check(&partial, "pod/reindex-kt42k", "job-exit-code");
-    check(&partial, "pod/web-67cd7f8d8f-cs8ll", "incomplete-workload");
+    check(&partial_dump, "pod/reindex-kt42k", "job-exit-code");
+    check(&partial_dump, "pod/web-67cd7f8d8f-cs8ll", "incomplete-workload");
 
-    let reported: Set<&str> = reported.iter().flat_map(|ids| ids.split_whitespace()).collect();
+    let reported_ids: Set<&str> = reported_ids
+        .iter()
+        .flat_map(|ids| ids.split_whitespace())
+        .collect();
     for limit in LIMITS {
-        assert!(reported.contains(&limit.id), "no case has the limit {}", limit.id);
+        assert!(
+            reported_ids.contains(&limit.id),
+            "no case has the limit {}",
+            limit.id
+        );
     }
 }
 
 #[test]
 fn the_headline_names_the_limit_and_a_warning_names_the_object() {
     let analysis = analyse_deletion(&cluster(&policy("Deny"), ""), POD, &Cascade::ALL);
-    for report in [analysis.table(Lang::En), analysis.markdown(Lang::En)] {
+    for report in [analysis.text(Lang::En), analysis.markdown(Lang::En)] {
         let (headline, rest) = report.split_once("Warnings").expect("a warning");
         assert!(
             headline.contains("Not simulated: admission policies\n"),
@@ -298,22 +310,22 @@ fn the_headline_names_the_limit_and_a_warning_names_the_object() {
 
 #[test]
 fn ordinary_deletions_report_no_limit_and_no_outage() {
-    let (dump, outcomes) = (edited_full_cluster(|_| true), full_cluster("outcomes"));
+    let (dump, outcomes) = (edited_full_cluster(|_| true), read_full_cluster_file("outcomes"));
     let targets: Set<&str> = json_list(&outcomes["deletions"])
         .iter()
         .map(|deletion| text(&deletion["delete"]))
         .collect();
-    let mut notable = Vec::new();
+    let mut reported_fields = Vec::new();
     for target in targets.iter() {
         let summary = &forecast(&dump, target)["summary"];
         let keys = ["notSimulated", "notReady", "outages"].into_iter();
-        notable.extend(
+        reported_fields.extend(
             keys.filter(|key| !summary[key].is_null())
                 .map(|key| format!("{target} {key}")),
         );
     }
     assert_eq!(
-        notable,
+        reported_fields,
         [
             // The node has a pod with resource requests.
             "Node/worker-2 notSimulated",
@@ -327,7 +339,7 @@ fn ordinary_deletions_report_no_limit_and_no_outage() {
 
 #[test]
 fn a_limit_triggers_fail_on_not_simulated() {
-    let dump = read(
+    let dump = load_dump(
         b"apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: system-node-critical, uid: p}",

@@ -30,41 +30,41 @@ fn forecast_from_file(
     Ok(serde_json::from_str(&run.finish(dump).with_caveats(&caveats).json()).expect("JSON"))
 }
 
-fn file(name: &str) -> String {
+fn read_forecast_file(name: &str) -> String {
     String::from_utf8(read_data(&format!("forecasts/{name}"))).expect("UTF-8")
 }
 
 #[test]
 fn helm_keeps_only_objects_annotated_in_its_manifest() {
-    let dump = case("100-helm-keeps-the-claim");
-    let manifest = file("100-helm-keeps-the-claim.manifest.yaml");
-    let unmarked = manifest.replace("helm.sh/resource-policy", "other");
-    for (manifest, uninstalls, destroyed, warning) in [
+    let dump = load_case("100-helm-keeps-the-claim");
+    let manifest = read_forecast_file("100-helm-keeps-the-claim.manifest.yaml");
+    let unannotated_manifest = manifest.replace("helm.sh/resource-policy", "other");
+    for (manifest, helm_uninstall, destroyed_count, warning) in [
         (&manifest, false, 1, format!("helm uninstall would keep {CLAIM}")),
         (&manifest, true, 0, format!("Helm does not delete {CLAIM}")),
         (
-            &unmarked,
+            &unannotated_manifest,
             true,
             1,
             format!("{CLAIM} has the annotation helm.sh/resource-policy in the cluster but not"),
         ),
     ] {
-        let report = forecast_from_file(&dump, manifest, "docs", uninstalls).expect("the objects exist");
+        let report = forecast_from_file(&dump, manifest, "docs", helm_uninstall).expect("the objects exist");
         let forecast = &report["forecasts"][0];
         assert_eq!(
             json_list(&forecast["summary"]["volumesDestroyed"]).len(),
-            destroyed
+            destroyed_count
         );
         assert_eq!(forecast["summary"]["claimsAtRisk"], json!([]));
-        assert!(with_fate(&forecast["objects"], "deleted").contains(&"Deployment docs/wiki"));
+        assert!(refs_with_outcome(&forecast["objects"], "deleted").contains(&"Deployment docs/wiki"));
         assert_mentions(&forecast["warnings"], &warning);
     }
 }
 
 #[test]
 fn pruned_objects_of_a_dry_run_are_the_targets() {
-    let dump = case("101-what-a-prune-destroys");
-    let output = file("101-what-a-prune-destroys.dry-run.txt");
+    let dump = load_case("101-what-a-prune-destroys");
+    let output = read_forecast_file("101-what-a-prune-destroys.dry-run.txt");
     let with_warning_and_crlf = format!(
         "Warning: deprecated\r\n{}",
         output.replace("server dry", "dry").replace('\n', "\r\n")
@@ -82,7 +82,7 @@ fn pruned_objects_of_a_dry_run_are_the_targets() {
 
 #[test]
 fn dry_run_may_prune_nothing_but_must_not_have_failed() {
-    let dump = case("101-what-a-prune-destroys");
+    let dump = load_case("101-what-a-prune-destroys");
     let unchanged = "service/web unchanged (server dry run)\n";
     let report = forecast_from_file(&dump, unchanged, "trial", false).expect("an empty prune is valid");
     assert_eq!(report["delete"], json!([]));
@@ -100,9 +100,9 @@ fn dry_run_may_prune_nothing_but_must_not_have_failed() {
 
 #[test]
 fn helm_keep_policy_does_not_protect_against_the_deletion_of_the_namespace() {
-    let manifest = file("100-helm-keeps-the-claim.manifest.yaml")
+    let manifest = read_forecast_file("100-helm-keeps-the-claim.manifest.yaml")
         + "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: docs}}";
-    let report = forecast_from_file(&case("100-helm-keeps-the-claim"), &manifest, "docs", true)
+    let report = forecast_from_file(&load_case("100-helm-keeps-the-claim"), &manifest, "docs", true)
         .expect("the objects exist");
     let warnings = &report["forecasts"][0]["warnings"];
     assert_mentions(warnings, &format!("does not protect {CLAIM}"));
@@ -111,7 +111,7 @@ fn helm_keep_policy_does_not_protect_against_the_deletion_of_the_namespace() {
 
 #[test]
 fn not_found_error_mentions_objects_skipped_for_lack_of_a_kind() {
-    let dump = read(
+    let dump = load_dump(
         br#"{"kind": "List", "items": [{"metadata": {"name": "web"}},
             {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a", "uid": "a"}}]}"#,
     );

@@ -25,12 +25,12 @@ use kubeloupe_formats::forecast::{DeletionAnalysis, Forecaster};
 use serde_json::{Value, json};
 
 /// Reads a compressed JSON file of `tests/dumps/full-cluster`.
-fn full_cluster(name: &str) -> Value {
+fn read_full_cluster_file(name: &str) -> Value {
     let bytes = read_data(&format!("dumps/full-cluster/{name}.json.gz"));
     serde_json::from_reader(std::io::BufReader::new(flate2::read::GzDecoder::new(&bytes[..]))).expect(name)
 }
 
-fn read(bytes: &[u8]) -> Forecaster {
+fn load_dump(bytes: &[u8]) -> Forecaster {
     let config = Config {
         minor: 34,
         ..Config::for_snapshot(ControllerSet::all())
@@ -39,30 +39,31 @@ fn read(bytes: &[u8]) -> Forecaster {
 }
 
 /// Loads the dump `tests/forecasts/NAME.yaml`.
-fn case(name: &str) -> Forecaster {
-    read(&read_data(&format!("forecasts/{name}.yaml")))
+fn load_case(name: &str) -> Forecaster {
+    load_dump(&read_data(&format!("forecasts/{name}.yaml")))
 }
 
-/// Like [`case`], but first replaces every occurrence of `old` in the YAML with `new`, for each `(old, new)` pair.
-fn case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
+/// Like [`load_case`], but first replaces every occurrence of `old` in the YAML with `new`, for each `(old, new)`
+/// pair.
+fn load_case_with(name: &str, replacements: &[(&str, &str)]) -> Forecaster {
     let mut yaml = String::from_utf8(read_data(&format!("forecasts/{name}.yaml"))).expect("UTF-8");
     for (old, new) in replacements {
         assert!(yaml.contains(old), "{name} lacks {old:?}");
         yaml = yaml.replace(old, new);
     }
-    read(yaml.as_bytes())
+    load_dump(yaml.as_bytes())
 }
 
-/// What a background deletion of `targets` does to each object (its fate), as sorted lines such as `deleted web`. The
-/// line for a created object shows its kind instead of its name.
-fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
+/// The outcome for each object of a background deletion of `targets`, as sorted lines such as `deleted web`. The line
+/// for a created object shows its kind instead of its name.
+fn deletion_outcomes(dump: &Forecaster, targets: &str) -> Vec<String> {
     let forecast = forecast(dump, targets);
     let describe = |object: &Value| {
         let (kind, name) = text(&object["ref"]).split_once(' ').expect("a reference");
         match text(&object["fate"]) {
             "created" => format!("created {kind}"),
-            fate => format!(
-                "{fate} {}",
+            outcome => format!(
+                "{outcome} {}",
                 name.split('#')
                     .next()
                     .and_then(|name| name.rsplit('/').next())
@@ -70,22 +71,22 @@ fn fates(dump: &Forecaster, targets: &str) -> Vec<String> {
             ),
         }
     };
-    let mut fates: Vec<String> = json_list(&forecast["objects"]).iter().map(describe).collect();
-    fates.sort();
-    fates
+    let mut lines: Vec<String> = json_list(&forecast["objects"]).iter().map(describe).collect();
+    lines.sort();
+    lines
 }
 
-/// The first object of a forecast that has this fate and whose `ref` starts with `prefix`.
+/// The first object of a forecast that has this outcome and whose `ref` starts with `prefix`.
 #[track_caller]
-fn object_with<'a>(forecast: &'a Value, fate: &str, prefix: &str) -> &'a Value {
+fn object_with_outcome<'a>(forecast: &'a Value, outcome: &str, prefix: &str) -> &'a Value {
     let mut objects = json_list(&forecast["objects"]).iter();
     objects
-        .find(|object| object["fate"] == fate && text(&object["ref"]).starts_with(prefix))
+        .find(|object| object["fate"] == outcome && text(&object["ref"]).starts_with(prefix))
         .expect(prefix)
 }
 
 /// The whole seconds from the deletion to the outcome for this object.
-fn seconds(object: &Value) -> u64 {
+fn seconds_until_outcome(object: &Value) -> u64 {
     text(&object["at"])
         .trim_end_matches('s')
         .parse::<f64>()
@@ -94,9 +95,9 @@ fn seconds(object: &Value) -> u64 {
 
 /// Loads the dump of the full cluster. `edit` may change each object, and returns whether to keep it.
 fn edited_full_cluster(edit: impl FnMut(&mut Value) -> bool) -> Forecaster {
-    let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
+    let mut objects = json_list(&read_full_cluster_file("everything")["items"]).to_vec();
     objects.retain_mut(edit);
-    read(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
+    load_dump(json!({ "kind": "List", "items": objects }).to_string().as_bytes())
 }
 
 /// Forecasts the deletion of the space-separated `targets` under each propagation policy in `cascades`.
@@ -120,9 +121,11 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// The sorted `Kind namespace/name` of the objects that have this fate (outcome), such as `deleted` or `stuck`.
-fn with_fate<'a>(objects: &'a Value, fate: &str) -> Vec<&'a str> {
-    let matching = json_list(objects).iter().filter(|object| object["fate"] == fate);
+/// The sorted `Kind namespace/name` of the objects that have this outcome, such as `deleted` or `stuck`.
+fn refs_with_outcome<'a>(objects: &'a Value, outcome: &str) -> Vec<&'a str> {
+    let matching = json_list(objects)
+        .iter()
+        .filter(|object| object["fate"] == outcome);
     let mut references: Vec<&str> = matching
         .filter_map(|object| text(&object["ref"]).split('#').next())
         .collect();
@@ -131,9 +134,9 @@ fn with_fate<'a>(objects: &'a Value, fate: &str) -> Vec<&'a str> {
 }
 
 #[track_caller]
-fn assert_mentions(sentences: &Value, part: &str) {
+fn assert_mentions(messages: &Value, part: &str) {
     assert!(
-        sentences.to_string().contains(part),
-        "{part:?} is not in {sentences}"
+        messages.to_string().contains(part),
+        "{part:?} is not in {messages}"
     );
 }

@@ -14,8 +14,8 @@ fn run(text: &str) -> ScenarioResult {
     run_scenario(&scenario.unwrap(), RunOptions::default())
 }
 
-fn in_1_37_and_1_38<T>(body: &str, read: impl Fn(ScenarioResult) -> T) -> [T; 2] {
-    [37, 38].map(|minor| read(run(&format!("kubeloupe: v1\nkubernetes: '1.{minor}'\n{body}"))))
+fn run_in_1_37_and_1_38<T>(body: &str, extract: impl Fn(ScenarioResult) -> T) -> [T; 2] {
+    [37, 38].map(|minor| extract(run(&format!("kubeloupe: v1\nkubernetes: '1.{minor}'\n{body}"))))
 }
 
 const WORKLOAD: &str = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: a}]}}";
@@ -29,7 +29,7 @@ objects:
 - {{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: web, namespace: d, uid: s}}, spec: {{replicas: 2, podManagementPolicy: Parallel, updateStrategy: {{type: OnDelete}}, {WORKLOAD}}}}}
 - {{apiVersion: v1, kind: Pod, metadata: {{name: {pod}, namespace: d, labels: {{app: web}}, ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: web, uid: s, controller: true}}]}}}}"
     );
-    in_1_37_and_1_38(&body, |result| {
+    run_in_1_37_and_1_38(&body, |result| {
         let calls = result
             .calls
             .iter()
@@ -79,7 +79,7 @@ actions:
             .unwrap();
         change.at.split('.').next().unwrap().to_owned()
     };
-    assert_eq!(in_1_37_and_1_38(&body, unknown_at), ["105", "155"]);
+    assert_eq!(run_in_1_37_and_1_38(&body, unknown_at), ["105", "155"]);
 }
 
 #[test]
@@ -94,7 +94,7 @@ actions:
 until: 11s",
         WORKLOAD.replace("image: a", "image: b")
     );
-    let after_conflict = |result: ScenarioResult| {
+    let writes_after_conflict = |result: ScenarioResult| {
         let is_conflict = |at: &str, code| at.starts_with("10.") && code == 409;
         let mut calls = result
             .calls
@@ -103,5 +103,5 @@ until: 11s",
         assert!(calls.next().is_some(), "{:?}", result.calls);
         calls.any(|call| call.reference == "Deployment d/web")
     };
-    assert_eq!(in_1_37_and_1_38(&body, after_conflict), [false, true]);
+    assert_eq!(run_in_1_37_and_1_38(&body, writes_after_conflict), [false, true]);
 }

@@ -5,11 +5,11 @@ use super::*;
 
 #[test]
 fn deleting_an_application_set_deletes_its_workloads() {
-    let dump = case("71-applicationset-takes-the-workloads");
+    let dump = load_case("71-applicationset-takes-the-workloads");
     let background = forecast(&dump, "applicationset/stores");
     assert_eq!(background["counts"], json!({ "deleted": 1, "stuck": 1 }));
     assert_eq!(
-        with_fate(&background["ifFinalized"], "deleted"),
+        refs_with_outcome(&background["ifFinalized"], "deleted"),
         [
             "Application argocd/store-north",
             "ConfigMap north/prices",
@@ -32,12 +32,12 @@ fn deleting_an_application_set_deletes_its_workloads() {
 #[test]
 fn deleting_a_crossplane_provider_leaves_its_resources_stuck() {
     let forecast = forecast(
-        &case("72-forecast-stops-at-a-working-finalizer"),
+        &load_case("72-forecast-stops-at-a-working-finalizer"),
         "provider/provider-queue",
     );
-    assert_eq!(with_fate(&forecast["ifFinalized"], "deleted").len(), 4);
+    assert_eq!(refs_with_outcome(&forecast["ifFinalized"], "deleted").len(), 4);
     assert_eq!(
-        with_fate(&forecast["ifFinalized"], "stuck"),
+        refs_with_outcome(&forecast["ifFinalized"], "stuck"),
         ["CustomResourceDefinition queues.mq.example.com", "Queue orders"]
     );
     assert_eq!(json_list(&forecast["warnings"]).len(), 1);
@@ -49,9 +49,9 @@ fn deleting_a_crossplane_provider_leaves_its_resources_stuck() {
 
 #[test]
 fn deleting_a_node_pool_deletes_its_nodes_and_their_pods() {
-    let forecast = forecast(&case("73-nodepool-takes-its-nodes"), "nodepool/burst");
+    let forecast = forecast(&load_case("73-nodepool-takes-its-nodes"), "nodepool/burst");
     assert_eq!(
-        with_fate(&forecast["ifFinalized"], "deleted"),
+        refs_with_outcome(&forecast["ifFinalized"], "deleted"),
         [
             "Node burst-1",
             "NodeClaim burst-h7q2m",
@@ -62,21 +62,24 @@ fn deleting_a_node_pool_deletes_its_nodes_and_their_pods() {
 
 #[test]
 fn discovery_fails_while_an_api_service_has_no_backend() {
-    let dump = case("77-namespace-holds-its-own-api-server");
+    let dump = load_case("77-namespace-holds-its-own-api-server");
     let namespace = forecast(&dump, "ns/certs");
-    assert_eq!(with_fate(&namespace["objects"], "stuck"), ["Namespace certs"]);
-    assert_eq!(with_fate(&namespace["objects"], "deleted").len(), 4);
+    assert_eq!(
+        refs_with_outcome(&namespace["objects"], "stuck"),
+        ["Namespace certs"]
+    );
+    assert_eq!(refs_with_outcome(&namespace["objects"], "deleted").len(), 4);
     for target in ["ns/certs", "svc/certs-hook", "deploy/certs-hook"] {
         assert_mentions(
             &forecast(&dump, target)["warnings"],
             "v1beta1.admission.certs.example.com",
         );
     }
-    let fixed = forecast(
-        &case("77-namespace-holds-its-own-api-server.after"),
+    let api_service_forecast = forecast(
+        &load_case("77-namespace-holds-its-own-api-server.after"),
         "apiservice/v1beta1.admission.certs.example.com",
     );
-    assert_eq!(fixed["counts"], json!({ "deleted": 2 }));
+    assert_eq!(api_service_forecast["counts"], json!({ "deleted": 2 }));
 }
 
 #[test]
@@ -92,7 +95,7 @@ fn argo_cd_and_flux_honour_prune_and_orphan_settings() {
         "finalizers.fluxcd.io",
     );
     let helm = ("helm.toolkit.fluxcd.io/v2", "HelmRelease", "finalizers.fluxcd.io");
-    for ((api_version, kind, finalizer), spec, annotations, deleted) in [
+    for ((api_version, kind, finalizer), spec, annotations, is_deleted) in [
         (argo, "", "", true),
         ((argo.0, argo.1, "example.com/other"), "", "", false),
         (argo, "destination: {name: other}", "", false),
@@ -137,10 +140,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {{name: prices, namespace: shop, annotations: {{{annotations}}}}}"
         );
-        let forecast = forecast(&read(dump.as_bytes()), &format!("{kind}/app"));
+        let forecast = forecast(&load_dump(dump.as_bytes()), &format!("{kind}/app"));
         assert_eq!(
-            with_fate(&forecast["ifFinalized"], "deleted").len(),
-            1 + usize::from(deleted),
+            refs_with_outcome(&forecast["ifFinalized"], "deleted").len(),
+            1 + usize::from(is_deleted),
             "{dump}"
         );
     }

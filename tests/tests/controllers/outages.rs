@@ -5,10 +5,10 @@ use super::*;
 use kubeloupe_formats::text::Lang;
 
 const BACKGROUND: &[Cascade] = &[Cascade::Background];
-const STALLED: &str = "140-stalled-rollout-is-forecast-to-finish";
-const LOCAL_VOLUME: &str = "142-local-volume-on-a-deleted-node";
-const SERVICE_ACCOUNT: &str = "143-replacement-needs-a-deleted-serviceaccount";
-const REFERENCED: &str = "149-deleted-object-is-still-referenced";
+const STALLED_ROLLOUT_CASE: &str = "140-stalled-rollout-is-forecast-to-finish";
+const LOCAL_VOLUME_CASE: &str = "142-local-volume-on-a-deleted-node";
+const SERVICE_ACCOUNT_CASE: &str = "143-replacement-needs-a-deleted-serviceaccount";
+const REFERENCED_OBJECT_CASE: &str = "149-deleted-object-is-still-referenced";
 const REFERRING_POD: &str = "pod/shop/api-cd775f489-cvj4q";
 
 /// The reason, object and missing object of each outage.
@@ -24,7 +24,7 @@ fn outages(forecast: &Value) -> Vec<String> {
 
 #[test]
 fn a_stalled_rollout_stays_stalled() {
-    let (dump, target) = (case(STALLED), "pod/shop/api-fb46c6786-8hpwq");
+    let (dump, target) = (load_case(STALLED_ROLLOUT_CASE), "pod/shop/api-fb46c6786-8hpwq");
     let forecast = forecast(&dump, target);
     assert_eq!(forecast["counts"], json!({ "created": 1, "deleted": 1 }));
     assert_mentions(&forecast["summary"]["notReady"], "Pod shop/api-fb46c6786-");
@@ -36,14 +36,14 @@ fn a_stalled_rollout_stays_stalled() {
     assert!(!analysis.causes_outage());
     assert!(
         analysis
-            .table(Lang::En)
+            .text(Lang::En)
             .contains("Objects re-created: 1 (1 pod does not become ready)")
     );
 }
 
 #[test]
 fn pods_of_a_re_created_stalled_replica_set_do_not_become_ready() {
-    let forecast = forecast(&case(STALLED), "rs/shop/api-fb46c6786");
+    let forecast = forecast(&load_case(STALLED_ROLLOUT_CASE), "rs/shop/api-fb46c6786");
     assert_eq!(forecast["counts"], json!({ "created": 2, "deleted": 2 }));
     assert_eq!(json_list(&forecast["summary"]["notReady"]).len(), 1);
 }
@@ -52,7 +52,7 @@ fn pods_of_a_re_created_stalled_replica_set_do_not_become_ready() {
 fn unready_pods_on_a_failed_node_do_not_imply_a_stalled_rollout() {
     let taint = "  spec: {taints: [{key: node.kubernetes.io/unreachable, effect: PreferNoSchedule}]}";
     let forecast = forecast(
-        &case_with(STALLED, &[("  spec: {}", taint)]),
+        &load_case_with(STALLED_ROLLOUT_CASE, &[("  spec: {}", taint)]),
         "pod/shop/api-fb46c6786-8hpwq",
     );
     assert_eq!(forecast["summary"]["notReady"], Value::Null);
@@ -60,7 +60,7 @@ fn unready_pods_on_a_failed_node_do_not_imply_a_stalled_rollout() {
 
 #[test]
 fn a_new_pod_on_an_unresponsive_node_does_not_start() {
-    let dump = read(&read_data("dumps/stuck-cluster/everything.json"));
+    let dump = load_dump(&read_data("dumps/stuck-cluster/everything.json"));
     let forecast = forecast(&dump, "pod/shop/web-58c44d967-mrlgp");
     assert_mentions(&forecast["warnings"], "a node whose kubelet does not respond");
 }
@@ -68,7 +68,7 @@ fn a_new_pod_on_an_unresponsive_node_does_not_start() {
 #[test]
 fn losing_the_last_ready_pods_is_an_outage() {
     let (dump, target) = (
-        case("141-last-ready-pods-go-without-a-warning"),
+        load_case("141-last-ready-pods-go-without-a-warning"),
         "rs/shop/api-748bfc54b5",
     );
     let forecast = forecast(&dump, target);
@@ -76,7 +76,7 @@ fn losing_the_last_ready_pods_is_an_outage() {
     assert_eq!(outages(&forecast), ["no-ready-pod Deployment shop/api"]);
     let analysis = analyse_deletion(&dump, target, &Cascade::ALL);
     assert!(analysis.causes_outage());
-    for report in [analysis.table(Lang::En), analysis.markdown(Lang::En)] {
+    for report in [analysis.text(Lang::En), analysis.markdown(Lang::En)] {
         for line in [
             "Stops working: 1 (Deployment shop/api)",
             "What stops working",
@@ -89,13 +89,16 @@ fn losing_the_last_ready_pods_is_an_outage() {
 
 #[test]
 fn a_local_volume_on_a_deleted_node_is_at_risk() {
-    let dump = case(LOCAL_VOLUME);
+    let dump = load_case(LOCAL_VOLUME_CASE);
     let forecast = forecast(&dump, "node/w2");
     assert_eq!(
-        with_fate(&forecast["objects"], "deleted"),
+        refs_with_outcome(&forecast["objects"], "deleted"),
         ["Node w2", "Pod shop/db-0"]
     );
-    assert_eq!(with_fate(&forecast["objects"], "created"), ["Pod shop/db-0"]);
+    assert_eq!(
+        refs_with_outcome(&forecast["objects"], "created"),
+        ["Pod shop/db-0"]
+    );
     assert_eq!(
         forecast["summary"]["claimsAtRisk"],
         json!(["PersistentVolumeClaim shop/data-db-0"])
@@ -141,7 +144,11 @@ fn only_storage_on_the_node_itself_is_at_risk() {
         (&host_path, "node/w2", true, false),
         (&host_path, "node/w1", false, false),
     ] {
-        let analysis = analyse_deletion(&case_with(LOCAL_VOLUME, replacements), targets, BACKGROUND);
+        let analysis = analyse_deletion(
+            &load_case_with(LOCAL_VOLUME_CASE, replacements),
+            targets,
+            BACKGROUND,
+        );
         let found = (analysis.loses_data(), analysis.causes_outage());
         assert_eq!(found, (loses_data, causes_outage), "{replacements:?} {targets}");
     }
@@ -149,60 +156,67 @@ fn only_storage_on_the_node_itself_is_at_risk() {
 
 #[test]
 fn an_operator_finalizer_with_pvc_in_its_name_puts_claims_at_risk() {
-    let owned = "    name: db\n    namespace: shop\n";
-    let owner = format!(
-        "{owned}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"
+    let set_metadata = "    name: db\n    namespace: shop\n";
+    let metadata_with_owner = format!(
+        "{set_metadata}    ownerReferences: [{{apiVersion: db.example.com/v1, kind: Cluster, name: db, uid: c}}]\n"
     );
     for (finalizer, loses_data) in [("example.com/delete-pvc", true), ("example.com/backup", false)] {
         let cluster = format!(
             "items:\n- {{apiVersion: db.example.com/v1, kind: Cluster, metadata: {{name: db, namespace: shop, uid: c, finalizers: [{finalizer}]}}}}\n"
         );
         let replacements = [
-            (owned, &*owner),
+            (set_metadata, &*metadata_with_owner),
             ("items:\n", &cluster),
             ("Policy: Retain", "Policy: Delete"),
         ];
-        let analysis = analyse_deletion(&case_with(LOCAL_VOLUME, &replacements), "cluster/db", BACKGROUND);
+        let analysis = analyse_deletion(
+            &load_case_with(LOCAL_VOLUME_CASE, &replacements),
+            "cluster/db",
+            BACKGROUND,
+        );
         assert_eq!(analysis.loses_data(), loses_data, "{finalizer}");
     }
 }
 
 #[test]
-fn a_pod_without_its_service_account_is_refused() {
+fn a_pod_without_its_service_account_is_rejected() {
     let pod = "pod/shop/api-6779f7f687-9ftmj";
     let expected = [
         "no-ready-pod Deployment shop/api",
         "pods-refused Deployment shop/api ServiceAccount shop/api",
     ];
-    let deleted = forecast(&case(SERVICE_ACCOUNT), &format!("sa/shop/api {pod}"));
-    assert_eq!(deleted["counts"], json!({ "deleted": 2 }));
-    assert_eq!(outages(&deleted), expected);
+    let account_deleted = forecast(&load_case(SERVICE_ACCOUNT_CASE), &format!("sa/shop/api {pod}"));
+    assert_eq!(account_deleted["counts"], json!({ "deleted": 2 }));
+    assert_eq!(outages(&account_deleted), expected);
     assert_mentions(
-        &deleted["warnings"],
+        &account_deleted["warnings"],
         "which is deleted. The API server refuses new pods.",
     );
 
-    let renamed = case_with(
-        SERVICE_ACCOUNT,
+    let renamed_dump = load_case_with(
+        SERVICE_ACCOUNT_CASE,
         &[("serviceAccountName: api", "serviceAccountName: old")],
     );
-    let missing = forecast(&renamed, pod);
-    assert_eq!(missing["counts"], json!({ "deleted": 1 }));
+    let account_missing = forecast(&renamed_dump, pod);
+    assert_eq!(account_missing["counts"], json!({ "deleted": 1 }));
     assert_mentions(
-        &missing["warnings"],
+        &account_missing["warnings"],
         "ServiceAccount shop/old, which is not in the input",
     );
 
-    let not_dumped = forecast(
-        &case_with(SERVICE_ACCOUNT, &[("kind: ServiceAccount", "kind: Secret")]),
+    let accounts_not_dumped = forecast(
+        &load_case_with(SERVICE_ACCOUNT_CASE, &[("kind: ServiceAccount", "kind: Secret")]),
         pod,
     );
-    assert_eq!(not_dumped["counts"], json!({ "created": 1, "deleted": 1 }));
-    assert_eq!(not_dumped["warnings"], json!([]));
+    assert_eq!(
+        accounts_not_dumped["counts"],
+        json!({ "created": 1, "deleted": 1 })
+    );
+    assert_eq!(accounts_not_dumped["warnings"], json!([]));
 }
 
 #[test]
-fn admission_refuses_the_pods_of_every_controller() {
+fn admission_rejects_the_pods_of_every_controller() {
     let dump = edited_full_cluster(|object| {
         if let Some(spec) = object.pointer_mut("/spec/template/spec") {
             spec["priorityClassName"] = "gone".into();
@@ -218,8 +232,8 @@ fn admission_refuses_the_pods_of_every_controller() {
 
 #[test]
 fn a_deleted_object_that_is_still_referenced_is_an_outage() {
-    let dump = case(REFERENCED);
-    for (target, outage, created) in [
+    let dump = load_case(REFERENCED_OBJECT_CASE);
+    for (target, outage, created_count) in [
         (
             "priorityclass/high",
             "pods-refused Deployment shop/api PriorityClass high",
@@ -236,11 +250,11 @@ fn a_deleted_object_that_is_still_referenced_is_an_outage() {
             1,
         ),
     ] {
-        let alone = forecast(&dump, target);
-        assert_eq!(alone["counts"], json!({ "deleted": 1 }));
-        assert_eq!(outages(&alone), [outage]);
+        let target_only = forecast(&dump, target);
+        assert_eq!(target_only["counts"], json!({ "deleted": 1 }));
+        assert_eq!(outages(&target_only), [outage]);
         let with_pod = forecast(&dump, &format!("{target} {REFERRING_POD}"));
-        assert_eq!(with_pod["summary"]["created"], created, "{target}");
+        assert_eq!(with_pod["summary"]["created"], created_count, "{target}");
         assert_eq!(outages(&with_pod), ["no-ready-pod Deployment shop/api", outage]);
         assert!(!analyse_deletion(&dump, &format!("{target} deploy/api"), BACKGROUND).causes_outage());
     }
@@ -266,7 +280,10 @@ fn references_in_containers_are_found_unless_optional() {
         ("env: [{name: A, value: settings}]", false),
     ] {
         let container = format!("{image}          {fields}\n");
-        let dump = case_with(REFERENCED, &[("- configMap:", "- other:"), (image, &container)]);
+        let dump = load_case_with(
+            REFERENCED_OBJECT_CASE,
+            &[("- configMap:", "- other:"), (image, &container)],
+        );
         assert_eq!(
             analyse_deletion(&dump, "cm/settings", BACKGROUND).causes_outage(),
             is_outage,
@@ -281,7 +298,7 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
         (0, &[][..]),
         (1, &["pods-cannot-start Deployment store/web ConfigMap store/old"]),
     ] {
-        let mut objects = json_list(&full_cluster("everything")["items"]).to_vec();
+        let mut objects = json_list(&read_full_cluster_file("everything")["items"]).to_vec();
         for set in objects
             .iter_mut()
             .filter(|object| object["metadata"]["name"] == "web-54d89748")
@@ -290,7 +307,7 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
             set["spec"]["template"]["spec"]["volumes"] = json!([{ "configMap": { "name": "old" } }]);
         }
         objects.push(json!({ "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": "old", "namespace": "store" } }));
-        let dump = read(json!({ "kind": "List", "items": objects }).to_string().as_bytes());
+        let dump = load_dump(json!({ "kind": "List", "items": objects }).to_string().as_bytes());
         assert_eq!(outages(&forecast(&dump, "cm/old")), expected);
     }
 }
@@ -299,12 +316,12 @@ fn references_of_an_old_replica_set_count_while_it_has_pods() {
 fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
     let image = "        - image: example/api:1\n";
     let env = "          env: [{name: A, value: hunter2}, {name: B, valueFrom: {secretKeyRef: {name: keys, key: b}}}]\n";
-    let dump = case_with(REFERENCED, &[(image, &format!("{image}{env}"))]);
-    let mut kept = dump
+    let dump = load_case_with(REFERENCED_OBJECT_CASE, &[(image, &format!("{image}{env}"))]);
+    let mut stored_fields = dump
         .objects()
         .filter_map(|object| dump.cluster().names.fields(object.meta.uid));
     let containers = r#""containers":[{"env":[{"valueFrom":{"secretKeyRef":{"name":"keys"}}}]}]"#;
-    assert!(kept.any(|fields| fields.contains(containers)));
+    assert!(stored_fields.any(|fields| fields.contains(containers)));
     assert!(
         !dump
             .cluster()
@@ -317,7 +334,7 @@ fn values_of_environment_variables_are_discarded_when_a_dump_is_loaded() {
 #[test]
 fn deleting_a_storage_class_in_use_is_an_outage() {
     assert_eq!(
-        outages(&forecast(&case(LOCAL_VOLUME), "storageclass/local")),
+        outages(&forecast(&load_case(LOCAL_VOLUME_CASE), "storageclass/local")),
         [
             "no-provisioning StatefulSet shop/db StorageClass local",
             "no-provisioning PersistentVolumeClaim shop/data-db-0 StorageClass local"
@@ -361,7 +378,7 @@ fn a_job_that_fails_by_its_policies_is_an_outage() {
         ),
         ("150-backoff-limit-per-index", "pod/shop/render-0-gsv4f", true),
     ] {
-        let outages = outages(&forecast(&case(name), target));
+        let outages = outages(&forecast(&load_case(name), target));
         assert_eq!(
             outages.iter().any(|outage| outage.starts_with("job-fails")),
             fails,
@@ -375,7 +392,7 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
     let controllers = ControllerSet::from_names(["garbagecollector", "kubelet"]).expect("known names");
     let source = Source {
         name: "dump",
-        bytes: &read_data(&format!("forecasts/{REFERENCED}.yaml")),
+        bytes: &read_data(&format!("forecasts/{REFERENCED_OBJECT_CASE}.yaml")),
     };
     let dump = Forecaster::read(&[source], Config::for_snapshot(controllers), &Options::default());
     assert!(!analyse_deletion(&dump.expect("a valid dump"), REFERRING_POD, BACKGROUND).causes_outage());
@@ -383,29 +400,35 @@ fn a_controller_that_is_not_simulated_causes_no_outage() {
 
 #[test]
 fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
-    let load = |kept: &dyn Fn(&str) -> bool| {
-        edited_full_cluster(|object| object["kind"] != "ConfigMap" || kept(text(&object["metadata"]["name"])))
+    let load = |should_keep: &dyn Fn(&str) -> bool| {
+        edited_full_cluster(|object| {
+            object["kind"] != "ConfigMap" || should_keep(text(&object["metadata"]["name"]))
+        })
     };
-    let all = load(&|_| true);
-    let pod = json_list(&forecast(&all, "deploy/store/web")["objects"])
+    let full_dump = load(&|_| true);
+    let pod = json_list(&forecast(&full_dump, "deploy/store/web")["objects"])
         .iter()
         .find_map(|object| Some(text(&object["ref"]).strip_prefix("Pod ")?.to_owned()));
     let target = format!("pod/{}", pod.expect("a pod"));
 
-    let missing = forecast(&load(&|name| name != "web-config"), &target);
+    let config_map_missing = forecast(&load(&|name| name != "web-config"), &target);
     assert_eq!(
-        outages(&missing),
+        outages(&config_map_missing),
         ["pods-cannot-start Deployment store/web ConfigMap store/web-config"]
     );
-    assert_mentions(&missing["warnings"], "does not start");
+    assert_mentions(&config_map_missing["warnings"], "does not start");
 
-    let partial = edited_full_cluster(|object| {
+    let partial_dump = edited_full_cluster(|object| {
         if object["kind"] == "ConfigMap" && object["metadata"]["name"] == "web-config" {
             object["metadata"]["name"] = "other".into();
         }
         object["metadata"]["name"] != "kube-root-ca.crt"
     });
-    for (dump, is_assumed) in [(all, false), (load(&|_| false), false), (partial, true)] {
+    for (dump, is_assumed) in [
+        (full_dump, false),
+        (load(&|_| false), false),
+        (partial_dump, true),
+    ] {
         let forecast = forecast(&dump, &target);
         assert!(outages(&forecast).is_empty());
         let assumptions = forecast["assumptions"].to_string();
@@ -418,15 +441,23 @@ fn a_config_map_counts_as_missing_only_if_the_dump_lists_all_config_maps() {
 
 #[test]
 fn fail_on_outage_is_met_only_under_the_orphan_policy() {
-    let analysis = analyse_deletion(&case(REFERENCED), "deploy/api cm/settings", &Cascade::ALL);
+    let analysis = analyse_deletion(
+        &load_case(REFERENCED_OBJECT_CASE),
+        "deploy/api cm/settings",
+        &Cascade::ALL,
+    );
     assert_eq!(analysis.policies_meeting("outage"), ["orphan"]);
     assert!(analysis.policies_meeting("not-simulated").is_empty());
 }
 
 #[test]
 fn warning_about_a_new_pod_is_printed_once_for_all_policies() {
-    let report =
-        analyse_deletion(&case(STALLED), "pod/shop/api-fb46c6786-8hpwq", &Cascade::ALL).table(Lang::En);
+    let report = analyse_deletion(
+        &load_case(STALLED_ROLLOUT_CASE),
+        "pod/shop/api-fb46c6786-8hpwq",
+        &Cascade::ALL,
+    )
+    .text(Lang::En);
     assert_eq!(
         report.matches("assumed not to become ready").count(),
         1,

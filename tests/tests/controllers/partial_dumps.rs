@@ -5,7 +5,8 @@ use kubeloupe_core::analyse::diagnosis::Coverage;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::text::Lang;
 
-fn metadata_only(object: &mut Value) -> bool {
+/// An edit for `edited_full_cluster`. Returns `true` to keep the object in the dump.
+fn strip_spec_and_status(object: &mut Value) -> bool {
     object
         .as_object_mut()
         .expect("an object")
@@ -40,13 +41,13 @@ fn controllers_do_not_react_when_a_whole_kind_is_missing_from_the_dump() {
 #[test]
 fn a_claim_is_not_freed_when_the_pods_that_use_it_are_unknown() {
     let without_pods = edited_full_cluster(|object| object["kind"] != "Pod");
-    let without_these_pods = edited_full_cluster(|object| {
+    let without_claim_pods = edited_full_cluster(|object| {
         object["kind"] != "Pod" || !text(&object["metadata"]["name"]).starts_with("files-")
     });
     for dump in [
         without_pods,
-        without_these_pods,
-        edited_full_cluster(metadata_only),
+        without_claim_pods,
+        edited_full_cluster(strip_spec_and_status),
     ] {
         let forecast = forecast(&dump, "pvc/store/uploads");
         assert_eq!(forecast["counts"], json!({ "stuck": 1 }));
@@ -59,7 +60,7 @@ fn a_partially_dumped_workload_creates_no_pods() {
     let pod = "web-67cd7f8d8f-cs8ll";
     for dump in [
         edited_full_cluster(|object| object["metadata"]["name"] != "web-67cd7f8d8f-rctnr"),
-        edited_full_cluster(metadata_only),
+        edited_full_cluster(strip_spec_and_status),
     ] {
         let forecast = forecast(&dump, &format!("pod/{pod}"));
         assert_eq!(forecast["counts"], json!({ "deleted": 1 }));
@@ -69,11 +70,11 @@ fn a_partially_dumped_workload_creates_no_pods() {
 
 #[test]
 fn volumes_that_were_not_dumped_are_at_risk() {
-    for missing in [
+    for missing_kinds in [
         &["PersistentVolume"][..],
         &["PersistentVolume", "PersistentVolumeClaim"],
     ] {
-        let dump = edited_full_cluster(|object| !missing.contains(&text(&object["kind"])));
+        let dump = edited_full_cluster(|object| !missing_kinds.contains(&text(&object["kind"])));
         assert_eq!(
             json_list(&forecast(&dump, "sts/db/redis")["summary"]["claimsAtRisk"]).len(),
             2
@@ -84,13 +85,13 @@ fn volumes_that_were_not_dumped_are_at_risk() {
 
 #[test]
 fn missing_namespace_objects_block_no_deletion_under_any_policy() {
-    let dump = read(&read_data("dumps/full-cluster/readme-command.json.gz"));
+    let dump = load_dump(&read_data("dumps/full-cluster/readme-command.json.gz"));
     assert!(!analyse_deletion(&dump, "deployment/store/web", &Cascade::ALL).leaves_stuck());
 }
 
 #[test]
 fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
-    let dump = case("80-kind-not-dumped-is-called-not-served");
+    let dump = load_case("80-kind-not-dumped-is-called-not-served");
     assert_eq!(forecast(&dump, "deploy/web")["counts"], json!({ "deleted": 3 }));
     let diagnosis = Findings::of_run(&dump.run_baseline(), Coverage::Dump).text(Lang::En);
     assert!(
@@ -103,9 +104,9 @@ fn a_kind_that_was_not_dumped_is_assumed_to_be_served() {
 
 #[test]
 fn objects_imply_their_namespace() {
-    let forecast = forecast(&case("85-namespace-object-not-in-the-dump"), "ns/shop");
+    let forecast = forecast(&load_case("85-namespace-object-not-in-the-dump"), "ns/shop");
     assert_eq!(
-        with_fate(&forecast["objects"], "deleted"),
+        refs_with_outcome(&forecast["objects"], "deleted"),
         [
             "Deployment shop/web",
             "Namespace shop",
@@ -119,7 +120,7 @@ fn objects_imply_their_namespace() {
 
 #[test]
 fn fields_of_the_wrong_type_are_ignored() {
-    for wrong in [json!("text"), json!([1]), json!(-1)] {
+    for wrong_value in [json!("text"), json!([1]), json!(-1)] {
         for field in [
             "template/metadata",
             "template/spec",
@@ -130,12 +131,13 @@ fn fields_of_the_wrong_type_are_ignored() {
         ] {
             let dump = edited_full_cluster(|object| {
                 if let Some(value) = object.pointer_mut(&format!("/spec/{field}")) {
-                    value.clone_from(&wrong);
+                    value.clone_from(&wrong_value);
                 }
                 true
             });
             assert!(
-                with_fate(&forecast(&dump, "node/worker-2")["objects"], "deleted").contains(&"Node worker-2")
+                refs_with_outcome(&forecast(&dump, "node/worker-2")["objects"], "deleted")
+                    .contains(&"Node worker-2")
             );
         }
     }
@@ -178,7 +180,7 @@ status: {resources: [{kind: PersistentVolumeClaim, namespace: db, name: data}]}"
             "deploy/thumbnails",
         ),
         (without_claim_refs, "pvc/old-uploads"),
-        (read(application), "application/a"),
+        (load_dump(application), "application/a"),
     ] {
         assert!(
             analyse_deletion(&dump, target, &[Cascade::Background]).loses_data(),

@@ -5,43 +5,46 @@ use kubeloupe_formats::forecast::parse_cascade;
 use kubeloupe_formats::wire::object_json;
 
 /// Sorted lines that say what happened to each object: `deleted UID`, `created KIND NAMESPACE` and so on.
-fn outcome(objects: &Value, created: &Value) -> Vec<String> {
-    let fates = json_list(objects)
+fn outcome_lines(objects: &Value, created: &Value) -> Vec<String> {
+    let outcomes = json_list(objects)
         .iter()
         .map(|object| match text(&object["fate"]) {
             "created" => {
-                let (kind, place) = text(&object["ref"]).split_once(' ').expect("a reference");
-                format!("created {kind} {}", place.split_once('/').unwrap_or_default().0)
+                let (kind, namespaced_name) = text(&object["ref"]).split_once(' ').expect("a reference");
+                format!(
+                    "created {kind} {}",
+                    namespaced_name.split_once('/').unwrap_or_default().0
+                )
             }
             "adopted" | "released" => format!("changed {}", object["uid"]),
-            fate => format!("{fate} {}", object["uid"]),
+            outcome => format!("{outcome} {}", object["uid"]),
         });
     let created = json_list(created)
         .iter()
         .map(|object| format!("created {} {}", text(&object["kind"]), text(&object["namespace"])));
-    let mut lines: Vec<String> = fates.chain(created).collect();
+    let mut lines: Vec<String> = outcomes.chain(created).collect();
     lines.sort();
     lines
 }
 
-fn assert_all_agree(dump: &Forecaster) {
-    let recording = full_cluster("outcomes");
+fn assert_forecasts_match_recording(dump: &Forecaster) {
+    let recording = read_full_cluster_file("outcomes");
     assert_eq!(json_list(&recording["deletions"]).len(), 49);
-    let wrong = json_list(&recording["deletions"]).iter().filter_map(|deletion| {
+    let mismatches = json_list(&recording["deletions"]).iter().filter_map(|deletion| {
         let cascade = parse_cascade(deletion["cascade"].as_str()).expect("a policy")[0];
         let target = text(&deletion["delete"]);
-        let forecast = outcome(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
+        let forecast = outcome_lines(&forecast_with(dump, target, cascade)["objects"], &Value::Null);
         let agrees = json_list(&deletion["outcomes"])
             .iter()
-            .any(|real| outcome(&real["objects"], &real["created"]) == forecast);
+            .any(|recorded| outcome_lines(&recorded["objects"], &recorded["created"]) == forecast);
         (!agrees).then(|| format!("{target} {cascade:?}"))
     });
-    assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(mismatches.collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
 fn forecasts_match_all_49_recorded_deletions() {
-    assert_all_agree(&edited_full_cluster(|_| true));
+    assert_forecasts_match_recording(&edited_full_cluster(|_| true));
 }
 
 #[test]
@@ -55,12 +58,12 @@ fn an_export_gives_the_same_forecasts_and_contains_no_container() {
     for field in ["\"image\"", "\"env\"", "\"data\":", "last-applied"] {
         assert!(!export.contains(field), "{field}");
     }
-    assert_all_agree(&read(export.as_bytes()));
+    assert_forecasts_match_recording(&load_dump(export.as_bytes()));
 }
 
 #[test]
 fn the_order_of_fields_does_not_matter() {
-    let reversed = |object: &Value| {
+    let reverse_fields = |object: &Value| {
         let fields = object.as_object().expect("an object").iter().rev();
         format!(
             "{{{}}}\n",
@@ -70,17 +73,17 @@ fn the_order_of_fields_does_not_matter() {
                 .join(",")
         )
     };
-    let stream: String = json_list(&full_cluster("everything")["items"])
+    let stream: String = json_list(&read_full_cluster_file("everything")["items"])
         .iter()
-        .map(reversed)
+        .map(reverse_fields)
         .collect();
-    assert_all_agree(&read(stream.as_bytes()));
+    assert_forecasts_match_recording(&load_dump(stream.as_bytes()));
 }
 
 #[test]
 fn controllers_write_nothing_to_a_healthy_dump() {
     for name in ["everything", "readme-command"] {
-        let dump = read(full_cluster(name).to_string().as_bytes());
+        let dump = load_dump(read_full_cluster_file(name).to_string().as_bytes());
         assert_eq!(
             dump.run_baseline().world().api().last_version(),
             dump.world().api().last_version(),
@@ -97,7 +100,7 @@ fn a_deleted_replica_set_is_created_again_with_the_same_name() {
         Cascade::Orphan,
     );
     assert_eq!(
-        with_fate(&forecast["objects"], "created"),
+        refs_with_outcome(&forecast["objects"], "created"),
         ["ReplicaSet store/web-67cd7f8d8f"]
     );
 }
@@ -111,7 +114,7 @@ fn deleting_a_claim_and_its_pod_gives_a_stateful_set_an_empty_volume() {
     assert_eq!(json_list(&forecast["summary"]["volumesDestroyed"]).len(), 1);
     assert_eq!(forecast["summary"]["stuck"], 0);
     assert_eq!(
-        with_fate(&forecast["objects"], "created")[1..],
+        refs_with_outcome(&forecast["objects"], "created")[1..],
         ["PersistentVolumeClaim db/data-redis-0", "Pod db/redis-0"]
     );
 }
@@ -140,12 +143,12 @@ fn a_stateful_set_restores_its_revision_only_when_a_pod_changes() {
         )["counts"],
         json!({ "deleted": 1 })
     );
-    let later = forecast(
+    let without_revision = forecast(
         &edited_full_cluster(|object| object["metadata"]["name"] != revision),
         "pod/redis-0",
     );
     assert_eq!(
-        with_fate(&later["objects"], "created"),
+        refs_with_outcome(&without_revision["objects"], "created"),
         ["ControllerRevision db/redis-8479cd788c", "Pod db/redis-0"]
     );
 }
@@ -175,7 +178,7 @@ fn a_terminating_stateful_set_restores_its_revision() {
     });
     let forecast = forecast_with(&dump, "sts/redis", Cascade::Foreground);
     assert_eq!(
-        with_fate(&forecast["objects"], "created"),
+        refs_with_outcome(&forecast["objects"], "created"),
         ["ControllerRevision db/redis-8479cd788c"]
     );
 }

@@ -1,7 +1,7 @@
 //! The number of simulation steps grows linearly with the input, and each call of `advance` does a bounded amount
 //! (a slice) of the work.
 
-use super::{analyse_deletion, edited_full_cluster, forecast_with, read, with_fate};
+use super::{analyse_deletion, edited_full_cluster, forecast_with, load_dump, refs_with_outcome};
 use kubeloupe_core::analyse::Cascade;
 use kubeloupe_core::analyse::diagnosis::Outcome;
 use kubeloupe_core::controllers::ControllerSet;
@@ -10,7 +10,7 @@ use kubeloupe_core::sim::Config;
 use kubeloupe_formats::Source;
 use kubeloupe_formats::diagnosis::Findings;
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::{DeletionAnalysisRun, Forecaster, Preparation, built_in};
+use kubeloupe_formats::forecast::{DeletionAnalysisRun, Forecaster, Preparation, built_in_cluster};
 use serde_json::{Value, json};
 
 fn object(kind: &str, namespace: &str, name: &str) -> Value {
@@ -24,7 +24,7 @@ fn terminating(mut object: Value, finalizers: &[&str]) -> Value {
     object
 }
 
-fn owned(mut object: Value, owner: &str) -> Value {
+fn with_owner(mut object: Value, owner: &str) -> Value {
     object["metadata"]["ownerReferences"] = json!([{
         "apiVersion": "v1", "kind": "ConfigMap", "name": owner, "uid": format!("shop-{owner}"), "blockOwnerDeletion": true,
     }]);
@@ -37,32 +37,35 @@ fn list(items: impl Iterator<Item = Value>) -> Vec<u8> {
 }
 
 /// An owner whose foreground deletion waits for dependents that never finish terminating.
-fn waiting_owner(dependents: usize) -> Forecaster {
+fn waiting_owner_dump(dependents: usize) -> Forecaster {
     let root = terminating(object("ConfigMap", "shop", "root"), &["foregroundDeletion"]);
     let secrets = (0..dependents).map(|index| {
-        let secret = owned(object("Secret", "shop", &format!("s{index}")), "root");
+        let secret = with_owner(object("Secret", "shop", &format!("s{index}")), "root");
         terminating(secret, &["example.com/hold"])
     });
-    read(&list(secrets.chain([root])))
+    load_dump(&list(secrets.chain([root])))
 }
 
 #[test]
 fn orphaning_under_a_foreground_deletion_takes_linear_steps() {
-    let [fewer, more] = [1_100, 2_200].map(|dependents| {
-        let forecast = forecast_with(&waiting_owner(dependents), "cm/shop/root", Cascade::Orphan);
+    let [small_steps, large_steps] = [1_100, 2_200].map(|dependents| {
+        let forecast = forecast_with(&waiting_owner_dump(dependents), "cm/shop/root", Cascade::Orphan);
         assert_eq!(forecast["counts"], json!({ "deleted": 1, "stuck": dependents }));
         assert_eq!(
-            with_fate(&forecast["objects"], "deleted"),
+            refs_with_outcome(&forecast["objects"], "deleted"),
             ["ConfigMap shop/root"]
         );
         forecast["steps"].as_u64().expect("a count")
     });
-    assert!(more - fewer < 20 * 1_100, "{fewer} and {more} steps");
+    assert!(
+        large_steps - small_steps < 20 * 1_100,
+        "{small_steps} and {large_steps} steps"
+    );
 }
 
 #[test]
 fn stuck_namespaces_take_linear_steps() {
-    let [fewer, more] = [300, 600].map(|count| {
+    let [small_steps, large_steps] = [300, 600].map(|count| {
         let objects = (0..count).flat_map(|index| {
             let name = format!("n{index}");
             let mut namespace = terminating(object("Namespace", "", &name), &[]);
@@ -72,7 +75,7 @@ fn stuck_namespaces_take_linear_steps() {
                 terminating(object("ConfigMap", &name, "c"), &["example.com/hold"]),
             ]
         });
-        let findings = Findings::new(&read(&list(objects)));
+        let findings = Findings::new(&load_dump(&list(objects)));
         let diagnosis = findings.diagnosis();
         assert!(diagnosis.quiescent);
         let stuck = diagnosis
@@ -82,21 +85,26 @@ fn stuck_namespaces_take_linear_steps() {
         assert_eq!(stuck.count(), 2 * count);
         diagnosis.steps
     });
-    assert!(more * 10 <= fewer * 26, "{fewer} and {more} steps");
+    assert!(
+        large_steps * 10 <= small_steps * 26,
+        "{small_steps} and {large_steps} steps"
+    );
 }
 
 #[test]
 fn a_cycle_is_found_behind_a_long_chain_of_owners() {
-    let link = |name: String, owner: String| owned(object("ConfigMap", "shop", &name), &owner);
-    let rooted = (1..20).map(|index| link(format!("a{index}"), format!("a{}", index - 1)));
-    let cyclic = (0..20).map(|index| link(format!("b{index}"), format!("b{}", (index + 1).min(19))));
-    let dump = read(&list(rooted.chain(cyclic).chain([object(
+    let owned_config_map =
+        |name: String, owner: String| with_owner(object("ConfigMap", "shop", &name), &owner);
+    let rooted = (1..20).map(|index| owned_config_map(format!("a{index}"), format!("a{}", index - 1)));
+    let cyclic =
+        (0..20).map(|index| owned_config_map(format!("b{index}"), format!("b{}", (index + 1).min(19))));
+    let dump = load_dump(&list(rooted.chain(cyclic).chain([object(
         "ConfigMap",
         "shop",
         "a0",
     )])));
     let forecast = forecast_with(&dump, "cm/shop/a19", Cascade::Background);
-    let uncollectable = with_fate(&forecast["objects"], "uncollectable");
+    let uncollectable = refs_with_outcome(&forecast["objects"], "uncollectable");
     assert_eq!(uncollectable.len(), 20);
     assert!(
         uncollectable
@@ -107,23 +115,24 @@ fn a_cycle_is_found_behind_a_long_chain_of_owners() {
 
 #[test]
 fn default_policy_forecast_does_not_depend_on_the_other_requested_policies() {
-    let waiting = waiting_owner(2);
-    let full = edited_full_cluster(|_| true);
-    let job = full
+    let waiting_dump = waiting_owner_dump(2);
+    let full_dump = edited_full_cluster(|_| true);
+    let job = full_dump
         .objects()
-        .find(|object| full.cluster().is_kind(object.kind, ("batch", "Job")))
+        .find(|object| full_dump.cluster().is_kind(object.kind, ("batch", "Job")))
         .expect("a Job");
-    let [namespace, name] = [job.meta.namespace, job.meta.name].map(|name| full.cluster().names.text(name));
+    let [namespace, name] =
+        [job.meta.namespace, job.meta.name].map(|name| full_dump.cluster().names.text(name));
     let job = format!("job/{namespace}/{name}");
     for (dump, target) in [
-        (&waiting, "cm/shop/root"),
-        (&full, "deploy/store/web"),
-        (&full, &job),
+        (&waiting_dump, "cm/shop/root"),
+        (&full_dump, "deploy/store/web"),
+        (&full_dump, &job),
     ] {
-        let all: Value =
+        let analysis: Value =
             serde_json::from_str(&analyse_deletion(dump, target, &Cascade::ALL).json()).expect("JSON");
         assert_eq!(
-            all["forecasts"][3],
+            analysis["forecasts"][3],
             forecast_with(dump, target, Cascade::ApiDefault),
             "{target}"
         );
@@ -135,14 +144,14 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     let secrets = (0..9_000).map(|index| {
         let secret = object("Secret", "shop", &format!("s{index}"));
         if index < 600 {
-            owned(secret, "root")
+            with_owner(secret, "root")
         } else {
             secret
         }
     });
     let bytes = list(secrets.chain([object("ConfigMap", "shop", "root")]));
     let config = Config::for_snapshot(ControllerSet::all());
-    let mut cluster = built_in(config.minor);
+    let mut cluster = built_in_cluster(config.minor);
     let sources = [Source {
         name: "dump",
         bytes: &bytes,
@@ -157,7 +166,7 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     let forecaster = preparation.clone().finish();
     assert_eq!(preparation.finish().world().digest(), forecaster.world().digest());
 
-    let before = forecaster.world().digest();
+    let initial_digest = forecaster.world().digest();
     let targets = ["cm/shop/root".to_owned()];
     let mut query = DeletionAnalysisRun::new(&forecaster, &targets, None, &[Cascade::Background])
         .expect("the object exists");
@@ -182,7 +191,7 @@ fn large_inputs_run_in_slices_and_a_cloned_run_gives_the_same_result() {
     );
     assert_eq!(
         forecaster.world().digest(),
-        before,
+        initial_digest,
         "a forecast changes only its own copy"
     );
 }

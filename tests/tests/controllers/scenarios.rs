@@ -38,10 +38,10 @@ fn node(name: &str, disk: &str) -> Value {
 }
 
 /// The verbs of a controller's requests about pods.
-fn pod_calls(result: &Value, by: &str) -> String {
+fn pod_calls(result: &Value, controller: &str) -> String {
     let calls = json_list(&result["calls"])
         .iter()
-        .filter(|call| call["by"] == by && text(&call["ref"]).starts_with("Pod"));
+        .filter(|call| call["by"] == controller && text(&call["ref"]).starts_with("Pod"));
     calls
         .map(|call| text(&call["verb"]).to_lowercase())
         .collect::<Vec<_>>()
@@ -66,7 +66,7 @@ fn a_stateful_set_rolls_one_pod_at_a_time_down_to_its_partition() {
         "create create create delete create delete create"
     );
     assert_eq!(
-        with_fate(&result["objects"], "deleted"),
+        refs_with_outcome(&result["objects"], "deleted"),
         ["Pod shop/db-1", "Pod shop/db-2"]
     );
 }
@@ -87,7 +87,7 @@ fn scaling_down_deletes_claims_by_the_retention_policy() {
         json!([{ "at": "0s", "create": set(2) }, { "at": "1m", "update": set(1) }]),
     );
     assert_eq!(
-        with_fate(&result["objects"], "deleted"),
+        refs_with_outcome(&result["objects"], "deleted"),
         ["PersistentVolumeClaim shop/data-db-1", "Pod shop/db-1"]
     );
 }
@@ -134,7 +134,10 @@ fn pods_are_adopted_and_released() {
             pod_calls(&result, &kind.to_lowercase()).starts_with("patch patch create"),
             "{kind}"
         );
-        assert_eq!(with_fate(&result["objects"], "orphaned"), ["Pod shop/db-0"]);
+        assert_eq!(
+            refs_with_outcome(&result["objects"], "orphaned"),
+            ["Pod shop/db-0"]
+        );
     }
 }
 
@@ -161,8 +164,16 @@ fn a_dump_in_a_scenario_gives_the_recorded_outcome_under_any_schedule() {
                 ..RunOptions::default()
             },
         );
-        assert_eq!(with_fate(&result["objects"], "created"), [""; 0], "{snapshot}");
-        assert_eq!(with_fate(&result["objects"], "deleted").len(), 8, "{snapshot}");
+        assert_eq!(
+            refs_with_outcome(&result["objects"], "created"),
+            [""; 0],
+            "{snapshot}"
+        );
+        assert_eq!(
+            refs_with_outcome(&result["objects"], "deleted").len(),
+            8,
+            "{snapshot}"
+        );
     }
 }
 
@@ -177,7 +188,7 @@ fn pods_start_once_their_deleted_service_account_or_config_map_is_created_again(
             json!({ "at": "2m", "create": object }),
         ];
         // The kubelet starts a pod with a status update.
-        let starts = |actions: &[Value]| {
+        let count_pod_starts = |actions: &[Value]| {
             let files = ["forecasts/149-deleted-object-is-still-referenced.yaml"];
             let scenario =
                 json!({ "controllers": ["*"], "snapshot": true, "files": files, "actions": actions });
@@ -185,8 +196,8 @@ fn pods_start_once_their_deleted_service_account_or_config_map_is_created_again(
                 .matches("put")
                 .count()
         };
-        let restored = starts(&actions);
+        let starts_after_restore = count_pod_starts(&actions);
         actions.pop();
-        assert_eq!(restored, starts(&actions) + 1, "{kind}");
+        assert_eq!(starts_after_restore, count_pod_starts(&actions) + 1, "{kind}");
     }
 }

@@ -3,15 +3,15 @@
 
 use super::*;
 
-const ATTACHED: &str = "144-volume-attachment-goes-with-the-pod";
+const ATTACHMENT_CASE: &str = "144-volume-attachment-goes-with-the-pod";
 const ATTACHMENT: &str = "csi-a1f67f56e478a8987bb6cc033b3d82635e5e97309c0500480edc318cb829a3d1";
-const AVAILABLE: &str = "148-new-claim-takes-an-available-volume";
+const AVAILABLE_VOLUME_CASE: &str = "148-new-claim-takes-an-available-volume";
 const CACHE_POD: &str = "pod/shop/cache-7759847c89-9nprb";
 
 #[test]
 fn an_attachment_is_deleted_with_the_pod_claim_and_volume() {
     assert_eq!(
-        fates(&case(ATTACHED), "pod/shop/db pvc/shop/data"),
+        deletion_outcomes(&load_case(ATTACHMENT_CASE), "pod/shop/db pvc/shop/data"),
         [
             &format!("deleted {ATTACHMENT}"),
             "deleted data",
@@ -23,15 +23,21 @@ fn an_attachment_is_deleted_with_the_pod_claim_and_volume() {
 
 #[test]
 fn an_attachment_stays_while_its_pod_runs() {
-    assert_eq!(fates(&case(ATTACHED), "pvc/shop/data"), ["stuck data"]);
+    assert_eq!(
+        deletion_outcomes(&load_case(ATTACHMENT_CASE), "pvc/shop/data"),
+        ["stuck data"]
+    );
 }
 
 #[test]
 fn a_deleted_attachment_is_created_again_with_the_same_name() {
-    let forecast = forecast(&case(ATTACHED), &format!("volumeattachment/{ATTACHMENT}"));
-    for fate in ["deleted", "created"] {
+    let forecast = forecast(
+        &load_case(ATTACHMENT_CASE),
+        &format!("volumeattachment/{ATTACHMENT}"),
+    );
+    for outcome in ["deleted", "created"] {
         assert_eq!(
-            with_fate(&forecast["objects"], fate),
+            refs_with_outcome(&forecast["objects"], outcome),
             [format!("VolumeAttachment {ATTACHMENT}")]
         );
     }
@@ -39,9 +45,9 @@ fn a_deleted_attachment_is_created_again_with_the_same_name() {
 
 #[test]
 fn volumes_of_a_deleted_node_are_detached_six_minutes_after_its_pods_are_removed() {
-    let forecast = forecast(&case(ATTACHED), "node/w1");
+    let forecast = forecast(&load_case(ATTACHMENT_CASE), "node/w1");
     assert_eq!(
-        seconds(object_with(&forecast, "deleted", "VolumeAttachment")),
+        seconds_until_outcome(object_with_outcome(&forecast, "deleted", "VolumeAttachment")),
         420
     );
 }
@@ -53,11 +59,11 @@ fn an_attachment_that_has_been_terminating_for_long_stays_stuck() {
         "    deletionTimestamp: '2026-12-25T20:00:00Z'\n    name: csi-",
     );
     let forecast = forecast(
-        &case_with(ATTACHED, &[edit]),
+        &load_case_with(ATTACHMENT_CASE, &[edit]),
         &format!("volumeattachment/{ATTACHMENT}"),
     );
     assert_eq!(
-        with_fate(&forecast["objects"], "stuck"),
+        refs_with_outcome(&forecast["objects"], "stuck"),
         [format!("VolumeAttachment {ATTACHMENT}")]
     );
 }
@@ -65,7 +71,7 @@ fn an_attachment_that_has_been_terminating_for_long_stays_stuck() {
 #[test]
 fn a_new_claim_binds_to_an_available_volume() {
     assert_eq!(
-        fates(&case(AVAILABLE), CACHE_POD),
+        deletion_outcomes(&load_case(AVAILABLE_VOLUME_CASE), CACHE_POD),
         [
             "changed nfs-1",
             "changed nfs-2",
@@ -75,9 +81,9 @@ fn a_new_claim_binds_to_an_available_volume() {
             "deleted cache-7759847c89-9nprb-scratch",
         ]
     );
-    let forecast = forecast(&case(AVAILABLE), CACHE_POD);
+    let forecast = forecast(&load_case(AVAILABLE_VOLUME_CASE), CACHE_POD);
     assert_eq!(
-        object_with(&forecast, "changed", "PersistentVolume nfs-2")["why"][0]["rule"],
+        object_with_outcome(&forecast, "changed", "PersistentVolume nfs-2")["why"][0]["rule"],
         "CTL-33"
     );
     assert_eq!(
@@ -102,15 +108,15 @@ fn bound_volume_with_extra(changes: Value) -> String {
         ("\nitems:\n", &*format!("\nitems:\n- {volume}\n")),
         ("storage: 10Gi\n    nfs:", "storage: 20Gi\n    nfs:"),
     ];
-    fates(&case_with(AVAILABLE, &edits), CACHE_POD)
+    deletion_outcomes(&load_case_with(AVAILABLE_VOLUME_CASE, &edits), CACHE_POD)
         .iter()
-        .filter_map(|fate| fate.strip_prefix("changed "))
+        .filter_map(|line| line.strip_prefix("changed "))
         .filter(|name| *name != "nfs-1")
         .collect()
 }
 
 #[test]
-fn the_smallest_matching_volume_is_taken() {
+fn a_claim_binds_to_the_smallest_matching_volume() {
     assert_eq!(bound_volume_with_extra(json!({})), "extra");
     assert_eq!(
         bound_volume_with_extra(json!({ "capacity": { "storage": "21G" } })),
@@ -142,17 +148,17 @@ fn a_pod_stays_pending_if_no_volume_matches_its_claim() {
         ("\nitems:\n", &*format!("\nitems:\n- {class}\n")),
         ("storage: 10Gi\n    nfs:", "storage: 1Mi\n    nfs:"),
     ];
-    let dump = case_with(AVAILABLE, &edits);
+    let dump = load_case_with(AVAILABLE_VOLUME_CASE, &edits);
     let forecast = forecast(&dump, CACHE_POD);
     assert_eq!(
-        with_fate(&forecast["objects"], "changed"),
+        refs_with_outcome(&forecast["objects"], "changed"),
         ["PersistentVolume nfs-1"]
     );
     assert_mentions(&forecast["warnings"], "Pod shop/cache-");
 }
 
-/// Loads the dump [`ATTACHED`], with its pod changed into `db-0` of a StatefulSet whose pods mount `volume`.
-fn stateful_set(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
+/// Loads the dump [`ATTACHMENT_CASE`], with its pod changed into `db-0` of a StatefulSet whose pods mount `volume`.
+fn stateful_set_dump(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
     let set = format!(
         "\nitems:\n- {{ apiVersion: apps/v1, kind: StatefulSet, metadata: {{ name: db, namespace: shop, uid: set }}, \
          spec: {{ replicas: 1, selector: {{ matchLabels: {{ app: db }} }}, \
@@ -170,14 +176,14 @@ fn stateful_set(volume: &str, more_edits: &[(&str, &str)]) -> Forecaster {
             &volumes,
         ),
     ];
-    case_with(ATTACHED, &[&edits, more_edits].concat())
+    load_case_with(ATTACHMENT_CASE, &[&edits, more_edits].concat())
 }
 
 #[test]
 fn the_replacement_of_a_pod_gets_a_new_attachment() {
-    let dump = stateful_set("{ name: files, persistentVolumeClaim: { claimName: data } }", &[]);
+    let dump = stateful_set_dump("{ name: files, persistentVolumeClaim: { claimName: data } }", &[]);
     assert_eq!(
-        fates(&dump, "pod/shop/db-0"),
+        deletion_outcomes(&dump, "pod/shop/db-0"),
         [
             "created Pod",
             "created VolumeAttachment",
@@ -195,12 +201,15 @@ fn a_replacement_pod_cannot_use_an_orphaned_ephemeral_claim() {
         ("  name: data\n    namespace", owner),
         ("name: data", "name: db-0-files"),
     ];
-    let dump = stateful_set(
+    let dump = stateful_set_dump(
         "{ name: files, ephemeral: { volumeClaimTemplate: { spec: {} } } }",
         &edits,
     );
     let forecast = forecast_with(&dump, "pod/shop/db-0", Cascade::Orphan);
-    assert_eq!(with_fate(&forecast["objects"], "created"), ["Pod shop/db-0"]);
+    assert_eq!(
+        refs_with_outcome(&forecast["objects"], "created"),
+        ["Pod shop/db-0"]
+    );
     assert_mentions(&forecast["warnings"], "Pod shop/db-0");
 }
 
@@ -208,7 +217,10 @@ fn a_replacement_pod_cannot_use_an_orphaned_ephemeral_claim() {
 fn the_claims_of_a_stuck_namespace_are_at_risk() {
     let blocker = "\nitems:\n- { apiVersion: v1, kind: Pod, spec: { containers: [] }, metadata: { name: held, namespace: shop, \
                    uid: held, finalizers: [kubernetes.io/pv-protection] } }\n";
-    let forecast = forecast(&case_with(ATTACHED, &[("\nitems:\n", blocker)]), "namespace/shop");
+    let forecast = forecast(
+        &load_case_with(ATTACHMENT_CASE, &[("\nitems:\n", blocker)]),
+        "namespace/shop",
+    );
     assert_eq!(forecast["summary"]["volumesDestroyed"], json!([]));
     assert_eq!(
         forecast["summary"]["claimsAtRisk"],

@@ -11,14 +11,14 @@ use kubeloupe_formats::dump::Options;
 use kubeloupe_formats::forecast::Forecaster;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The expected findings (the answer) of each case. The file's header describes its format and its state ids.
-const ANSWERS: &str = "diagnosis/answers.txt";
+/// The file with the expected findings of each case. Its header describes its format and its state ids.
+const FINDINGS_FILE: &str = "diagnosis/answers.txt";
 
-/// The line in [`ANSWERS`] that makes the tests skip a case, including its scenarios.
+/// The line in [`FINDINGS_FILE`] that makes the tests skip a case, including its scenarios.
 const NOT_DIAGNOSED: &str = "not diagnosed";
 
-/// The prefix of a line in [`ANSWERS`] that says why the diagnosis is known to be wrong. The entry's other lines are
-/// the correct findings, and the test checks that the diagnosis still differs from them.
+/// The prefix of a line in [`FINDINGS_FILE`] that says why the diagnosis is known to be wrong. The entry's other
+/// lines are the correct findings, and the test checks that the diagnosis still differs from them.
 const KNOWN_FAILURE: &str = "known failure: ";
 
 /// Deletions to simulate for cases that have no scenario for them: the dump, the object to delete and the minor
@@ -37,22 +37,25 @@ const DELETIONS: [(&str, &str, u32); 3] = [
     ),
 ];
 
-/// The lines of each entry in [`ANSWERS`], by state id.
-fn answers() -> BTreeMap<String, BTreeSet<String>> {
-    let text = String::from_utf8(read_data(ANSWERS)).expect("the answers are UTF-8");
-    let mut answers = BTreeMap::new();
+/// The lines of each entry in [`FINDINGS_FILE`], by state id.
+fn read_expected_findings() -> BTreeMap<String, BTreeSet<String>> {
+    let text = String::from_utf8(read_data(FINDINGS_FILE)).expect("the file is UTF-8");
+    let mut expected_findings = BTreeMap::new();
     for entry in text.split("\n== ").skip(1) {
-        let (ids, body) = entry.split_once('\n').expect("an entry has an answer");
+        let (ids, body) = entry.split_once('\n').expect("an entry has a body");
         let lines = body
             .lines()
             .filter(|line| !line.is_empty() && !line.starts_with('#'));
         let lines: BTreeSet<String> = lines.map(str::to_owned).collect();
         for id in ids.split(' ') {
-            let earlier = answers.insert(id.to_owned(), lines.clone());
-            assert!(earlier.is_none(), "{ANSWERS} has two entries for {id}");
+            let previous_entry = expected_findings.insert(id.to_owned(), lines.clone());
+            assert!(
+                previous_entry.is_none(),
+                "{FINDINGS_FILE} has two entries for {id}"
+            );
         }
     }
-    answers
+    expected_findings
 }
 
 /// The file names in `tests/cases`, by case number.
@@ -74,15 +77,15 @@ fn case_number(file: &str) -> &str {
 }
 
 /// Diagnoses each case's dump, and the final state of its scenarios and [`DELETIONS`]. The keys are the state ids in
-/// [`ANSWERS`].
+/// [`FINDINGS_FILE`].
 fn diagnosed_cases() -> BTreeMap<String, DiagnosedWorld> {
-    let answers = answers();
+    let expected_findings = read_expected_findings();
     let mut states = BTreeMap::new();
     for (number, files) in case_files() {
-        let Some(answer) = answers.get(&number) else {
-            panic!("case {number} has no entry in tests/{ANSWERS}");
+        let Some(expected) = expected_findings.get(&number) else {
+            panic!("case {number} has no entry in tests/{FINDINGS_FILE}");
         };
-        if answer.contains(NOT_DIAGNOSED) {
+        if expected.contains(NOT_DIAGNOSED) {
             continue;
         }
         for name in files {
@@ -101,12 +104,12 @@ fn diagnosed_cases() -> BTreeMap<String, DiagnosedWorld> {
     }
     for (name, target, minor) in DELETIONS {
         let id = format!("{}@1.{minor}", case_number(name));
-        states.insert(id, after_deletion(name, target, minor));
+        states.insert(id, diagnose_after_deletion(name, target, minor));
     }
     states
 }
 
-fn after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWorld {
+fn diagnose_after_deletion(name: &str, target: &str, minor: u32) -> DiagnosedWorld {
     let bytes = read_data(&format!("cases/{name}"));
     let config = Config {
         minor,
@@ -141,15 +144,15 @@ fn summarize(worlds: &[DiagnosedWorld]) -> String {
 }
 
 #[test]
-fn each_case_has_the_findings_in_its_answer() {
-    let mut answers = answers();
+fn each_case_has_its_expected_findings() {
+    let mut expected_findings = read_expected_findings();
     let mut failures = Vec::new();
     for (id, diagnosed) in diagnosed_cases() {
         let mut actual: BTreeSet<String> = summary_lines(&diagnosed).collect();
         if actual.is_empty() {
             actual.insert("no findings".to_owned());
         }
-        match answers.remove(&id) {
+        match expected_findings.remove(&id) {
             None => failures.push(format!("{id} has no entry")),
             Some(mut expected) if expected.iter().any(|line| line.starts_with(KNOWN_FAILURE)) => {
                 expected.retain(|line| !line.starts_with(KNOWN_FAILURE));
@@ -172,9 +175,17 @@ fn each_case_has_the_findings_in_its_answer() {
         }
     }
     let cases = case_files();
-    answers.retain(|id, answer| !(cases.contains_key(id) && answer.contains(NOT_DIAGNOSED)));
-    failures.extend(answers.keys().map(|id| format!("{id} names no diagnosed state")));
-    assert!(failures.is_empty(), "tests/{ANSWERS}:\n{}", failures.join("\n"));
+    expected_findings.retain(|id, expected| !(cases.contains_key(id) && expected.contains(NOT_DIAGNOSED)));
+    failures.extend(
+        expected_findings
+            .keys()
+            .map(|id| format!("{id} names no diagnosed state")),
+    );
+    assert!(
+        failures.is_empty(),
+        "tests/{FINDINGS_FILE}:\n{}",
+        failures.join("\n")
+    );
 }
 
 #[test]
@@ -233,7 +244,7 @@ fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
         ),
         ("Backup data/nightly", "finalizer ops.example.com/archive"),
     ];
-    let of_outcome = |diagnosed: &DiagnosedWorld, outcomes: &[&str]| -> BTreeSet<String> {
+    let objects_with_outcome = |diagnosed: &DiagnosedWorld, outcomes: &[&str]| -> BTreeSet<String> {
         let report = diagnosed.report();
         let matching = report
             .findings
@@ -250,13 +261,13 @@ fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
         assert!(found, "{object}: {cause}");
     }
     let objects: BTreeSet<String> = expected.iter().map(|(object, _)| (*object).to_owned()).collect();
-    assert_eq!(of_outcome(&full, &["stuck"]), objects);
+    assert_eq!(objects_with_outcome(&full, &["stuck"]), objects);
     assert_eq!(
-        of_outcome(&full, &["uncollectable"]),
+        objects_with_outcome(&full, &["uncollectable"]),
         BTreeSet::from(["ConfigMap shop/ghost-child", "ClusterRole orders-admin"].map(str::to_owned))
     );
     assert_eq!(
-        of_outcome(&full, &["will be deleted", "slow", "cannot verify", "stays"]),
+        objects_with_outcome(&full, &["will be deleted", "slow", "cannot verify", "stays"]),
         BTreeSet::new()
     );
 
@@ -267,26 +278,26 @@ fn stuck_cluster_diagnosis_lists_exactly_the_stuck_objects() {
         .into_iter()
         .filter(|object| !object.starts_with("CustomResourceDefinition") && !object.starts_with("Backup"))
         .collect();
-    assert_eq!(of_outcome(&partial, &["stuck", "slow"]), blocked);
+    assert_eq!(objects_with_outcome(&partial, &["stuck", "slow"]), blocked);
     assert_eq!(
-        of_outcome(&partial, &["will be deleted", "uncollectable", "stays"]),
+        objects_with_outcome(&partial, &["will be deleted", "uncollectable", "stays"]),
         BTreeSet::new()
     );
 }
 
 #[test]
-fn every_fix_achieves_its_aim() {
-    let mut fixes = 0;
+fn every_fix_achieves_its_goal() {
+    let mut fix_count = 0;
     for file in [
         "dumps/stuck-cluster/everything.json",
         "dumps/stuck-cluster/short.yaml",
         "dumps/shop-cluster/everything.json",
         "dumps/shop-cluster/apps.json",
     ] {
-        fixes += DiagnosedWorld::from_file(file).check_fixes();
+        fix_count += DiagnosedWorld::from_file(file).check_fixes();
     }
     for diagnosed in diagnosed_cases().values() {
-        fixes += diagnosed.check_fixes();
+        fix_count += diagnosed.check_fixes();
     }
-    assert!(fixes > 100, "{fixes}");
+    assert!(fix_count > 100, "{fix_count}");
 }

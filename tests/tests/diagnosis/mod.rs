@@ -78,9 +78,9 @@ impl DiagnosedWorld {
     }
 
     /// Returns the world after the fix with this index has been applied and the controllers have settled.
-    fn after_fix(&self, finding: &Finding, fix: usize) -> World {
+    fn after_fix(&self, finding: &Finding, fix_index: usize) -> World {
         let mut world = self.world.clone();
-        for action in finding.fixes[fix].actions(&self.world) {
+        for action in finding.fixes[fix_index].actions(&self.world) {
             world
                 .apply_silently(&action)
                 .unwrap_or_else(|error| panic!("{}: {error:?}", self.name));
@@ -97,27 +97,27 @@ impl DiagnosedWorld {
     fn check_fixes(&self) -> usize {
         let mut count = 0;
         for finding in &self.findings.diagnosis().findings {
-            for (number, fix) in finding.fixes.iter().enumerate() {
+            for (index, fix) in finding.fixes.iter().enumerate() {
                 count += 1;
-                let world = self.after_fix(finding, number);
-                let stored = stored(&world, &finding.object);
+                let world = self.after_fix(finding, index);
+                let stored = stored_object(&world, &finding.object);
                 let context = || format!("{}: {}: {fix:?}", self.name, self.line_of(finding));
                 match fix.aim {
-                    FixGoal::Frees => assert!(stored.is_none(), "still there: {}", context()),
+                    FixGoal::Frees => assert!(stored.is_none(), "not deleted: {}", context()),
                     FixGoal::Keeps => {
                         assert!(
                             stored.is_some_and(|object| !object.meta.is_deleting()),
-                            "gone: {}",
+                            "deleted or terminating: {}",
                             context()
                         );
                     }
                     FixGoal::Repairs => {
-                        let again = Findings::of_world(&world);
-                        let same = |other: &&Finding| {
+                        let new_findings = Findings::of_world(&world);
+                        let is_same_problem = |other: &&Finding| {
                             other.object.key() == finding.object.key() && other.problem == finding.problem
                         };
-                        let left = again.diagnosis().findings.iter().find(same);
-                        assert!(left.is_none(), "not repaired: {}", context());
+                        let remaining = new_findings.diagnosis().findings.iter().find(is_same_problem);
+                        assert!(remaining.is_none(), "not repaired: {}", context());
                     }
                 }
             }
@@ -137,7 +137,7 @@ impl DiagnosedWorld {
     }
 }
 
-fn stored<'w>(world: &'w World, object: &Object) -> Option<&'w Object> {
+fn stored_object<'w>(world: &'w World, object: &Object) -> Option<&'w Object> {
     let stored = world.api().get(&object.key())?;
     (stored.meta.uid == object.meta.uid).then_some(stored)
 }
@@ -148,12 +148,12 @@ fn summary_line(finding: &FindingReport) -> String {
         .iter()
         .filter(|link| link.cause)
         .map(|link| {
-            let what = link
+            let blocker_name = link
                 .finalizer
                 .as_deref()
                 .or(link.reference.as_deref())
                 .unwrap_or_default();
-            format!("{} {} {what}", link.of, link.blocker)
+            format!("{} {} {blocker_name}", link.of, link.blocker)
                 .trim_end()
                 .to_owned()
         })

@@ -1,16 +1,16 @@
 //! The text, Markdown and JSON forms of a diagnosis.
 
 use super::DiagnosedWorld;
-use crate::support::notation::dump;
+use crate::support::notation::build_dump;
 use kubeloupe_core::sim::Config;
 use kubeloupe_formats::text::Lang;
 
 #[test]
 fn identical_findings_are_reported_once_with_a_count() {
-    let pods: String = (0..300)
+    let config_maps: String = (0..300)
         .map(|number| format!("v1 ConfigMap a/c{number:03}#u{number} del=60/0 fin=example.com/hold\n"))
         .collect();
-    let diagnosed = DiagnosedWorld::from_bytes("many", &dump(&pods), Config::default());
+    let diagnosed = DiagnosedWorld::from_bytes("many", &build_dump(&config_maps), Config::default());
     assert_eq!(diagnosed.report().findings.len(), 300);
     for lang in Lang::ALL {
         for text in [diagnosed.findings.text(lang), diagnosed.findings.markdown(lang)] {
@@ -103,8 +103,11 @@ fn json_report_has_stable_keys() {
         ["at", "blocker", "cause", "depth", "finalizer", "of", "what"]
     );
     assert_eq!(keys(&stuck["fixes"][0]["edits"][0]), ["command", "edit", "ref"]);
-    let known = &report["finalizers"]["kubernetes.io/pvc-protection"];
-    assert_eq!(keys(known), ["by", "obstacle", "owner", "source", "when"]);
+    let finalizer_info = &report["finalizers"]["kubernetes.io/pvc-protection"];
+    assert_eq!(
+        keys(finalizer_info),
+        ["by", "obstacle", "owner", "source", "when"]
+    );
     assert_eq!(
         report["counts"],
         serde_json::json!({"stuck": 20, "uncollectable": 2})
@@ -113,7 +116,8 @@ fn json_report_has_stable_keys() {
 
 #[test]
 fn healthy_cluster_has_no_problems() {
-    let diagnosed = DiagnosedWorld::from_bytes("healthy", &dump("v1 ConfigMap a/x#x"), Config::default());
+    let diagnosed =
+        DiagnosedWorld::from_bytes("healthy", &build_dump("v1 ConfigMap a/x#x"), Config::default());
     assert!(!diagnosed.findings.is_anything_wrong());
     assert!(
         diagnosed
@@ -122,14 +126,14 @@ fn healthy_cluster_has_no_problems() {
             .contains("No problems were found")
     );
     assert!(diagnosed.findings.markdown(Lang::Zh).contains("没有发现问题"));
-    let unknown = DiagnosedWorld::from_bytes(
+    let unknown_owner = DiagnosedWorld::from_bytes(
         "unknown",
-        &dump("v1 Pod a/p#p node=n own=apps/v1|ReplicaSet|r|r"),
+        &build_dump("v1 Pod a/p#p node=n own=apps/v1|ReplicaSet|r|r"),
         Config::default(),
     );
-    assert!(!unknown.findings.is_anything_wrong());
+    assert!(!unknown_owner.findings.is_anything_wrong());
     assert!(
-        unknown
+        unknown_owner
             .findings
             .text(Lang::En)
             .contains("kubectl get replicasets.apps -A")

@@ -1,7 +1,7 @@
 //! Minimal inputs for each kind of finding.
 
 use super::DiagnosedWorld;
-use crate::support::notation::dump;
+use crate::support::notation::build_dump;
 use kubeloupe_core::sim::Config;
 use std::collections::BTreeSet;
 
@@ -370,23 +370,23 @@ const VECTORS: &[(&str, &str, &[&str])] = &[
 #[test]
 fn each_vector_has_exactly_its_expected_findings() {
     let mut mismatches = Vec::new();
-    let mut fixes = 0;
+    let mut fix_count = 0;
     for (name, objects, expected) in VECTORS {
-        let diagnosed = DiagnosedWorld::from_bytes(name, &dump(objects), Config::default());
+        let diagnosed = DiagnosedWorld::from_bytes(name, &build_dump(objects), Config::default());
         let lines = diagnosed.lines();
         let expected: BTreeSet<String> = expected.iter().map(|line| (*line).to_owned()).collect();
         if lines != expected {
             mismatches.push(format!("{name}: {lines:#?}, expected {expected:#?}"));
         }
-        fixes += diagnosed.check_fixes();
+        fix_count += diagnosed.check_fixes();
     }
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
-    assert!(fixes > 40, "{fixes}");
+    assert!(fix_count > 40, "{fix_count}");
 }
 
 #[test]
 fn namespace_conditions_reveal_content_missing_from_the_dump() {
-    let namespace = |conditions: serde_json::Value| {
+    let diagnose_namespace = |conditions: serde_json::Value| {
         let list = serde_json::json!({"apiVersion": "v1", "kind": "List", "items": [
             {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a", "uid": "n",
                 "deletionTimestamp": "2026-01-01T00:00:00Z"},
@@ -396,7 +396,7 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
     };
     let remaining = serde_json::json!([{"type": "NamespaceContentRemaining", "status": "True", "reason": "SomeResourcesRemain",
         "message": "Some resources are remaining: widgets.example.com has 2 resource instances"}]);
-    let diagnosed = namespace(remaining);
+    let diagnosed = diagnose_namespace(remaining);
     let finding = &diagnosed.report().findings[0];
     assert_eq!((finding.outcome, finding.at.as_deref()), ("cannot verify", None));
     assert!(
@@ -409,7 +409,7 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
 
     let discovery = serde_json::json!([{"type": "NamespaceDeletionDiscoveryFailure", "status": "True",
         "reason": "DiscoveryFailed", "message": "Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: broken.example.com/v1: stale GroupVersion discovery: broken.example.com/v1"}]);
-    let diagnosed = namespace(discovery);
+    let diagnosed = diagnose_namespace(discovery);
     assert_eq!(
         diagnosed.lines(),
         BTreeSet::from(["stuck terminating Namespace a: Namespace a discovery".to_owned()])
@@ -420,14 +420,14 @@ fn namespace_conditions_reveal_content_missing_from_the_dump() {
 /// There are two nodes. One of them has a stale Lease, last renewed a minute ago.
 #[test]
 fn pod_on_node_with_stale_lease_is_stuck() {
-    let mut list: serde_json::Value = serde_json::from_slice(&dump(
+    let mut list: serde_json::Value = serde_json::from_slice(&build_dump(
         "v1 Pod a/one#o node=n1 del=10/30
          v1 Pod a/two#t node=n2 del=10/30",
     ))
     .expect("valid JSON");
-    for (node, renewed) in [("n1", "2026-01-01T11:58:59Z"), ("n2", "2026-01-01T11:59:55Z")] {
+    for (node, renew_time) in [("n1", "2026-01-01T11:58:59Z"), ("n2", "2026-01-01T11:59:55Z")] {
         let lease = serde_json::json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
-            "metadata": {"name": node, "namespace": "kube-node-lease", "uid": node}, "spec": {"renewTime": renewed}});
+            "metadata": {"name": node, "namespace": "kube-node-lease", "uid": node}, "spec": {"renewTime": renew_time}});
         list["items"].as_array_mut().expect("a list").push(lease);
     }
     let diagnosed = DiagnosedWorld::from_bytes("leases", list.to_string().as_bytes(), Config::default());

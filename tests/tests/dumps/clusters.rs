@@ -94,14 +94,14 @@ fn crds_define_kinds() {
             .dump
             .objects
             .iter()
-            .find(|object| loaded.name(object).starts_with("Tenant "))
+            .find(|object| loaded.reference(object).starts_with("Tenant "))
             .unwrap()
             .kind,
     );
     assert!(!tenant.is_namespaced());
-    let definition = loaded.object("CustomResourceDefinition databases.db.example.com");
-    let Facts::Crd(facts) = &definition.facts else {
-        panic!("{:?}", definition.facts)
+    let crd = loaded.object("CustomResourceDefinition databases.db.example.com");
+    let Facts::Crd(facts) = &crd.facts else {
+        panic!("{:?}", crd.facts)
     };
     assert_eq!(facts.defines, Some(loaded.object("Database data/orders").kind));
     assert_eq!(loaded.dump.short_names.len(), 1);
@@ -119,7 +119,7 @@ fn kinds_without_a_crd_are_inferred_from_their_objects() {
         (KindSource::Objects, true)
     );
     assert_eq!(loaded.text(kind.resource), "databases");
-    let assumed: Vec<&str> = loaded
+    let assumed_kinds: Vec<&str> = loaded
         .dump
         .notes
         .iter()
@@ -128,7 +128,7 @@ fn kinds_without_a_crd_are_inferred_from_their_objects() {
             _ => None,
         })
         .collect();
-    assert_eq!(assumed, ["Database", "Tenant"]);
+    assert_eq!(assumed_kinds, ["Database", "Tenant"]);
 }
 
 #[test]
@@ -175,9 +175,9 @@ spec:
         read(json),
         read_file("dumps/shop-cluster/everything.json"),
     ] {
-        let everything = format!("{:?} {:?}", loaded.cluster, loaded.dump);
+        let debug_output = format!("{:?} {:?}", loaded.cluster, loaded.dump);
         for secret in ["hunter2", "aHVudGVyMg", "TOKEN", "password", "last-applied"] {
-            assert!(!everything.contains(secret), "{secret}");
+            assert!(!debug_output.contains(secret), "{secret}");
         }
     }
 }

@@ -2,13 +2,13 @@
 
 use super::{read, try_read, try_read_sources};
 use kubeloupe_formats::dump::{Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use kubeloupe_formats::{Expected, Found, LoadError, Problem};
 
-fn error(text: &str) -> LoadError {
+fn read_error(text: &str) -> LoadError {
     match try_read(text) {
-        Ok(loaded) => panic!("expected an error, but read: {:?}", loaded.refs()),
+        Ok(loaded) => panic!("expected an error, but read: {:?}", loaded.references()),
         Err(error) => error,
     }
 }
@@ -17,18 +17,18 @@ fn error(text: &str) -> LoadError {
 fn errors_report_position_and_field() {
     let text = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  \
                 name: b\n  finalizers: x\n";
-    let found = error(text);
+    let error = read_error(text);
     assert_eq!(
         (
-            found.place.source.as_str(),
-            found.place.document,
-            found.place.line
+            error.place.source.as_str(),
+            error.place.document,
+            error.place.line
         ),
         ("input", 2, 10)
     );
-    assert_eq!(found.field, "metadata.finalizers");
+    assert_eq!(error.field, "metadata.finalizers");
     assert_eq!(
-        found.problem,
+        error.problem,
         Problem::WrongType {
             expected: Expected::List,
             found: Found::Text
@@ -36,41 +36,42 @@ fn errors_report_position_and_field() {
     );
 
     let json = "{\"kind\":\"List\",\n \"items\":[\n  {\"metadata\":{\"name\":5}}]}";
-    let found = error(json);
-    assert_eq!((found.place.document, found.place.line), (1, 3));
-    assert_eq!(found.field, "items[0].metadata.name");
+    let error = read_error(json);
+    assert_eq!((error.place.document, error.place.line), (1, 3));
+    assert_eq!(error.field, "items[0].metadata.name");
     assert_eq!(
-        found.problem,
+        error.problem,
         Problem::WrongType {
             expected: Expected::Text,
             found: Found::Number
         }
     );
 
-    let found = error("{}\n{\"a\": tru}");
-    assert_eq!((found.place.document, found.place.line), (2, 2));
-    assert!(matches!(found.problem, Problem::Syntax(_)));
+    let error = read_error("{}\n{\"a\": tru}");
+    assert_eq!((error.place.document, error.place.line), (2, 2));
+    assert!(matches!(error.problem, Problem::Syntax(_)));
 
-    let found = error("kind: ConfigMap\nmetadata: {name: a,\n");
+    let error = read_error("kind: ConfigMap\nmetadata: {name: a,\n");
     assert!(
-        matches!(found.problem, Problem::Syntax(_) | Problem::Truncated),
-        "{found:?}"
+        matches!(error.problem, Problem::Syntax(_) | Problem::Truncated),
+        "{error:?}"
     );
 
-    let found = error("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n  creationTimestamp: yesterday\n");
-    assert_eq!(found.field, "metadata.creationTimestamp");
+    let error =
+        read_error("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n  creationTimestamp: yesterday\n");
+    assert_eq!(error.field, "metadata.creationTimestamp");
     assert!(matches!(
-        found.problem,
+        error.problem,
         Problem::Unreadable {
             expected: Expected::Timestamp,
             ..
         }
     ));
 
-    let found = error("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n  labels:\n    version: 1.10\n");
-    assert_eq!(found.field, "metadata.labels.version");
+    let error = read_error("apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n  labels:\n    version: 1.10\n");
+    assert_eq!(error.field, "metadata.labels.version");
     assert_eq!(
-        found.problem,
+        error.problem,
         Problem::WrongType {
             expected: Expected::Text,
             found: Found::Number
@@ -80,12 +81,12 @@ fn errors_report_position_and_field() {
 
 #[test]
 fn plain_scalars_are_typed_as_in_kubectl() {
-    let labelled = |value: &str| {
+    let manifest_with_label = |value: &str| {
         format!(
             "apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a, namespace: b, labels: {{x: {value}}}}}\n"
         )
     };
-    for (written, kept) in [
+    for (scalar, expected) in [
         ("1234e567", "1234e567"),
         ("5eed3b01", "5eed3b01"),
         ("\"123\"", "123"),
@@ -93,34 +94,34 @@ fn plain_scalars_are_typed_as_in_kubectl() {
         ("~", ""),
         ("'~'", "~"),
     ] {
-        let loaded = read(&labelled(written));
+        let loaded = read(&manifest_with_label(scalar));
         assert_eq!(
             loaded.text(loaded.dump.objects[0].meta.labels[0].1),
-            kept,
-            "{written}"
+            expected,
+            "{scalar}"
         );
     }
-    for (written, found) in [
+    for (scalar, found) in [
         ("123", Found::Number),
         ("0755", Found::Number),
         ("1e5", Found::Number),
         ("yes", Found::Bool),
     ] {
-        let error = error(&labelled(written));
+        let error = read_error(&manifest_with_label(scalar));
         assert_eq!(
             error.problem,
             Problem::WrongType {
                 expected: Expected::Text,
                 found
             },
-            "{written}"
+            "{scalar}"
         );
         assert_eq!(error.field, "metadata.labels.x");
         assert!(error.to_string().contains("quotes"), "{error}");
     }
-    let everything = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: b}\n\
+    let odd_scalars = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: b}\n\
                       data: {1e999: .inf, 8080: .nan, yes: 0777, ~: [1234e567, !foo x]}\n";
-    assert_eq!(read(everything).refs(), ["ConfigMap b/a"]);
+    assert_eq!(read(odd_scalars).references(), ["ConfigMap b/a"]);
 }
 
 #[test]
@@ -132,7 +133,7 @@ fn input_that_is_not_a_dump_is_rejected() {
         ("{\"kind\":\"List\",\"items\":[", Problem::Truncated),
         ("{\"kind\":\"List\",\"items\":[]} and so on", Problem::StrayText),
     ] {
-        assert_eq!(error(text).problem, problem, "{text:?}");
+        assert_eq!(read_error(text).problem, problem, "{text:?}");
     }
     for (bytes, problem) in [
         (&b"\x1f\x8b\x08\0"[..], Problem::Damaged),
@@ -141,18 +142,18 @@ fn input_that_is_not_a_dump_is_rejected() {
         (b"\xff\xfe{", Problem::NotText),
         (b"a: \xff\n", Problem::NotText),
     ] {
-        let Err(found) = try_read_sources(&[("input", bytes)], &Options::default()) else {
+        let Err(error) = try_read_sources(&[("input", bytes)], &Options::default()) else {
             panic!("expected an error")
         };
-        assert_eq!(found.problem, problem);
+        assert_eq!(error.problem, problem);
     }
     assert!(read("{\"kind\":\"List\",\"items\":[]}").dump.objects.is_empty());
 }
 
 #[test]
 fn invalid_source_leaves_the_cluster_unchanged() {
-    let mut cluster = built_in(37);
-    let kinds = cluster.kinds.len();
+    let mut cluster = built_in_cluster(37);
+    let kind_count = cluster.kinds.len();
     let good = br#"{"apiVersion":"x.example.com/v1","kind":"Thing","metadata":{"name":"a"}}"#;
     let sources = [
         Source {
@@ -166,5 +167,5 @@ fn invalid_source_leaves_the_cluster_unchanged() {
     ];
     let error = read_dump(&sources, &mut cluster, &Options::default()).unwrap_err();
     assert_eq!(error.place.source, "bad");
-    assert_eq!(cluster.kinds.len(), kinds);
+    assert_eq!(cluster.kinds.len(), kind_count);
 }

@@ -12,7 +12,7 @@ use kubeloupe_formats::limits::Limit;
 fn crlf_line_endings_are_stripped_from_values() {
     let loaded = read_file("cases/59-crlf-multidoc.yaml");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         [
             "ConfigMap team-a/one",
             "ConfigMap team-a/two",
@@ -28,7 +28,7 @@ fn crlf_line_endings_are_stripped_from_values() {
 fn document_separator_variants_are_accepted() {
     let loaded = read_file("cases/61-separator-variants.yaml");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         ["ConfigMap team-a/a", "ConfigMap team-a/b", "ConfigMap team-a/c"]
     );
 }
@@ -37,7 +37,7 @@ fn document_separator_variants_are_accepted() {
 fn cluster_info_dump_with_logs_is_read() {
     let loaded = read_file("cases/62-cluster-info-dump-stream.json");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         ["Node n1", "ReplicaSet default/web-1", "Pod default/web-1-a"]
     );
     let owner = loaded.object("Pod default/web-1-a").meta.owner_references[0];
@@ -51,7 +51,7 @@ fn cluster_info_dump_with_logs_is_read() {
 #[test]
 fn kubectl_warnings_are_skipped_and_reported() {
     let loaded = read_file("cases/64-warnings-mixed-in.yaml.txt");
-    assert_eq!(loaded.refs(), ["ConfigMap team-a/x"]);
+    assert_eq!(loaded.references(), ["ConfigMap team-a/x"]);
     let groups = loaded.dump.notes.iter().find_map(|note| match note {
         Note::IncompleteDiscovery { groups, place } => Some((groups.clone(), place.line)),
         _ => None,
@@ -59,17 +59,17 @@ fn kubectl_warnings_are_skipped_and_reported() {
     assert_eq!(groups, Some((vec!["metrics.k8s.io/v1beta1".to_owned()], 4)));
     assert!(loaded.cluster.discovery_failure.is_some());
     let loaded = read_file("cases/64-warnings-mixed-in.json.txt");
-    assert_eq!(loaded.refs(), ["ConfigMap team-a/y"]);
+    assert_eq!(loaded.references(), ["ConfigMap team-a/y"]);
 }
 
 #[test]
 fn objects_that_resemble_lists_are_not_unpacked() {
     let loaded = read_file("cases/65-typed-lists-and-list-lookalikes.podlist.json");
-    assert_eq!(loaded.refs(), ["Pod default/p1"]);
+    assert_eq!(loaded.references(), ["Pod default/p1"]);
     assert_eq!(loaded.dump.objects[0].meta.owner_references.len(), 1);
     let loaded = read_file("cases/65-typed-lists-and-list-lookalikes.list.yaml");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         ["AllowList team-a/real-object", "PriceList team-a/has-items-field"]
     );
 }
@@ -77,9 +77,9 @@ fn objects_that_resemble_lists_are_not_unpacked() {
 #[test]
 fn typed_list_items_get_their_kind_in_any_field_order() {
     let items = r#""items":[{"metadata":{"name":"p","namespace":"n"},"spec":{"nodeName":"n1"},"status":{"phase":"Running"}}]"#;
-    let first = read(&format!(r#"{{"kind":"PodList","apiVersion":"v1",{items}}}"#));
-    let last = read(&format!(r#"{{"apiVersion":"v1",{items},"kind":"PodList"}}"#));
-    for loaded in [first, last] {
+    let kind_first = read(&format!(r#"{{"kind":"PodList","apiVersion":"v1",{items}}}"#));
+    let kind_last = read(&format!(r#"{{"apiVersion":"v1",{items},"kind":"PodList"}}"#));
+    for loaded in [kind_first, kind_last] {
         let Facts::Pod(pod) = &loaded.object("Pod n/p").facts else {
             panic!("not a pod")
         };
@@ -97,7 +97,7 @@ fn nested_lists_arrays_and_concatenated_objects_are_read() {
         format!("[{object}]"),
         format!("{object}{object}\n{object}"),
     ] {
-        assert_eq!(read(&text).refs(), ["ConfigMap n/a"], "{text}");
+        assert_eq!(read(&text).references(), ["ConfigMap n/a"], "{text}");
     }
 }
 
@@ -105,7 +105,7 @@ fn nested_lists_arrays_and_concatenated_objects_are_read() {
 fn aliases_are_expanded_up_to_the_limit() {
     let loaded = read_file("cases/67-anchors-and-aliases.yaml");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         [
             "ConfigMap team-a/first",
             "ConfigMap team-a/second",
@@ -117,7 +117,7 @@ fn aliases_are_expanded_up_to_the_limit() {
         assert_eq!(owner.uid, loaded.object("ConfigMap team-a/first").meta.uid);
     }
     assert_eq!(
-        read_file("cases/67-anchors-and-aliases.many.yaml").refs(),
+        read_file("cases/67-anchors-and-aliases.many.yaml").references(),
         ["ConfigMap team-a/tpl"]
     );
     let bomb = read_data("cases/67-anchors-and-aliases.bomb.yaml");
@@ -141,7 +141,7 @@ fn aliases_are_expanded_up_to_the_limit() {
 fn missing_fields_are_filled_in_and_noted() {
     let loaded = read_file("cases/69-missing-uid-and-nulls.yaml");
     assert_eq!(
-        loaded.refs(),
+        loaded.references(),
         [
             "Pod qa/cron-1-abcde",
             "Job qa/cron-2",
@@ -169,17 +169,17 @@ fn missing_fields_are_filled_in_and_noted() {
         loaded.object("Job qa/cron-2").meta.uid
     );
     // The owner was guessed by name. The dump records this, so that results can list it as an assumption.
-    let guessed = (
+    let guessed_edge = (
         loaded.object("Pod qa/cron-2-fghij").meta.uid,
         owner_uid("Pod qa/cron-2-fghij"),
     );
-    assert_eq!(loaded.dump.guessed_owners, [guessed]);
+    assert_eq!(loaded.dump.guessed_owners, [guessed_edge]);
     assert!(
         loaded
             .dump
             .config(Config::default())
             .guessed_owners
-            .contains(&guessed)
+            .contains(&guessed_edge)
     );
     for (variant, count) in [
         ("UidMadeUp", 2),
@@ -203,7 +203,7 @@ fn missing_fields_are_filled_in_and_noted() {
 #[test]
 fn every_case_is_readable() {
     let directory = data_path("cases");
-    let mut read = 0;
+    let mut read_count = 0;
     for entry in std::fs::read_dir(directory).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_str().unwrap().to_owned();
@@ -215,9 +215,9 @@ fn every_case_is_readable() {
         }
         let loaded = read_file(&format!("cases/{name}"));
         assert!(!loaded.dump.objects.is_empty(), "{name}");
-        read += 1;
+        read_count += 1;
     }
-    assert!(read > 40, "{read}");
+    assert!(read_count > 40, "{read_count}");
 }
 
 #[test]
@@ -243,10 +243,10 @@ fn newest_timestamp_becomes_the_start_of_virtual_time() {
 
 #[test]
 fn newer_copy_of_a_duplicate_object_wins() {
-    let object = |uid: &str, version: u32, created: u32| {
+    let object = |uid: &str, version: u32, creation_second: u32| {
         format!(
             r#"{{"apiVersion":"v1","kind":"ConfigMap","metadata":{{"name":"a","namespace":"n","uid":"{uid}",
-            "resourceVersion":"{version}","creationTimestamp":"2024-05-01T10:00:0{created}Z"}}}}"#
+            "resourceVersion":"{version}","creationTimestamp":"2024-05-01T10:00:0{creation_second}Z"}}}}"#
         )
     };
     let loaded = read(&(object("u1", 7, 0) + &object("u1", 5, 0)));
@@ -271,5 +271,5 @@ fn utf16_input_from_powershell_is_read() {
         .flat_map(u16::to_le_bytes)
         .collect();
     let loaded = try_read_sources(&[("input", &bytes)], &Options::default()).unwrap();
-    assert_eq!(loaded.refs(), ["ConfigMap n/ä"]);
+    assert_eq!(loaded.references(), ["ConfigMap n/ä"]);
 }

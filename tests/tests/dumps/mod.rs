@@ -9,44 +9,44 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dump::{Dump, Options, read_dump};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::input::Source;
 use std::collections::BTreeMap;
 
-struct Loaded {
+struct LoadedDump {
     cluster: Cluster,
     dump: Dump,
 }
 
-fn try_read_sources(sources: &[(&str, &[u8])], options: &Options) -> Result<Loaded, LoadError> {
-    let mut cluster = built_in(37);
+fn try_read_sources(sources: &[(&str, &[u8])], options: &Options) -> Result<LoadedDump, LoadError> {
+    let mut cluster = built_in_cluster(37);
     let sources: Vec<Source<'_>> = sources
         .iter()
         .map(|&(name, bytes)| Source { name, bytes })
         .collect();
     let dump = read_dump(&sources, &mut cluster, options)?;
-    Ok(Loaded { cluster, dump })
+    Ok(LoadedDump { cluster, dump })
 }
 
-fn try_read(text: &str) -> Result<Loaded, LoadError> {
+fn try_read(text: &str) -> Result<LoadedDump, LoadError> {
     try_read_sources(&[("input", text.as_bytes())], &Options::default())
 }
 
-fn read(text: &str) -> Loaded {
+fn read(text: &str) -> LoadedDump {
     try_read(text).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn read_file(name: &str) -> Loaded {
+fn read_file(name: &str) -> LoadedDump {
     try_read_sources(&[(name, &read_data(name))], &Options::default())
         .unwrap_or_else(|error| panic!("{error}"))
 }
 
-impl Loaded {
+impl LoadedDump {
     fn text(&self, name: Name) -> &str {
         self.cluster.names.text(name)
     }
 
-    fn name(&self, object: &Object) -> String {
+    fn reference(&self, object: &Object) -> String {
         let kind = self.text(self.cluster.kinds.get(object.kind).kind);
         let name = self.text(object.meta.name);
         match self.text(object.meta.namespace) {
@@ -55,13 +55,21 @@ impl Loaded {
         }
     }
 
-    fn refs(&self) -> Vec<String> {
-        self.dump.objects.iter().map(|object| self.name(object)).collect()
+    fn references(&self) -> Vec<String> {
+        self.dump
+            .objects
+            .iter()
+            .map(|object| self.reference(object))
+            .collect()
     }
 
     fn object(&self, name: &str) -> &Object {
-        let found = self.dump.objects.iter().find(|object| self.name(object) == name);
-        found.unwrap_or_else(|| panic!("no {name} among {:?}", self.refs()))
+        let found = self
+            .dump
+            .objects
+            .iter()
+            .find(|object| self.reference(object) == name);
+        found.unwrap_or_else(|| panic!("no {name} among {:?}", self.references()))
     }
 
     /// Describes every object as a string, so that two loaded dumps can be compared.
@@ -120,7 +128,7 @@ impl Loaded {
         self.dump
             .objects
             .iter()
-            .map(|object| (self.name(object), describe(object)))
+            .map(|object| (self.reference(object), describe(object)))
             .collect()
     }
 }

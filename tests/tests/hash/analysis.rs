@@ -18,13 +18,13 @@ fn template(image: &str) -> Template {
 
 #[test]
 fn explanation_maps_the_hash_input_to_fields() {
-    let given = template("nginx");
-    let prepared = prepare(&given, Form::Manifest, 37).unwrap();
-    let explained = explain(&prepared, &given).unwrap();
-    assert_eq!(explained.text, prepared.dump());
+    let input_template = template("nginx");
+    let prepared = prepare(&input_template, Form::Manifest, 37).unwrap();
+    let explanation = explain(&prepared, &input_template).unwrap();
+    assert_eq!(explanation.text, prepared.dump());
     let origin = |field: &str| {
-        let part = explained.parts.iter().find(|part| part.field == field).unwrap();
-        (part.origin, &explained.text[part.start..part.end])
+        let part = explanation.parts.iter().find(|part| part.field == field).unwrap();
+        (part.origin, &explanation.text[part.start..part.end])
     };
     assert_eq!(
         origin("spec.containers[0].image"),
@@ -38,45 +38,48 @@ fn explanation_maps_the_hash_input_to_fields() {
         origin("spec.containers[0].command"),
         (Origin::Zero, "Command:([]string)<nil>")
     );
-    let (rewritten, text) = origin("spec.containers[0].resources.limits[memory]");
-    assert_eq!(rewritten, Origin::Rewritten);
+    let (memory_origin, text) = origin("spec.containers[0].resources.limits[memory]");
+    assert_eq!(memory_origin, Origin::Rewritten);
     assert!(text.contains("s:(string)1Gi"), "{text}");
     assert_eq!(origin("metadata.labels[app]"), (Origin::Given, "app:web"));
 
     // Any two parts are either nested or disjoint. Only brackets, spaces and names separate them.
-    let mut open: Vec<usize> = Vec::new();
+    let mut enclosing_ends: Vec<usize> = Vec::new();
     let mut last_end = 0;
-    for part in &explained.parts {
-        open.truncate(part.depth);
-        assert_eq!(open.len(), part.depth);
-        let limit = open.last().copied().unwrap_or(explained.text.len());
+    for part in &explanation.parts {
+        enclosing_ends.truncate(part.depth);
+        assert_eq!(enclosing_ends.len(), part.depth);
+        let limit = enclosing_ends.last().copied().unwrap_or(explanation.text.len());
         assert!(part.start < part.end && part.end <= limit, "{}", part.go);
         if part.is_leaf {
             assert!(part.start >= last_end, "{}", part.go);
             last_end = part.end;
         }
-        open.push(part.end);
+        enclosing_ends.push(part.end);
     }
 }
 
 #[test]
 fn comparisons_name_the_fields_that_differ() {
-    let explained = |template: &Template, minor| {
+    let explain_for_version = |template: &Template, minor| {
         let prepared = prepare(template, Form::Manifest, minor).unwrap();
         explain(&prepared, template).unwrap()
     };
     let (old, new) = (template("nginx:1"), template("nginx:2"));
-    let differences = compare(&explained(&old, 37), &explained(&new, 37));
+    let differences = compare(&explain_for_version(&old, 37), &explain_for_version(&new, 37));
     assert_eq!(differences.len(), 1);
     assert_eq!(differences[0].field, "spec.containers[0].image");
     assert_eq!(
         differences[0].dumped,
         Sides::Both("Image:(string)nginx:1".into(), "Image:(string)nginx:2".into())
     );
-    assert_eq!(compare(&explained(&old, 37), &explained(&old, 37)), []);
+    assert_eq!(
+        compare(&explain_for_version(&old, 37), &explain_for_version(&old, 37)),
+        []
+    );
 
     // Between 1.36 and 1.37, the hash input of every template differs in one field.
-    let differences = compare(&explained(&old, 36), &explained(&old, 37));
+    let differences = compare(&explain_for_version(&old, 36), &explain_for_version(&old, 37));
     let fields: Vec<(&str, bool)> = differences
         .iter()
         .map(|difference| {
@@ -88,39 +91,39 @@ fn comparisons_name_the_fields_that_differ() {
         .collect();
     assert_eq!(fields, [("spec.evictionResponders", true)]);
     // A field that only the older version has.
-    let differences = compare(&explained(&old, 35), &explained(&old, 36));
-    let first = |difference: &kubeloupe_core::hash::analyse::Difference| {
+    let differences = compare(&explain_for_version(&old, 35), &explain_for_version(&old, 36));
+    let field_only_in_first = |difference: &kubeloupe_core::hash::analyse::Difference| {
         matches!(difference.dumped, Sides::First(_)).then(|| difference.field.clone())
     };
     assert_eq!(
-        differences.iter().find_map(first).as_deref(),
+        differences.iter().find_map(field_only_in_first).as_deref(),
         Some("spec.workloadRef")
     );
 }
 
 #[test]
 fn equal_quantities_can_have_different_hashes() {
-    let with = |memory: &str| {
+    let prepare_with_memory = |memory: &str| {
         let template = template_of(&json!({ "spec": { "containers": [
             { "name": "c", "image": "a", "resources": { "limits": { "memory": memory } } }] } }));
         prepare(&template.unwrap(), Form::Manifest, 37).unwrap()
     };
-    let (a, b) = (with("1e9"), with("1G"));
+    let (a, b) = (prepare_with_memory("1e9"), prepare_with_memory("1G"));
     assert_ne!(a.hash(None), b.hash(None));
     assert!(a.equals_ignoring_hash(&b));
-    assert!(!a.equals_ignoring_hash(&with("1Gi")));
+    assert!(!a.equals_ignoring_hash(&prepare_with_memory("1Gi")));
 }
 
 #[test]
 fn hash_label_identifies_versions_and_collision_count() {
-    let given = template_of(&json!({
+    let input_template = template_of(&json!({
         "metadata": { "labels": { "app": "nginx" } },
         "spec": { "containers": [{ "name": "nginx", "image": "nginx" }] },
     }))
     .unwrap();
-    let stored = Template::new(prepare(&given, Form::Manifest, 22).unwrap().encoded()).unwrap();
-    let in_replica_set = stored.with_hash_label("6799fc88d8");
-    let sources = find_hash_sources(&in_replica_set, Form::Stored, "6799fc88d8", 5).unwrap();
+    let stored = Template::new(prepare(&input_template, Form::Manifest, 22).unwrap().encoded()).unwrap();
+    let replica_set_template = stored.with_hash_label("6799fc88d8");
+    let sources = find_hash_sources(&replica_set_template, Form::Stored, "6799fc88d8", 5).unwrap();
     let expected = [22, 21, 20, 19].map(|minor| HashSource {
         minor,
         collision_count: None,
@@ -173,18 +176,18 @@ fn collision_search_runs_in_slices_and_finds_a_collision() {
 /// Comparing content digests is equivalent to comparing templates (HS-6).
 #[test]
 fn content_digest_agrees_with_template_equality() {
-    let with = |spec: serde_json::Value| {
+    let prepare_with_spec = |spec: serde_json::Value| {
         let template =
             template_of(&json!({ "metadata": { "labels": { "app": "a" } }, "spec": spec })).unwrap();
         prepare(&template, Form::Manifest, NEWEST_MINOR).unwrap()
     };
-    let container = |more: serde_json::Value| {
+    let container = |extra_fields: serde_json::Value| {
         let mut container = json!({ "name": "c", "image": "i:1" });
         container
             .as_object_mut()
             .unwrap()
-            .extend(more.as_object().unwrap().clone());
-        with(json!({ "containers": [container] }))
+            .extend(extra_fields.as_object().unwrap().clone());
+        prepare_with_spec(json!({ "containers": [container] }))
     };
     let templates = [
         container(json!({})),
@@ -201,24 +204,28 @@ fn content_digest_agrees_with_template_equality() {
         container(json!({ "ports": [{ "containerPort": 80 }] })),
         container(json!({ "livenessProbe": { "httpGet": { "port": 80 } } })),
         container(json!({ "livenessProbe": { "httpGet": { "port": "80" } } })),
-        with(json!({ "containers": [{ "name": "c", "image": "i:2" }] })),
-        with(json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "a": "b" } })),
-        with(json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "ab": "" } })),
+        prepare_with_spec(json!({ "containers": [{ "name": "c", "image": "i:2" }] })),
+        prepare_with_spec(
+            json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "a": "b" } }),
+        ),
+        prepare_with_spec(
+            json!({ "containers": [{ "name": "c", "image": "i:1" }], "nodeSelector": { "ab": "" } }),
+        ),
     ];
-    let mut equal = 0;
+    let mut equal_pairs = 0;
     for (index, first) in templates.iter().enumerate() {
         for second in &templates[index + 1..] {
-            let same = first.equals_ignoring_hash(second);
-            equal += usize::from(same);
+            let is_equal = first.equals_ignoring_hash(second);
+            equal_pairs += usize::from(is_equal);
             assert_eq!(
                 first.content_digest() == second.content_digest(),
-                same,
+                is_equal,
                 "{:?}\n{:?}",
                 first.value(),
                 second.value()
             );
         }
     }
-    // Empty equals absent; 1e9, 1G and 1000M are equal, and so are both spellings of 1Ei.
-    assert_eq!(equal, 5);
+    // Empty equals absent; 1e9, 1G and 1000M are equal, and so are both notations of 1Ei.
+    assert_eq!(equal_pairs, 5);
 }

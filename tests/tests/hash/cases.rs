@@ -11,7 +11,7 @@ use kubeloupe_core::hash::{
 use kubeloupe_core::versions::Switches;
 use kubeloupe_core::workloads::history::{
     Controller, HistoryCall, HistoryContext, HistoryError, HistoryResponse, LabelledPod, Parent, Revision,
-    SelectedRevisions, choose, construct, list,
+    SelectedRevisions, construct, list, select_revisions,
 };
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::Limits;
@@ -19,13 +19,13 @@ use kubeloupe_formats::template::{TemplateObject, read_templates};
 
 fn case(name: &str) -> Vec<TemplateObject> {
     let path = data_path("cases").join(name);
-    let bytes = std::fs::read(path).expect("the case is there");
+    let bytes = std::fs::read(path).expect("the case exists");
     let source = Source { name, bytes: &bytes };
     read_templates(&[source], Limits::default()).expect("the case is readable")
 }
 
 /// The object's template as the API server of this version would store it, without the hash label.
-fn stored(object: &TemplateObject, minor: u32) -> Prepared {
+fn stored_template(object: &TemplateObject, minor: u32) -> Prepared {
     let template = object.template.clone().unwrap().without_hash_label();
     prepare(&template, Form::Manifest, minor).unwrap()
 }
@@ -47,20 +47,20 @@ fn case_52_collision_increments_the_count_and_changes_the_name() {
         panic!("none found");
     };
     let colliding = prepare(&collision.template, Form::Manifest, 37).unwrap();
-    let existing = stored(replica_set, 37);
+    let existing = stored_template(replica_set, 37);
     let name = |count| replica_set_name("cats", &colliding.hash(count).encoded(), true);
-    let taken = replica_set_name("cats", &existing.hash(None).encoded(), true);
-    assert_eq!(name(None), taken);
+    let existing_name = replica_set_name("cats", &existing.hash(None).encoded(), true);
+    assert_eq!(name(None), existing_name);
     // The Deployment owns the ReplicaSet, but the templates differ, so this is a collision.
     assert!(!colliding.equals_ignoring_hash(&existing));
     let outcome = deployment_collision(None, ExistingReplicaSet::Other);
     assert_eq!(outcome, DeploymentCollision::Count(1));
-    assert_ne!(name(Some(1)), taken);
+    assert_ne!(name(Some(1)), existing_name);
 }
 
 /// The StatefulSet that owns the revisions, with `count` as its `collisionCount` and `current` as `currentRevision`.
 fn parent(object: &TemplateObject, count: Option<i32>, current: &str, minor: u32) -> Parent {
-    let template = stored(object, minor);
+    let template = stored_template(object, minor);
     let labels: std::collections::BTreeMap<String, String> = object
         .template
         .as_ref()
@@ -100,18 +100,22 @@ fn revision(set: &Parent, name: &str, created_s: i64, data: &str, rebuilt: Optio
     }
 }
 
-/// Runs [`choose`] against an API server that accepts every call. Returns the result and the calls.
-fn run_choose(set: &Parent, revisions: &[Revision], semantic: bool) -> (SelectedRevisions, Vec<HistoryCall>) {
+/// Runs [`select_revisions`] against an API server that accepts every call. Returns the result and the calls.
+fn run_select_revisions(
+    set: &Parent,
+    revisions: &[Revision],
+    semantic: bool,
+) -> (SelectedRevisions, Vec<HistoryCall>) {
     let (mut responses, mut requests) = (Vec::new(), Vec::new());
     loop {
-        let mut calls = HistoryContext::new(&responses);
-        let outcome = choose(set, &list(set, revisions), semantic, &mut calls);
-        match (calls.pending_call(), outcome) {
+        let mut context = HistoryContext::new(&responses);
+        let outcome = select_revisions(set, &list(set, revisions), semantic, &mut context);
+        match (context.pending_call(), outcome) {
             (Some(call), Err(HistoryError::Pending)) => {
                 responses.push(HistoryResponse::Done);
                 requests.push(call);
             }
-            (None, Ok(chosen)) => return (chosen, requests),
+            (None, Ok(selected)) => return (selected, requests),
             other => panic!("{other:?}"),
         }
     }
@@ -125,7 +129,7 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
         revision(&set, "db-7c9f", 500, &set.data, None),
         revision(&set, "db-7c9d", 100, &set.data, None),
     ];
-    let (first, calls) = run_choose(&set, &duplicates, true);
+    let (first, calls) = run_select_revisions(&set, &duplicates, true);
     assert_eq!(
         (first.update.name.as_str(), first.current.name.as_str()),
         ("db-7c9f", "db-7c9d")
@@ -133,7 +137,7 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
     assert_eq!(calls, []);
     // After the rollout the newer revision is also the current one, and remains so.
     set.current_revision = first.update.name;
-    let (second, calls) = run_choose(&set, &duplicates, true);
+    let (second, calls) = run_select_revisions(&set, &duplicates, true);
     assert_eq!(
         (second.update.name.as_str(), second.current.name.as_str()),
         ("db-7c9f", "db-7c9f")
@@ -145,14 +149,14 @@ fn case_54_newer_duplicate_revision_is_chosen_without_writes() {
 fn case_56_null_timestamp_creates_a_revision_unless_compared_semantically() {
     let objects = case("56-null-timestamp-in-revision-data.yaml");
     let set = parent(&objects[0], None, "cache-84d9", 37);
-    let old = revision_data(&stored(&objects[0], 33), Integers::Float64);
+    let old = revision_data(&stored_template(&objects[0], 33), Integers::Float64);
     assert!(old.contains("\"creationTimestamp\":null"));
     assert_ne!(*old, *set.data);
-    let listed = [revision(&set, "cache-84d9", 100, &old, Some(&set.data))];
-    let (bytewise, calls) = run_choose(&set, &listed, false);
+    let revisions = [revision(&set, "cache-84d9", 100, &old, Some(&set.data))];
+    let (bytewise, calls) = run_select_revisions(&set, &revisions, false);
     assert_eq!(bytewise.update.number, 2);
     assert!(matches!(&calls[..], [HistoryCall::Create(created)] if created.name == bytewise.update.name));
-    let (semantic, calls) = run_choose(&set, &listed, true);
+    let (semantic, calls) = run_select_revisions(&set, &revisions, true);
     assert_eq!((semantic.update.name.as_str(), calls.len()), ("cache-84d9", 0));
 }
 
@@ -182,7 +186,7 @@ fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
         existing
             .labels
             .insert(REVISION_HASH_LABEL.to_owned(), label.to_owned());
-        let (_, calls) = run_choose(&set, &[existing], false);
+        let (_, calls) = run_select_revisions(&set, &[existing], false);
         let creates = matches!(&calls[..], [HistoryCall::Create(_)]);
         assert_eq!(creates, expect_create, "1.{minor} {label}: {calls:?}");
     }
@@ -192,13 +196,13 @@ fn numeric_hash_labels_distinguish_revisions_up_to_1_33() {
 #[test]
 fn revision_owner_must_match_by_name_since_1_36() {
     let objects = case("54-twin-revisions-same-number.yaml");
-    for (minor, listed) in [(35, 1), (36, 0)] {
+    for (minor, expected_count) in [(35, 1), (36, 0)] {
         let set = parent(&objects[0], None, "", minor);
         let mut existing = revision(&set, "db-1", 100, &set.data, None);
         if let Some(controller) = &mut existing.controller {
             controller.name = "renamed".to_owned();
         }
-        assert_eq!(list(&set, &[existing]).len(), listed, "1.{minor}");
+        assert_eq!(list(&set, &[existing]).len(), expected_count, "1.{minor}");
     }
 }
 
@@ -209,7 +213,7 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
     for (minor, expected) in [(30, "pod delete pod delete"), (31, "pod delete delete")] {
         let mut set = parent(&objects[0], None, "", minor);
         set.reference.kind = "DaemonSet".to_owned();
-        let labelled = |name: &str, number| {
+        let labelled_revision = |name: &str, number| {
             let mut result = revision(&set, name, 100, &set.data, None);
             result
                 .labels
@@ -217,17 +221,21 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
             result.number = number;
             result
         };
-        let revisions = [labelled("a", 1), labelled("b", 2), labelled("c", 3)];
+        let revisions = [
+            labelled_revision("a", 1),
+            labelled_revision("b", 2),
+            labelled_revision("c", 3),
+        ];
         let pods = [LabelledPod {
             name: "p".to_owned(),
             hash: Some("a".to_owned()),
             has_target: true,
         }];
         let (mut responses, mut requests) = (Vec::new(), Vec::new());
-        let kept = loop {
-            let mut calls = HistoryContext::new(&responses);
-            let outcome = construct(&set, &revisions, &pods, &mut calls);
-            match (calls.pending_call(), outcome) {
+        let current_name = loop {
+            let mut context = HistoryContext::new(&responses);
+            let outcome = construct(&set, &revisions, &pods, &mut context);
+            match (context.pending_call(), outcome) {
                 (Some(HistoryCall::LabelPod { .. }), _) => requests.push("pod"),
                 (Some(HistoryCall::Delete(_)), _) => requests.push("delete"),
                 (None, Ok(history)) => break history.current.name,
@@ -236,7 +244,7 @@ fn surplus_revisions_of_a_daemon_set_relabel_pods_once_since_1_31() {
             responses.push(HistoryResponse::Done);
         };
         assert_eq!(
-            (requests.join(" ").as_str(), kept.as_str()),
+            (requests.join(" ").as_str(), current_name.as_str()),
             (expected, "c"),
             "1.{minor}"
         );
@@ -256,7 +264,7 @@ fn case_58_label_from_another_hash_function_does_not_affect_equality() {
     assert_eq!(replica_set.hash_label.as_deref(), Some("olda1"));
     for minor in 29..=37 {
         let with_label = prepare(replica_set.template.as_ref().unwrap(), Form::Manifest, minor).unwrap();
-        assert!(stored(deployment, minor).equals_ignoring_hash(&with_label));
+        assert!(stored_template(deployment, minor).equals_ignoring_hash(&with_label));
     }
     let template: &Template = replica_set.template.as_ref().unwrap();
     assert_eq!(

@@ -106,8 +106,12 @@ fn hashes_and_names_match_specification_vectors() {
     );
     assert_eq!(untruncated.len(), 261);
 
-    let zero = template_of(&json!({})).unwrap();
-    let hash = |minor, count| pod_template_hash(&zero, minor, count).unwrap().encoded();
+    let empty_template = template_of(&json!({})).unwrap();
+    let hash = |minor, count| {
+        pod_template_hash(&empty_template, minor, count)
+            .unwrap()
+            .encoded()
+    };
     assert_eq!(hash(36, None), "85748b7f68");
     assert_eq!(hash(36, Some(1)), "b54bc767c");
     assert_eq!(hash(36, Some(2)), "65cc779bc4");
@@ -121,8 +125,8 @@ fn hashes_and_names_match_specification_vectors() {
 /// HS-12: up to 1.11 the label is the hash in decimal, and only the ReplicaSet's name has the encoded hash.
 #[test]
 fn labels_of_old_versions_are_decimal() {
-    let zero = template_of(&json!({})).unwrap();
-    let hash = pod_template_hash(&zero, 11, None).unwrap();
+    let empty_template = template_of(&json!({})).unwrap();
+    let hash = pod_template_hash(&empty_template, 11, None).unwrap();
     assert_eq!(hash.label(11), hash.sum.to_string());
     assert_eq!(hash.label(12), hash.encoded());
 }
@@ -138,7 +142,7 @@ fn fields_of_disabled_gates_are_dropped() {
         for (gate, treatment) in gates.as_object().unwrap() {
             for field in summary["fields"][gate].as_array().unwrap() {
                 let field = field.as_str().unwrap();
-                let template = template_of(&with_field(field)).unwrap();
+                let template = template_of(&template_with_field(field)).unwrap();
                 let prepared = prepare(&template, Form::Manifest, minor).unwrap();
                 if !prepared.unknown.is_empty() {
                     continue;
@@ -149,7 +153,7 @@ fn fields_of_disabled_gates_are_dropped() {
                     "kept" => vec![],
                     "volume and its mounts removed" => vec!["spec.volumes[]".to_owned()],
                     "dropped" | "set to Default" => vec![field.to_owned()],
-                    other => panic!("unknown fate {other}"),
+                    other => panic!("unknown treatment {other}"),
                 };
                 assert_eq!(gated, expected, "{field} in {version}");
                 checked += 1;
@@ -160,25 +164,25 @@ fn fields_of_disabled_gates_are_dropped() {
 }
 
 /// Returns a template in which only `field` is set. Its value has the type that the field requires.
-fn with_field(field: &str) -> Value {
+fn template_with_field(field: &str) -> Value {
     let mut template = json!({ "metadata": {}, "spec": {} });
-    let mut at = &mut template;
-    for step in field.split('.') {
-        at = match step.strip_suffix("[]") {
+    let mut cursor = &mut template;
+    for segment in field.split('.') {
+        cursor = match segment.strip_suffix("[]") {
             Some(name) => {
-                at[name] = json!([{}]);
-                &mut at[name][0]
+                cursor[name] = json!([{}]);
+                &mut cursor[name][0]
             }
             None => {
-                if at[step].is_null() {
-                    at[step] = json!({});
+                if cursor[segment].is_null() {
+                    cursor[segment] = json!({});
                 }
-                &mut at[step]
+                &mut cursor[segment]
             }
         };
     }
     let last = field.rsplit('.').next().unwrap();
-    *at = match last {
+    *cursor = match last {
         "hostUsers" => json!(true),
         "matchLabelKeys" | "mismatchLabelKeys" | "bindMountOptions" => json!(["a"]),
         "resourceClaims" | "claims" | "resizePolicy" | "restartPolicyRules" | "evictionResponders" => {
@@ -206,10 +210,10 @@ fn unknown_fields_are_reported() {
         unknown_fields(&template).unwrap(),
         ["metadata.annotation", "spec.containers[0].nam", "spec.nodename"]
     );
-    let unknown = |minor| prepare(&template, Form::Stored, minor).unwrap().unknown;
-    assert!(unknown(20).contains(&"spec.hostnameOverride".to_owned()));
-    assert!(unknown(37).contains(&"metadata.clusterName".to_owned()));
-    assert!(!unknown(20).contains(&"metadata.clusterName".to_owned()));
+    let unknown_in_version = |minor| prepare(&template, Form::Stored, minor).unwrap().unknown;
+    assert!(unknown_in_version(20).contains(&"spec.hostnameOverride".to_owned()));
+    assert!(unknown_in_version(37).contains(&"metadata.clusterName".to_owned()));
+    assert!(!unknown_in_version(20).contains(&"metadata.clusterName".to_owned()));
 }
 
 #[test]

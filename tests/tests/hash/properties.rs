@@ -110,21 +110,21 @@ proptest! {
         let manifest = random_template(minor, &choices);
         let prepared = prepare(&manifest, Form::Manifest, minor).unwrap();
         let stored = Template::new(prepared.encoded()).unwrap();
-        let again = prepare(&stored, Form::Stored, minor).unwrap();
-        prop_assert_eq!(again.dump(), prepared.dump());
-        prop_assert_eq!(again.hash(Some(3)), prepared.hash(Some(3)));
+        let prepared_again = prepare(&stored, Form::Stored, minor).unwrap();
+        prop_assert_eq!(prepared_again.dump(), prepared.dump());
+        prop_assert_eq!(prepared_again.hash(Some(3)), prepared.hash(Some(3)));
         // Defaulting is idempotent.
-        let twice = prepare(&stored, Form::Manifest, minor).unwrap();
-        prop_assert_eq!(twice.encoded(), prepared.encoded());
-        prop_assert!(again.equals_ignoring_hash(&prepared));
-        prop_assert_eq!(again.content_digest(), prepared.content_digest());
+        let defaulted_twice = prepare(&stored, Form::Manifest, minor).unwrap();
+        prop_assert_eq!(defaulted_twice.encoded(), prepared.encoded());
+        prop_assert!(prepared_again.equals_ignoring_hash(&prepared));
+        prop_assert_eq!(prepared_again.content_digest(), prepared.content_digest());
     }
 
     #[test]
     fn random_templates_are_equal_exactly_when_their_digests_are(
         minor in OLDEST_MINOR..=NEWEST_MINOR,
         choices in proptest::collection::vec(any::<u8>(), 0..200),
-        others in proptest::collection::vec(any::<u8>(), 0..200),
+        other_choices in proptest::collection::vec(any::<u8>(), 0..200),
     ) {
         let prepare_random = |choices: &[u8]| {
             let template = random_template(minor, choices);
@@ -137,7 +137,7 @@ proptest! {
             });
             prepare(&template.unwrap(), Form::Manifest, minor).unwrap()
         };
-        let (left, right) = (prepare_random(&choices), prepare_random(&others));
+        let (left, right) = (prepare_random(&choices), prepare_random(&other_choices));
         prop_assert_eq!(left.content_digest() == right.content_digest(), left.equals_ignoring_hash(&right));
     }
 
@@ -145,19 +145,19 @@ proptest! {
     fn changing_any_field_changes_the_hash_input(
         minor in OLDEST_MINOR..=NEWEST_MINOR,
         choices in proptest::collection::vec(any::<u8>(), 0..600),
-        which in any::<prop::sample::Index>(),
+        part_index in any::<prop::sample::Index>(),
     ) {
         let template = random_template(minor, &choices);
         let prepared = prepare(&template, Form::Stored, minor).unwrap();
-        let explained = explain(&prepared, &template).unwrap();
-        let set: Vec<_> = explained.parts.iter().filter(|part| part.is_leaf && part.origin == Origin::Given).collect();
-        if !set.is_empty() {
-            let field = &which.get(&set).field;
+        let explanation = explain(&prepared, &template).unwrap();
+        let explicit_parts: Vec<_> = explanation.parts.iter().filter(|part| part.is_leaf && part.origin == Origin::Given).collect();
+        if !explicit_parts.is_empty() {
+            let field = &part_index.get(&explicit_parts).field;
             let mut value = prepared.value().clone();
-            let changed = change(&mut value, field);
-            prop_assert!(changed, "{} is not there", field);
-            let changed = Template::new(value).unwrap();
-            let after = prepare(&changed, Form::Stored, minor).unwrap();
+            let is_changed = change_field(&mut value, field);
+            prop_assert!(is_changed, "{} cannot be changed", field);
+            let changed_template = Template::new(value).unwrap();
+            let after = prepare(&changed_template, Form::Stored, minor).unwrap();
             prop_assert_ne!(after.dump(), prepared.dump(), "{}", field);
         }
     }
@@ -169,7 +169,7 @@ proptest! {
 }
 
 /// Changes the value at the path `field` to another of the same type. Returns false if that is not possible.
-fn change(value: &mut Value, field: &str) -> bool {
+fn change_field(value: &mut Value, field: &str) -> bool {
     if field.is_empty() {
         match value {
             Value::Bool(flag) => *flag = !*flag,
@@ -183,14 +183,16 @@ fn change(value: &mut Value, field: &str) -> bool {
     }
     let field = field.strip_prefix('.').unwrap_or(field);
     if let Some(rest) = field.strip_prefix('[') {
-        let (step, rest) = rest.split_once(']').unwrap();
+        let (segment, rest) = rest.split_once(']').unwrap();
         return match value {
-            Value::List(elements) => change(&mut elements[step.parse::<usize>().unwrap()], rest),
-            other => other.get_mut(step).is_some_and(|value| change(value, rest)),
+            Value::List(elements) => change_field(&mut elements[segment.parse::<usize>().unwrap()], rest),
+            other => other
+                .get_mut(segment)
+                .is_some_and(|value| change_field(value, rest)),
         };
     }
     let end = field.find(['.', '[']).unwrap_or(field.len());
     value
         .get_mut(&field[..end])
-        .is_some_and(|value| change(value, &field[end..]))
+        .is_some_and(|value| change_field(value, &field[end..]))
 }

@@ -3,7 +3,9 @@
 use expect_test::{Expect, expect};
 use kubeloupe_formats::Source;
 use kubeloupe_formats::limits::{Limit, Limits};
-use kubeloupe_formats::template::{HashOptions, HashReport, describe_hash_error, minors_of, read_templates};
+use kubeloupe_formats::template::{
+    HashOptions, HashReport, describe_hash_error, parse_minors, read_templates,
+};
 use kubeloupe_formats::text::Lang;
 
 fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang: Lang) -> HashReport {
@@ -14,30 +16,30 @@ fn report(files: &[(&str, &str)], kubernetes: Option<&str>, explain: bool, lang:
             bytes: text.as_bytes(),
         })
         .collect();
-    let question = HashOptions {
-        minors: minors_of(kubernetes).unwrap(),
+    let options = HashOptions {
+        minors: parse_minors(kubernetes).unwrap(),
         collision_count: None,
         explain,
         most: 20,
     };
     let objects = read_templates(&sources, Limits::default()).unwrap();
-    HashReport::new(&objects, &question, |error| describe_hash_error(error, lang))
+    HashReport::new(&objects, &options, |error| describe_hash_error(error, lang))
 }
 
 #[test]
-fn every_spelling_of_a_version_selects_its_minor() {
+fn every_version_notation_selects_its_minor() {
     for version in ["1.31", "v1.31", "1.31.4", "1.31+", "v1.31.4-eks-2d5f260"] {
-        assert_eq!(minors_of(Some(version)), Some(vec![31]), "{version}");
+        assert_eq!(parse_minors(Some(version)), Some(vec![31]), "{version}");
     }
     for version in ["31", "v1.7.0", "1.99+", "2.31"] {
-        assert_eq!(minors_of(Some(version)), None, "{version}");
+        assert_eq!(parse_minors(Some(version)), None, "{version}");
     }
 }
 
 fn check(report: &HashReport, lang: Lang, expected: Expect) {
     let mut text = report.text(lang);
-    for remark in report.remarks(lang) {
-        text.push_str(&format!("\n! {remark}"));
+    for note in report.warnings(lang) {
+        text.push_str(&format!("\n! {note}"));
     }
     expected.assert_eq(&text);
 }
@@ -129,9 +131,9 @@ fn reports_explain_labels_fields_and_differences() {
     );
 
     let other = DEPLOYMENT.replace("image: nginx", "image: nginx:2");
-    let two = [("a.yaml", DEPLOYMENT), ("b.yaml", other.as_str())];
+    let two_files = [("a.yaml", DEPLOYMENT), ("b.yaml", other.as_str())];
     check(
-        &report(&two, None, true, Lang::En),
+        &report(&two_files, None, true, Lang::En),
         Lang::En,
         expect![[r#"
             Deployment shop/nginx (manifest)
@@ -204,7 +206,7 @@ fn input_without_templates_or_over_a_limit_is_rejected() {
             name: "x",
             bytes: text.as_bytes(),
         };
-        read_templates(&[source], limits).map(|found| found.len())
+        read_templates(&[source], limits).map(|templates| templates.len())
     };
     let error_message = |text: &str, limits| read(text, limits).unwrap_err().to_string();
     let limits = Limits::default();
@@ -217,8 +219,8 @@ fn input_without_templates_or_over_a_limit_is_rejected() {
     let number = DEPLOYMENT.replace("app: nginx", "app: .inf");
     let message = error_message(&number, limits);
     assert!(message.contains("app") && message.contains("quotes"), "{message}");
-    let small = limits.with(Limit::TemplateValues, 8);
-    assert!(error_message(DEPLOYMENT, small).contains("values per object"));
+    let small_limits = limits.with(Limit::TemplateValues, 8);
+    assert!(error_message(DEPLOYMENT, small_limits).contains("values per object"));
     assert!(
         error_message(
             &format!("{DEPLOYMENT}---{DEPLOYMENT}"),

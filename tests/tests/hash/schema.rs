@@ -14,7 +14,7 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
     assert_eq!(tables.len(), (NEWEST_MINOR - OLDEST_MINOR + 1) as usize);
     for (&minor, table) in &tables {
         let mut actual = BTreeMap::new();
-        collect(type_at(ROOT), minor, &mut actual);
+        collect_types(type_at(ROOT), minor, &mut actual);
         let names = |table: &BTreeMap<String, Definition>| table.keys().cloned().collect::<Vec<_>>();
         assert_eq!(names(&actual), names(table), "types of 1.{minor}");
         for (name, definition) in table {
@@ -32,10 +32,10 @@ fn the_compact_table_reproduces_the_table_of_every_version() {
 
 /// Returns the name that the tables use for a type. Unlike the printed name, it distinguishes core/v1 from meta/v1.
 fn name_of(ty: &Type) -> String {
-    let rest = |prefix: &str| ty.printed.strip_prefix(prefix).unwrap_or(ty.printed).to_owned();
+    let strip_prefix = |prefix: &str| ty.printed.strip_prefix(prefix).unwrap_or(ty.printed).to_owned();
     match (ty.package, ty.kind) {
-        (Package::Core, _) => format!("core.{}", rest("v1.")),
-        (Package::Meta, _) => format!("meta.{}", rest("v1.")),
+        (Package::Core, _) => format!("core.{}", strip_prefix("v1.")),
+        (Package::Meta, _) => format!("meta.{}", strip_prefix("v1.")),
         (Package::Named, _) => ty.printed.to_owned(),
         (Package::Plain, Kind::Pointer(target)) => format!("*{}", name_of(type_at(target))),
         (Package::Plain, Kind::Slice(element)) => format!("[]{}", name_of(type_at(element))),
@@ -46,18 +46,18 @@ fn name_of(ty: &Type) -> String {
     }
 }
 
-fn collect(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Definition>) {
+fn collect_types(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Definition>) {
     let name = name_of(ty);
     if table.contains_key(&name) || ty.kind == Kind::Opaque {
         return;
     }
     let struct_fields: Vec<&'static Field> = fields(ty, minor).collect();
     if ty.package != Package::Plain {
-        let part = |index: u16| name_of(type_at(index));
+        let type_name = |index: u16| name_of(type_at(index));
         let (kind, key, element) = match ty.kind {
             Kind::Struct(..) => ("struct", String::new(), String::new()),
-            Kind::Slice(element) => ("slice", String::new(), part(element)),
-            Kind::Map(key, element) => ("map", part(key), part(element)),
+            Kind::Slice(element) => ("slice", String::new(), type_name(element)),
+            Kind::Map(key, element) => ("map", type_name(key), type_name(element)),
             Kind::Bool => ("bool", String::new(), String::new()),
             Kind::Int32 => ("int32", String::new(), String::new()),
             Kind::Int64 => ("int64", String::new(), String::new()),
@@ -66,36 +66,36 @@ fn collect(ty: &'static Type, minor: u32, table: &mut BTreeMap<String, Definitio
             Kind::Uint8 => ("uint8", String::new(), String::new()),
             Kind::Uint64 => ("uint64", String::new(), String::new()),
             Kind::String => ("string", String::new(), String::new()),
-            Kind::Pointer(_) | Kind::Opaque => panic!("{name} is no named type"),
+            Kind::Pointer(_) | Kind::Opaque => panic!("{name} is not a named type"),
         };
-        let flag = |field: &Field, bit: u8| field.flags & bit != 0;
+        let has_flag = |field: &Field, bit: u8| field.flags & bit != 0;
         let definition = Definition {
             kind: kind.to_owned(),
-            printed: ty.printed.to_owned(),
+            printed_name: ty.printed.to_owned(),
             key,
             element,
             fields: struct_fields
                 .iter()
                 .map(|field| FieldDefinition {
                     go_name: field.go.to_owned(),
-                    json: field.json.to_owned(),
-                    go_type: part(field.of),
-                    printed: type_at(field.of).printed.to_owned(),
+                    json_name: field.json.to_owned(),
+                    go_type: type_name(field.of),
+                    printed_type: type_at(field.of).printed.to_owned(),
                     flags: [Field::EMBEDDED, Field::INLINE, Field::OMITEMPTY, Field::EXPORTED]
-                        .map(|bit| flag(field, bit)),
+                        .map(|bit| has_flag(field, bit)),
                 })
                 .collect(),
         };
         table.insert(name, definition);
     }
     for field in struct_fields {
-        collect(type_at(field.of), minor, table);
+        collect_types(type_at(field.of), minor, table);
     }
     match ty.kind {
-        Kind::Pointer(target) | Kind::Slice(target) => collect(type_at(target), minor, table),
+        Kind::Pointer(target) | Kind::Slice(target) => collect_types(type_at(target), minor, table),
         Kind::Map(key, element) => {
-            collect(type_at(key), minor, table);
-            collect(type_at(element), minor, table);
+            collect_types(type_at(key), minor, table);
+            collect_types(type_at(element), minor, table);
         }
         _ => {}
     }

@@ -7,33 +7,33 @@ pub(super) struct Input {
     pub(super) name: String,
     pub(super) bytes: Vec<u8>,
     /// The file was found in a folder instead of being named by the user.
-    pub(super) found: bool,
+    pub(super) is_from_folder: bool,
 }
 
-pub(super) fn input(given: &Value) -> Input {
-    let bytes = if let Some(entries) = given["tar"].as_array() {
+pub(super) fn input(spec: &Value) -> Input {
+    let bytes = if let Some(entries) = spec["tar"].as_array() {
         tar(entries)
-    } else if let Some(file) = given["file"].as_str() {
+    } else if let Some(file) = spec["file"].as_str() {
         read_data(file)
     } else {
-        let text = given["text"]
+        let text = spec["text"]
             .as_str()
             .expect("an input has text, file or tar")
             .as_bytes();
-        let times = given["times"].as_u64().unwrap_or(1);
+        let times = spec["times"].as_u64().unwrap_or(1);
         text.repeat(usize::try_from(times).expect("a small number"))
     };
-    let bytes = json_list(&given["as"]).iter().fold(bytes, |bytes, operation| {
+    let bytes = json_list(&spec["as"]).iter().fold(bytes, |bytes, operation| {
         transform(bytes, operation.as_str().expect("a transformation is a string"))
     });
     Input {
-        name: given["name"]
+        name: spec["name"]
             .as_str()
-            .or(given["file"].as_str())
+            .or(spec["file"].as_str())
             .unwrap_or("input")
             .to_owned(),
         bytes,
-        found: given["found"] == true,
+        is_from_folder: spec["found"] == true,
     }
 }
 
@@ -98,13 +98,13 @@ fn tar(entries: &[Value]) -> Vec<u8> {
 
 fn tar_entry(name: &str, kind: u8, content: &[u8]) -> Vec<u8> {
     let mut header = [0; 512];
-    let mut put = |at: usize, text: &[u8]| header[at..at + text.len()].copy_from_slice(text);
+    let mut put = |offset: usize, text: &[u8]| header[offset..offset + text.len()].copy_from_slice(text);
     match name.len() {
         0..100 => put(0, name.as_bytes()),
         _ => {
-            let cut = name.rfind('/').expect("a long name has a folder");
-            put(345, &name.as_bytes()[..cut]);
-            put(0, &name.as_bytes()[cut + 1..]);
+            let slash_index = name.rfind('/').expect("a long name has a folder");
+            put(345, &name.as_bytes()[..slash_index]);
+            put(0, &name.as_bytes()[slash_index + 1..]);
         }
     }
     put(100, b"0000644\0");

@@ -25,7 +25,7 @@ use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::object::{DiscoveryFailure, Name, Object};
 use kubeloupe_formats::LoadError;
 use kubeloupe_formats::dump::{Dump, DumpReader, Note, Options};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::result::SkippedInput;
 use kubeloupe_formats::text::{Lang, describe_note, describe_notes};
@@ -43,7 +43,7 @@ fn input_cases_give_the_expected_result_for_any_slice_size() {
     let mut topics: Vec<_> = std::fs::read_dir(&folder)
         .expect("the folder is readable")
         .map(|entry| entry.expect("the entry is readable").path())
-        .filter(|path| path.extension().is_some_and(|end| end == "json"))
+        .filter(|path| path.extension().is_some_and(|extension| extension == "json"))
         .collect();
     topics.sort();
     assert!(topics.len() >= 6, "{topics:?}");
@@ -71,7 +71,7 @@ fn input_cases_give_the_expected_result_for_any_slice_size() {
 }
 
 fn check(case: &Value) -> Result<(), String> {
-    let known = [
+    let known_fields = [
         "why",
         "inputs",
         "objects",
@@ -90,26 +90,26 @@ fn check(case: &Value) -> Result<(), String> {
         "first",
     ];
     for field in case.as_object().into_iter().flatten().map(|(field, _)| field) {
-        if !known.contains(&field.as_str()) {
+        if !known_fields.contains(&field.as_str()) {
             return Err(format!("unknown field {field}"));
         }
     }
     let inputs: Vec<Input> = json_list(&case["inputs"]).iter().map(input).collect();
-    let mut first: Option<String> = None;
+    let mut first_description: Option<String> = None;
     for (slice, streamed) in SLICES
         .into_iter()
         .flat_map(|slice| [(slice, false), (slice, true)])
     {
         let read = read(&inputs, limits(&case["limits"]), slice, streamed)?;
-        let described = read.describe();
-        match &first {
+        let description = read.describe();
+        match &first_description {
             None => {
                 compare(case, &read)?;
-                first = Some(described);
+                first_description = Some(description);
             }
-            Some(first) if *first != described => {
+            Some(first_description) if *first_description != description => {
                 return Err(format!(
-                    "slices of {slice} (streamed: {streamed}) give\n{described}\n  instead of\n{first}"
+                    "slices of {slice} (streamed: {streamed}) give\n{description}\n  instead of\n{first_description}"
                 ));
             }
             Some(_) => {}
@@ -123,10 +123,15 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
         limits,
         ..Options::default()
     };
-    let mut reader = DumpReader::new(built_in(37), options);
-    let mut added = 0;
-    for Input { name, bytes, found } in inputs {
-        added += bytes.len() as u64;
+    let mut reader = DumpReader::new(built_in_cluster(37), options);
+    let mut added_bytes = 0;
+    for Input {
+        name,
+        bytes,
+        is_from_folder: found,
+    } in inputs
+    {
+        added_bytes += bytes.len() as u64;
         if streamed {
             reader.add_streamed(name, bytes.len() as u64, *found);
         } else if *found {
@@ -135,7 +140,7 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
             reader.add(name, bytes);
         }
     }
-    let mut last = 0;
+    let mut bytes_read = 0;
     let mut chunks: Vec<_> = inputs.iter().map(|input| input.bytes.chunks(slice)).collect();
     loop {
         while let Some(source) = reader.awaited_source() {
@@ -144,12 +149,13 @@ fn read(inputs: &[Input], limits: Limits, slice: usize, streamed: bool) -> Resul
         match reader.advance(slice) {
             Err(_) => break,
             Ok(progress) => {
-                if progress.added != added || progress.read < last || progress.read > added {
-                    return Err(format!("invalid progress: {progress:?} after {last}"));
+                if progress.added != added_bytes || progress.read < bytes_read || progress.read > added_bytes
+                {
+                    return Err(format!("invalid progress: {progress:?} after {bytes_read}"));
                 }
-                last = progress.read;
+                bytes_read = progress.read;
                 if progress.done {
-                    if last != added {
+                    if bytes_read != added_bytes {
                         return Err(format!("done, but {progress:?}"));
                     }
                     break;
@@ -165,23 +171,23 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
     let dump = match (&read.dump, case["error"].as_str()) {
         (Err(error), Some(expected)) => {
             let message = error.to_string();
-            let at = json!([error.place.document, error.place.line]);
+            let position = json!([error.place.document, error.place.line]);
             return if !message.contains(expected) {
-                Err(format!("refused with `{message}`, not with `{expected}`"))
-            } else if !case["at"].is_null() && case["at"] != at {
-                Err(format!("refused at {at}: {message}"))
+                Err(format!("rejected with `{message}`, not with `{expected}`"))
+            } else if !case["at"].is_null() && case["at"] != position {
+                Err(format!("rejected at {position}: {message}"))
             } else {
                 Ok(())
             };
         }
-        (Err(error), None) => return Err(format!("refused: {error}")),
+        (Err(error), None) => return Err(format!("rejected: {error}")),
         (Ok(_), Some(_)) => return Err(format!("read: {:?}", read.references())),
         (Ok(dump), None) => dump,
     };
     let mut mismatches = Vec::new();
-    let mut check_equal = |what: &str, actual: Value, expected: &Value| {
+    let mut check_equal = |label: &str, actual: Value, expected: &Value| {
         if !expected.is_null() && actual != *expected {
-            mismatches.push(format!("{what}: {actual}, expected {expected}"));
+            mismatches.push(format!("{label}: {actual}, expected {expected}"));
         }
     };
     let is_incomplete = dump.notes.iter().any(Note::is_missing_input);
@@ -204,12 +210,12 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
     for (object, owners) in case["owners"].as_object().into_iter().flatten() {
         check_equal(&format!("owners of {object}"), json!(read.owners(object)), owners);
     }
-    let field = |object: &str, value: fn(&ReadResult, &Object) -> Value| {
+    let field = |object: &str, get_value: fn(&ReadResult, &Object) -> Value| {
         let found = dump
             .objects
             .iter()
             .find(|candidate| read.reference(candidate) == object);
-        found.map_or(Value::Null, |found| value(read, found))
+        found.map_or(Value::Null, |found| get_value(read, found))
     };
     for (object, uid) in case["uids"].as_object().into_iter().flatten() {
         check_equal(
@@ -222,7 +228,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
         let actual = field(object, |_, object| object.meta.resource_version.into());
         check_equal(&format!("version of {object}"), actual, version);
     }
-    let failing: BTreeSet<&str> = read
+    let failing_groups: BTreeSet<&str> = read
         .cluster
         .discovery_failure
         .iter()
@@ -233,7 +239,7 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
         .map(|group| read.text(group.group_version))
         .collect();
     let expected = case.get("failing").cloned().unwrap_or(json!([]));
-    check_equal("failing", json!(failing), &expected);
+    check_equal("failing", json!(failing_groups), &expected);
     let graphs: Vec<&str> = dump.graphs.iter().map(|graph| graph.source.as_str()).collect();
     check_equal(
         "graphs",
@@ -253,28 +259,28 @@ fn compare(case: &Value, read: &ReadResult) -> Result<(), String> {
             mismatches.push(format!("no note contains {note}: {messages:?}"));
         }
     }
-    let left_out = SkippedInput::of_notes(&dump.notes, &read.cluster);
+    let skipped_inputs = SkippedInput::of_notes(&dump.notes, &read.cluster);
     let expected = json_list(&case["leftOut"]);
-    if left_out.len() != expected.len()
-        || !left_out
+    if skipped_inputs.len() != expected.len()
+        || !skipped_inputs
             .iter()
             .zip(expected)
             .all(|(actual, expected)| has_fields(actual, expected))
     {
         mismatches.push(format!(
-            "left out {}, expected {}",
-            json!(left_out),
+            "skipped {}, expected {}",
+            json!(skipped_inputs),
             case["leftOut"]
         ));
     }
-    let others = messages.len() - left_out.len();
-    if case["silent"] == true && others != json_list(&case["notes"]).len() {
+    let other_note_count = messages.len() - skipped_inputs.len();
+    if case["silent"] == true && other_note_count != json_list(&case["notes"]).len() {
         mismatches.push(format!("unexpected notes: {messages:?}"));
     }
     for lang in Lang::ALL {
         let lines = describe_notes(&dump.notes, &read.cluster, lang);
         if lines.len() > messages.len() || lines.is_empty() != messages.is_empty() {
-            mismatches.push(format!("folded to {lines:?}"));
+            mismatches.push(format!("the notes are summarized as {lines:?}"));
         }
     }
     if mismatches.is_empty() {
@@ -353,8 +359,8 @@ impl ReadResult {
     }
 }
 
-fn limits(given: &Value) -> Limits {
-    given
+fn limits(overrides: &Value) -> Limits {
+    overrides
         .as_object()
         .into_iter()
         .flatten()

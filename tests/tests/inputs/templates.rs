@@ -56,15 +56,15 @@ fn templates_are_hashed_as_kubectl_reads_them() {
         );
     }
     let text = String::from_utf8(sample("commit-label.yaml")).unwrap();
-    let with = |value| format!("{text}      terminationGracePeriodSeconds: {value}\n");
+    let with_grace_period = |value| format!("{text}      terminationGracePeriodSeconds: {value}\n");
     assert_eq!(
-        hashes("", with("31.0").as_bytes()),
-        hashes("", with("31").as_bytes())
+        hashes("", with_grace_period("31.0").as_bytes()),
+        hashes("", with_grace_period("31").as_bytes())
     );
 }
 
 #[test]
-fn the_template_reader_accepts_and_refuses_what_the_dump_reader_does() {
+fn the_template_reader_accepts_and_rejects_the_same_input_as_the_dump_reader() {
     let text = String::from_utf8(sample("commit-label.yaml")).unwrap();
     let nested: String = text.lines().flat_map(|line| ["  ", line, "\n"]).collect();
     let untyped = nested.replace("  kind: Deployment\n", "");
@@ -87,8 +87,8 @@ fn the_template_reader_accepts_and_refuses_what_the_dump_reader_does() {
             "later pages",
         ),
     ] {
-        let (found, notes) = hashes("", text.as_bytes()).expect(&text);
-        assert_eq!(found, ["6fd564bdd6"], "{text}");
+        let (actual_hashes, notes) = hashes("", text.as_bytes()).expect(&text);
+        assert_eq!(actual_hashes, ["6fd564bdd6"], "{text}");
         assert!(notes.len() == 1 && notes[0].contains(note), "{notes:?}");
     }
     for (name, error) in [

@@ -3,7 +3,7 @@
 use super::SLICES;
 use crate::support::data_path;
 use kubeloupe_formats::dump::{DumpReader, Options};
-use kubeloupe_formats::forecast::built_in;
+use kubeloupe_formats::forecast::built_in_cluster;
 use kubeloupe_formats::text::{Lang, describe_notes};
 use kubeloupe_tests::replay::recorded_metadata;
 
@@ -13,7 +13,7 @@ fn read_by_element_and_whole(text: &str) -> [String; 2] {
     let describe = |text: &str| {
         let mut results: Vec<String> = Vec::new();
         for slice in SLICES {
-            let mut reader = DumpReader::new(built_in(37), Options::default());
+            let mut reader = DumpReader::new(built_in_cluster(37), Options::default());
             reader.add("list.yaml", text.as_bytes());
             let mut slices = 0;
             while reader.advance(slice).is_ok_and(|progress| !progress.done) {
@@ -58,14 +58,14 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         let [by_element, whole] = read_by_element_and_whole(&text);
         assert!(by_element.len() > 10_000, "{name}");
         assert!(by_element == whole, "{name}");
-        let plain = by_element;
+        let baseline = by_element;
         // Insert list elements that are not Kubernetes objects.
-        let odd = text.replacen(
+        let with_non_objects = text.replacen(
             "\n- apiVersion",
             "\n- just words\n-\n# nothing\n- - 1\n- apiVersion",
             3,
         );
-        let [by_element, whole] = read_by_element_and_whole(&odd);
+        let [by_element, whole] = read_by_element_and_whole(&with_non_objects);
         // Ignore the line numbers of skipped elements. When the whole document is read at once, the reader reports the
         // document's first line for all of them.
         let lines = |description: &str| -> Vec<String> {
@@ -75,11 +75,12 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
             };
             description.lines().map(without_line_number).collect()
         };
-        let differs = std::iter::zip(lines(&by_element), lines(&whole)).find(|(left, other)| left != other);
-        assert_eq!(differs, None, "{name}");
+        let first_difference =
+            std::iter::zip(lines(&by_element), lines(&whole)).find(|(left, right)| left != right);
+        assert_eq!(first_difference, None, "{name}");
         assert_eq!(lines(&by_element).len(), lines(&whole).len(), "{name}");
         assert!(
-            by_element.lines().count() > plain.lines().count(),
+            by_element.lines().count() > baseline.lines().count(),
             "skipped elements are reported"
         );
         // An alias in the last item can refer to an anchor in an earlier item. Items may also be indented, as yq prints
@@ -91,13 +92,13 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
         let indent = |line: &str| if line.starts_with([' ', '-']) { "  " } else { "" };
         let indented: String = text.lines().flat_map(|line| [indent(line), line, "\n"]).collect();
         assert!(
-            read_by_element_and_whole(&aliased)[0] == plain
-                && read_by_element_and_whole(&indented)[0] == plain,
+            read_by_element_and_whole(&aliased)[0] == baseline
+                && read_by_element_and_whole(&indented)[0] == baseline,
             "{name}"
         );
-        let cut = &text[..text.len() / 10 * 9];
+        let truncated = &text[..text.len() / 10 * 9];
         assert!(
-            read_by_element_and_whole(cut)[0].contains("<list-cut-off>"),
+            read_by_element_and_whole(truncated)[0].contains("<list-cut-off>"),
             "{name}"
         );
         // Both methods report the same error at the same line.
@@ -106,12 +107,15 @@ fn yaml_list_gives_the_same_result_by_element_and_whole() {
             "\n- apiVersion: v1\n  kind: Pod\n  metadata:\n    name: 7\n- apiVersion",
             "\n- apiVersion: v1\n  kind: Pod\n  spec: *unknown\n- apiVersion",
         ] {
-            let offsets: Vec<usize> = text.match_indices("\n- apiVersion").map(|(at, _)| at).collect();
-            let at = offsets[offsets.len() / 2];
+            let offsets: Vec<usize> = text
+                .match_indices("\n- apiVersion")
+                .map(|(offset, _)| offset)
+                .collect();
+            let offset = offsets[offsets.len() / 2];
             let broken = format!(
                 "{}{invalid_item}{}",
-                &text[..at],
-                &text[at + "\n- apiVersion".len()..]
+                &text[..offset],
+                &text[offset + "\n- apiVersion".len()..]
             );
             let [by_element, whole] = read_by_element_and_whole(&broken);
             assert!(by_element.len() < 300, "{by_element}");

@@ -56,32 +56,45 @@ fn evicted_pods_are_replaced_on_healthy_nodes() {
     let pods = pods_of(run.world());
     // The pod on the failed node stays Terminating, because no kubelet confirms its deletion. Its replacement is on
     // the other node.
-    let on = |node: &str, deleting: bool| {
+    let count_pods_on = |node: &str, deleting: bool| {
         let matching = pods
             .iter()
-            .filter(|(_, at, terminating)| at == node && *terminating == deleting);
+            .filter(|(_, pod_node, terminating)| pod_node == node && *terminating == deleting);
         matching.count()
     };
     assert_eq!(
-        (pods.len(), on("n1", true), on("n1", false), on("n2", false)),
+        (
+            pods.len(),
+            count_pods_on("n1", true),
+            count_pods_on("n1", false),
+            count_pods_on("n2", false)
+        ),
         (3, 1, 0, 2),
         "{pods:?}"
     );
     let result = run.finish();
     // TE-9: created pods tolerate the taint for five minutes.
-    let tainted = change_times(&result, "n1", "taint", "unreachable:NoExecute");
-    let evicted: Vec<f64> = result
+    let taint_times = change_times(&result, "n1", "taint", "unreachable:NoExecute");
+    let eviction_times: Vec<f64> = result
         .calls
         .iter()
         .filter(|call| call.by == "tainteviction" && call.verb == "delete")
         .map(|call| seconds(&call.at))
         .collect();
-    assert_eq!((tainted.len(), evicted.len()), (1, 1), "{evicted:?}");
-    let delay = evicted[0] - tainted[0];
+    assert_eq!(
+        (taint_times.len(), eviction_times.len()),
+        (1, 1),
+        "{eviction_times:?}"
+    );
+    let delay = eviction_times[0] - taint_times[0];
     assert!((300.0..300.2).contains(&delay), "{delay}");
     // The garbage collector's graph has every object.
-    let gc = run.world().gc().graph();
-    assert_eq!(gc.nodes().count(), 2 + 1 + 3 + 2, "nodes, the set, pods, leases");
+    let graph = run.world().gc().graph();
+    assert_eq!(
+        graph.nodes().count(),
+        2 + 1 + 3 + 2,
+        "nodes, the set, pods, leases"
+    );
 }
 
 #[test]
@@ -100,20 +113,26 @@ fn pods_stay_pending_until_a_tainted_node_recovers() {
         .expect("one pod runs on n2");
     let scenario = read(&text.replace("NAME", &pod.0));
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    let at = |run: &mut ScenarioRun<'_>, seconds: i64| {
+    let pods_at = |run: &mut ScenarioRun<'_>, seconds: i64| {
         let until = Time::START + kubeloupe_core::object::Duration::from_secs(seconds);
         while run.world().now() < until && !run.advance(1) {}
         pods_of(run.world())
     };
-    let unplaced = at(&mut run, 180);
+    let pods_during_outage = pods_at(&mut run, 180);
     assert_eq!(
-        unplaced.iter().filter(|(_, node, _)| node.is_empty()).count(),
+        pods_during_outage
+            .iter()
+            .filter(|(_, node, _)| node.is_empty())
+            .count(),
         1,
-        "{unplaced:?}"
+        "{pods_during_outage:?}"
     );
-    let placed = at(&mut run, 359);
-    assert!(placed.iter().all(|(_, node, _)| !node.is_empty()), "{placed:?}");
-    assert_eq!(placed.len(), 2);
+    let pods_after_recovery = pods_at(&mut run, 359);
+    assert!(
+        pods_after_recovery.iter().all(|(_, node, _)| !node.is_empty()),
+        "{pods_after_recovery:?}"
+    );
+    assert_eq!(pods_after_recovery.len(), 2);
 }
 
 #[test]
@@ -131,7 +150,7 @@ objects:
 ";
     let scenario = read(text);
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
-    let ready_at = |run: &mut ScenarioRun<'_>, seconds: i64| {
+    let bound_and_ready_at = |run: &mut ScenarioRun<'_>, seconds: i64| {
         let until = Time::START + kubeloupe_core::object::Duration::from_secs(seconds);
         while run.world().now() < until && !run.advance(1) {}
         let pod = run
@@ -146,14 +165,14 @@ objects:
         let detail = pod.detail.as_deref().expect("pod details are retained");
         (pod.node != Name::EMPTY, detail.condition(Name::READY).is_some())
     };
-    assert_eq!(ready_at(&mut run, 19), (true, false));
-    assert_eq!(ready_at(&mut run, 39), (true, true));
+    assert_eq!(bound_and_ready_at(&mut run, 19), (true, false));
+    assert_eq!(bound_and_ready_at(&mut run, 39), (true, true));
 }
 
 #[test]
 fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
     // TE-4, TE-8: the pod is terminating on its dead node when the node gets a second taint.
-    let calls = |version: &str| {
+    let count_evictions = |version: &str| {
         let text = scenario(
             &format!(
                 "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}\n- {{at: 5m, patch: {{kind: Node, name: a, spec: {{taints: [{{key: node.kubernetes.io/unreachable, effect: NoExecute, value: again}}]}}}}}}\nuntil: 8m"
@@ -166,13 +185,19 @@ fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
         });
         deletions.count()
     };
-    assert_eq!((calls("1.32"), calls("1.33")), (1, 2));
-    let with = |on: bool| {
-        calls(&format!(
-            "1.37\"\nswitches: {{taint_eviction_forgets_done_work: {on}}}\n#\""
+    assert_eq!((count_evictions("1.32"), count_evictions("1.33")), (1, 2));
+    let count_evictions_with_switch = |enabled: bool| {
+        count_evictions(&format!(
+            "1.37\"\nswitches: {{taint_eviction_forgets_done_work: {enabled}}}\n#\""
         ))
     };
-    assert_eq!((with(false), with(true)), (1, 2));
+    assert_eq!(
+        (
+            count_evictions_with_switch(false),
+            count_evictions_with_switch(true)
+        ),
+        (1, 2)
+    );
     let metrics = run(&scenario(
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"),
         &["a zone-1", "b zone-1", "c zone-1", "e zone-2"],
@@ -199,7 +224,7 @@ fn an_evicted_pod_that_is_still_terminating_can_be_evicted_again_since_1_33() {
 }
 
 /// The distinct pods that the taint eviction controller requested to delete.
-fn evicted(result: &ScenarioResult) -> Vec<&str> {
+fn evicted_pods(result: &ScenarioResult) -> Vec<&str> {
     let deletions = result
         .calls
         .iter()
@@ -229,9 +254,9 @@ fn numeric_toleration_operators_need_their_feature_gate() {
         ("equal-900", "Equal", "900", true),
         ("ge-800", "Ge", "800", false),
     ];
-    let text = |head: &str, value: &str| {
+    let text = |settings: &str, value: &str| {
         let mut text = format!(
-            "kubeloupe: v1\n{head}\n{CONTROLLERS}\nuntil: 1m\nobjects:\n- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"{value}\", effect: NoExecute}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
+            "kubeloupe: v1\n{settings}\n{CONTROLLERS}\nuntil: 1m\nobjects:\n- {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"{value}\", effect: NoExecute}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}\n"
         );
         for (name, operator, value, _) in tolerations {
             text.push_str(&format!(
@@ -240,30 +265,30 @@ fn numeric_toleration_operators_need_their_feature_gate() {
         }
         text
     };
-    let expected_evictions = |on: bool| -> Vec<&str> {
+    let expected_evictions = |enabled: bool| -> Vec<&str> {
         let mut pods: Vec<&str> = tolerations
             .iter()
-            .filter(|(_, operator, _, tolerated)| !(*tolerated && (on || *operator == "Equal")))
+            .filter(|(_, operator, _, tolerated)| !(*tolerated && (enabled || *operator == "Equal")))
             .map(|(name, ..)| *name)
             .collect();
         pods.sort_unstable();
         pods
     };
-    let off = run(&text("", "900"));
-    assert_eq!(evicted(&off), expected_evictions(false));
-    for head in [
+    let gate_off = run(&text("", "900"));
+    assert_eq!(evicted_pods(&gate_off), expected_evictions(false));
+    for settings in [
         "featureGates: {TaintTolerationComparisonOperators: true}",
         "kubernetes: \"1.35\"\nfeatureGates: {TaintTolerationComparisonOperators: true}",
         "kubernetes: \"1.30\"\nswitches: {toleration_comparison_operators: true}",
     ] {
         assert_eq!(
-            evicted(&run(&text(head, "900"))),
+            evicted_pods(&run(&text(settings, "900"))),
             expected_evictions(true),
-            "{head}"
+            "{settings}"
         );
     }
     let non_numeric = run(&text("switches: {toleration_comparison_operators: true}", "many"));
-    assert_eq!(evicted(&non_numeric).len(), tolerations.len());
+    assert_eq!(evicted_pods(&non_numeric).len(), tolerations.len());
     let older = text(
         "kubernetes: \"1.34\"\nfeatureGates: {TaintTolerationComparisonOperators: true}",
         "900",
@@ -273,9 +298,9 @@ fn numeric_toleration_operators_need_their_feature_gate() {
 
 #[test]
 fn scheduling_honors_numeric_tolerations() {
-    let placed = |head: &str| {
+    let is_scheduled = |settings: &str| {
         let text = format!(
-            "kubeloupe: v1\n{head}\ncontrollers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction, replicaset]\nuntil: 1m
+            "kubeloupe: v1\n{settings}\ncontrollers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction, replicaset]\nuntil: 1m
 objects:
 - {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, spec: {{taints: [{{key: sla, value: \"900\", effect: NoSchedule}}]}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
 - apiVersion: apps/v1
@@ -296,17 +321,17 @@ objects:
         assert_eq!(pods.len(), 1);
         pods[0].1 == "m"
     };
-    assert!(!placed(""));
-    assert!(placed("switches: {toleration_comparison_operators: true}"));
+    assert!(!is_scheduled(""));
+    assert!(is_scheduled("switches: {toleration_comparison_operators: true}"));
 }
 
 #[test]
 fn disruption_condition_has_observed_generation_since_1_34() {
     // TE-7: the kubelet is down, so the evicted pods stay in the API server and the test can read their conditions.
-    let text = |head: &str| {
+    let text = |settings: &str| {
         format!(
             "kubeloupe: v1
-{head}
+{settings}
 {CONTROLLERS}
 actions:
 - {{at: 1s, fault: {{nodeOutage: {{node: m}}}}}}
@@ -320,8 +345,8 @@ objects:
 "
         )
     };
-    let generations = |head: &str| {
-        let scenario = read(&text(head));
+    let generations = |settings: &str| {
+        let scenario = read(&text(settings));
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}
         let world = run.world();
@@ -346,13 +371,14 @@ objects:
             .filter(|call| call.by == "tainteviction" && call.verb == "patch")
             .count();
         // A different generation alone does not cause the condition to be rewritten.
-        assert_eq!(patches, 2, "{head}");
+        assert_eq!(patches, 2, "{settings}");
         observed
     };
-    let expected = |new: i64| {
-        [("new", new), ("old", 0), ("unchanged", 0)].map(|(name, generation)| (name.to_owned(), generation))
+    let expected = |generation_of_new: i64| {
+        [("new", generation_of_new), ("old", 0), ("unchanged", 0)]
+            .map(|(name, generation)| (name.to_owned(), generation))
     };
-    for (head, new) in [
+    for (settings, generation_of_new) in [
         ("kubernetes: \"1.33\"", 0),
         ("kubernetes: \"1.34\"", 3),
         ("kubernetes: \"1.37\"", 3),
@@ -366,21 +392,21 @@ objects:
         ),
         ("switches: {condition_observed_generation: false}", 0),
     ] {
-        assert_eq!(generations(head), expected(new), "{head}");
+        assert_eq!(generations(settings), expected(generation_of_new), "{settings}");
     }
 }
 
 #[test]
 fn eviction_can_be_cancelled_after_its_timer_has_fired_since_1_35() {
     // TE-8: the pod tolerates the taint for a minute, and the taint is removed after exactly one minute.
-    let run = |head: &str, removed: &str| {
+    let run = |settings: &str, removal_time: &str| {
         run(&format!(
             "kubeloupe: v1
-{head}
+{settings}
 {CONTROLLERS}
 actions:
 - {{at: 10s, patch: {{kind: Node, name: m, spec: {{taints: [{{key: k, effect: NoExecute}}]}}}}}}
-- {{at: {removed}, patch: {{kind: Node, name: m, spec: {{taints: []}}}}}}
+- {{at: {removal_time}, patch: {{kind: Node, name: m, spec: {{taints: []}}}}}}
 until: 3m
 objects:
 - {{apiVersion: v1, kind: Node, metadata: {{name: m, uid: m}}, status: {{conditions: [{{type: Ready, status: \"True\"}}]}}}}
@@ -398,7 +424,7 @@ objects:
             })
             .collect()
     };
-    for (head, evicts) in [
+    for (settings, evicts) in [
         ("kubernetes: \"1.34\"", true),
         ("kubernetes: \"1.35\"", false),
         ("kubernetes: \"1.37\"", false),
@@ -408,26 +434,30 @@ objects:
             false,
         ),
     ] {
-        let at_once = run(head, "70s");
+        let simultaneous = run(settings, "70s");
         let expected: &[&str] = if evicts {
             &["cancelled", "marked"]
         } else {
             &["cancelled"]
         };
-        assert_eq!(events_of(&at_once), expected, "{head}");
-        assert_eq!(evicted(&at_once), if evicts { &["p"][..] } else { &[] }, "{head}");
-        // If the taint is removed a millisecond earlier or later, there is no race with the timer.
-        let before = run(head, "69999ms");
+        assert_eq!(events_of(&simultaneous), expected, "{settings}");
         assert_eq!(
-            (events_of(&before), evicted(&before)),
-            (vec!["cancelled"], vec![]),
-            "{head}"
+            evicted_pods(&simultaneous),
+            if evicts { &["p"][..] } else { &[] },
+            "{settings}"
         );
-        let after = run(head, "70001ms");
+        // If the taint is removed a millisecond earlier or later, there is no race with the timer.
+        let before = run(settings, "69999ms");
         assert_eq!(
-            (events_of(&after), evicted(&after)),
+            (events_of(&before), evicted_pods(&before)),
+            (vec!["cancelled"], vec![]),
+            "{settings}"
+        );
+        let after = run(settings, "70001ms");
+        assert_eq!(
+            (events_of(&after), evicted_pods(&after)),
             (vec!["marked"], vec!["p"]),
-            "{head}"
+            "{settings}"
         );
     }
 }

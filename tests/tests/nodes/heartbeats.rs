@@ -1,6 +1,6 @@
 //! Lease renewals and status reports of kubelets.
 
-use super::{CONTROLLERS, change_times, changes, generated, read, run, scenario};
+use super::{CONTROLLERS, change_times, changes, read, read_generated, run, scenario};
 use kubeloupe_core::object::{Facts, Name};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
@@ -28,18 +28,18 @@ fn lease_renewals_alone_keep_a_node_ready_but_status_updates_alone_do_not() {
 
 /// For each node, the seconds between its last status report and its next one. All nodes are down from 30 s to 200 s,
 /// and the interval is sampled at 230 s and at 830 s.
-fn report_intervals(head: &str) -> Vec<(f64, f64)> {
+fn report_intervals(settings: &str) -> Vec<(f64, f64)> {
     let nodes: Vec<String> = (0..12).map(|number| format!("n{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    let at = |until: &str| -> Vec<f64> {
+    let intervals_at = |until: &str| -> Vec<f64> {
         let outages = nodes.iter().map(|node| {
             format!("- {{at: 30s, fault: {{nodeOutage: {{node: {node}}}}}}}\n- {{at: 200s, fault: {{nodeRecovers: {{node: {node}}}}}}}\n")
         });
         let outages: String = outages.collect();
         // A final action keeps the run from ending early.
-        let last = format!("- {{at: {until}, delete: {{kind: Pod, namespace: d, name: absent}}}}");
+        let final_action = format!("- {{at: {until}, delete: {{kind: Pod, namespace: d, name: absent}}}}");
         let text = scenario(
-            &format!("{head}\n{CONTROLLERS}\nuntil: {until}\nactions:\n{outages}{last}"),
+            &format!("{settings}\n{CONTROLLERS}\nuntil: {until}\nactions:\n{outages}{final_action}"),
             &nodes,
         );
         let scenario = read(&text);
@@ -50,7 +50,7 @@ fn report_intervals(head: &str) -> Vec<(f64, f64)> {
             .nodes()
             .and_then(|nodes| nodes.kubelets())
             .expect("there are kubelets");
-        let reported = world.api().objects().filter_map(|object| match &object.facts {
+        let intervals = world.api().objects().filter_map(|object| match &object.facts {
             Facts::Node(node) => {
                 let last = node.condition(Name::READY)?.last_heartbeat?;
                 let next = kubelets.get(object.meta.name)?.next_report;
@@ -61,39 +61,44 @@ fn report_intervals(head: &str) -> Vec<(f64, f64)> {
             }
             _ => None,
         });
-        let mut reported: Vec<(String, f64)> = reported.collect();
-        reported.sort_by(|left, other| left.0.cmp(&other.0));
-        reported.into_iter().map(|(_, wait)| wait).collect()
+        let mut intervals: Vec<(String, f64)> = intervals.collect();
+        intervals.sort_by(|left, right| left.0.cmp(&right.0));
+        intervals.into_iter().map(|(_, interval)| interval).collect()
     };
-    at("230s").into_iter().zip(at("830s")).collect()
+    intervals_at("230s")
+        .into_iter()
+        .zip(intervals_at("830s"))
+        .collect()
 }
 
 #[test]
 fn kubelet_jitters_only_the_first_report_interval_after_a_status_change_since_1_34() {
     // KL-3: the nodes were Unknown, so their first report after the outage changes their status.
-    for head in ["kubernetes: \"1.33\"", "switches: {kubelet_status_offset: false}"] {
-        let report_intervals = report_intervals(head);
+    for settings in ["kubernetes: \"1.33\"", "switches: {kubelet_status_offset: false}"] {
+        let report_intervals = report_intervals(settings);
         assert_eq!(report_intervals.len(), 12);
         assert!(
-            report_intervals.iter().all(|wait| *wait == (300.0, 300.0)),
-            "{head} {report_intervals:?}"
+            report_intervals
+                .iter()
+                .all(|interval| *interval == (300.0, 300.0)),
+            "{settings} {report_intervals:?}"
         );
     }
-    for head in ["kubernetes: \"1.34\"", "kubernetes: \"1.37\""] {
-        let report_intervals = report_intervals(head);
-        let first: Vec<f64> = report_intervals.iter().map(|wait| wait.0).collect();
+    for settings in ["kubernetes: \"1.34\"", "kubernetes: \"1.37\""] {
+        let report_intervals = report_intervals(settings);
+        let first: Vec<f64> = report_intervals.iter().map(|interval| interval.0).collect();
         assert!(
-            first.iter().all(|wait| (150.0..=450.0).contains(wait)),
-            "{head} {first:?}"
+            first.iter().all(|interval| (150.0..=450.0).contains(interval)),
+            "{settings} {first:?}"
         );
         let (early, late) = (
-            first.iter().filter(|wait| **wait < 250.0),
-            first.iter().filter(|wait| **wait > 350.0),
+            first.iter().filter(|interval| **interval < 250.0),
+            first.iter().filter(|interval| **interval > 350.0),
         );
-        assert!(early.count() > 0 && late.count() > 0, "{head} {first:?}");
+        assert!(early.count() > 0 && late.count() > 0, "{settings} {first:?}");
         assert!(
-            report_intervals.iter().all(|wait| wait.1 == 300.0),
-            "{head} {report_intervals:?}"
+            report_intervals.iter().all(|interval| interval.1 == 300.0),
+            "{settings} {report_intervals:?}"
         );
     }
 }
@@ -101,34 +106,39 @@ fn kubelet_jitters_only_the_first_report_interval_after_a_status_change_since_1_
 #[test]
 fn jittered_report_interval_can_exceed_a_tight_grace_period() {
     // KL-3: only status updates arrive, five minutes apart, and the grace period is ten seconds longer than that.
-    let unknown_nodes = |head: &str| {
+    let count_unknown_nodes = |settings: &str| {
         let nodes = ["a", "b", "c", "e", "f", "g"];
         let mut actions = String::new();
         for node in nodes {
-            for (at, fault) in [
+            for (time, fault) in [
                 ("30s", "nodeOutage"),
                 ("400s", "nodeRecovers"),
                 ("440s", "leaseStops"),
             ] {
-                actions.push_str(&format!("- {{at: {at}, fault: {{{fault}: {{node: {node}}}}}}}\n"));
+                actions.push_str(&format!(
+                    "- {{at: {time}, fault: {{{fault}: {{node: {node}}}}}}}\n"
+                ));
             }
         }
         let flags = "flags: {node-monitor-grace-period: 310s}";
         let text = scenario(
-            &format!("{head}\n{flags}\n{CONTROLLERS}\nuntil: 15m\nactions:\n{actions}"),
+            &format!("{settings}\n{flags}\n{CONTROLLERS}\nuntil: 15m\nactions:\n{actions}"),
             &nodes,
         );
         let result = run(&text);
-        let late = |node: &&str| {
+        let is_unknown_after_recovery = |node: &&str| {
             change_times(&result, node, "ready", "Unknown")
                 .last()
-                .is_some_and(|at| *at > 440.0)
+                .is_some_and(|time| *time > 440.0)
         };
-        nodes.iter().filter(|node| late(node)).count()
+        nodes
+            .iter()
+            .filter(|node| is_unknown_after_recovery(node))
+            .count()
     };
-    assert_eq!(unknown_nodes("kubernetes: \"1.33\""), 0);
-    assert_eq!(unknown_nodes("switches: {kubelet_status_offset: false}"), 0);
-    assert!((1..6).contains(&unknown_nodes("kubernetes: \"1.34\"")));
+    assert_eq!(count_unknown_nodes("kubernetes: \"1.33\""), 0);
+    assert_eq!(count_unknown_nodes("switches: {kubelet_status_offset: false}"), 0);
+    assert!((1..6).contains(&count_unknown_nodes("kubernetes: \"1.34\"")));
 }
 
 #[test]
@@ -136,10 +146,10 @@ fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
     // Checks the rules KL-1 and KL-2.
     let nodes: Vec<String> = (0..20).map(|number| format!("n{number}")).collect();
     let nodes: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    let renewed = |until: i64| -> Vec<i64> {
-        let last = format!("[{{at: {until}s, delete: {{kind: Pod, namespace: d, name: absent}}}}]");
+    let renew_times_at = |until: i64| -> Vec<i64> {
+        let final_action = format!("[{{at: {until}s, delete: {{kind: Pod, namespace: d, name: absent}}}}]");
         let text = scenario(
-            &format!("{CONTROLLERS}\nuntil: {until}s\nactions: {last}"),
+            &format!("{CONTROLLERS}\nuntil: {until}s\nactions: {final_action}"),
             &nodes,
         );
         let scenario = read(&text);
@@ -158,16 +168,16 @@ fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
             })
             .collect();
         leases.sort();
-        leases.into_iter().map(|(_, at)| at).collect()
+        leases.into_iter().map(|(_, time)| time).collect()
     };
-    let (now, later) = (renewed(95), renewed(105));
+    let (now, later) = (renew_times_at(95), renew_times_at(105));
     assert_eq!(now.len(), nodes.len());
-    assert!(now.iter().all(|at| (85..=95).contains(at)), "{now:?}");
+    assert!(now.iter().all(|time| (85..=95).contains(time)), "{now:?}");
     assert!(
         now.iter().zip(&later).all(|(now, later)| later - now == 10),
         "{now:?} {later:?}"
     );
-    let mut offsets: Vec<i64> = now.iter().map(|at| at % 10).collect();
+    let mut offsets: Vec<i64> = now.iter().map(|time| time % 10).collect();
     offsets.sort_unstable();
     offsets.dedup();
     assert!(offsets.len() >= 5, "{offsets:?}");
@@ -175,10 +185,13 @@ fn kubelets_renew_leases_every_ten_seconds_at_different_offsets() {
 
 #[test]
 fn a_lease_interval_above_the_grace_period_makes_a_healthy_node_unknown() {
-    for (interval, changes) in [("10s", false), ("70s", true)] {
+    for (interval, changes_readiness) in [("10s", false), ("70s", true)] {
         let text =
             format!("generate: {{nodesPerZone: 5}}\nnodes: {{leaseRenewInterval: {interval}}}\nuntil: 5m");
-        let result = run_scenario(&generated(&text).unwrap(), RunOptions::default());
-        assert_eq!(result.nodes.iter().any(|node| node.change == "ready"), changes);
+        let result = run_scenario(&read_generated(&text).unwrap(), RunOptions::default());
+        assert_eq!(
+            result.nodes.iter().any(|node| node.change == "ready"),
+            changes_readiness
+        );
     }
 }

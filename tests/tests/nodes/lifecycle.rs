@@ -9,15 +9,15 @@ use kubeloupe_formats::scenario::{RunOptions, ScenarioRun};
 
 #[test]
 fn node_whose_clock_is_set_back_is_marked_unknown_at_most_once() {
-    let set_back = |version: &str| {
-        let head = format!("kubernetes: \"{version}\"\n{CONTROLLERS}");
+    let run_with_clock_set_back = |version: &str| {
+        let settings = format!("kubernetes: \"{version}\"\n{CONTROLLERS}");
         let fault = "{at: 100s, fault: {clockBack: {node: a, by: 10m}}}";
         run(&scenario(
-            &format!("{head}\nactions: [{fault}]\nuntil: 30m"),
+            &format!("{settings}\nactions: [{fault}]\nuntil: 30m"),
             &["a", "b"],
         ))
     };
-    let result = set_back("1.36");
+    let result = run_with_clock_set_back("1.36");
     let unknown = change_times(&result, "a", "ready", "Unknown");
     let ready = change_times(&result, "a", "ready", "True");
     assert_eq!((unknown.len(), ready.len()), (1, 1), "{:?}", changes(&result));
@@ -28,45 +28,52 @@ fn node_whose_clock_is_set_back_is_marked_unknown_at_most_once() {
     assert!(ready[0] - unknown[0] <= 10.1, "{ready:?}");
     assert!(result.nodes.iter().all(|change| change.node == "a"));
     // CB-7: since 1.37 the node is never marked Unknown, because the live Lease differs from that in the health entry.
-    let result = set_back("1.37");
+    let result = run_with_clock_set_back("1.37");
     assert_eq!(changes(&result), Vec::<String>::new());
-    let reads =
+    let is_read =
         |call: &&kubeloupe_formats::result::CallResult| call.by == "nodelifecycle" && call.verb == "get";
-    let reads = result.calls.iter().filter(reads).count();
+    let read_count = result.calls.iter().filter(is_read).count();
     // Each pass reads the Lease from the API server, until the kubelet's next status update.
-    assert!(reads >= 5, "{reads}");
+    assert!(read_count >= 5, "{read_count}");
 }
 
 #[test]
 fn stalled_lease_cache_marks_all_nodes_unknown_unless_the_breaker_is_on() {
-    let head = |version: &str| {
+    let settings = |version: &str| {
         format!(
             "kubernetes: \"{version}\"\n{CONTROLLERS}\nactions:\n- {{at: 30s, fault: {{cacheStalls: {{kind: Lease}}}}}}\n- {{at: 210s, fault: {{cacheResumes: {{kind: Lease}}}}}}\nuntil: 6m"
         )
     };
     let nodes = ["a", "b", "c"];
-    let on = run(&scenario(&head("1.37"), &nodes));
-    assert_eq!(changes(&on), Vec::<String>::new());
-    let gets = |result: &ScenarioResult| {
+    let breaker_on = run(&scenario(&settings("1.37"), &nodes));
+    assert_eq!(changes(&breaker_on), Vec::<String>::new());
+    let count_lease_reads = |result: &ScenarioResult| {
         let gets = result.calls.iter().filter(|call| {
             call.by == "nodelifecycle" && call.verb == "get" && call.reference.starts_with("Lease")
         });
         gets.count()
     };
-    assert!((1..=3).contains(&gets(&on)), "{}", gets(&on));
-    let off = run(&scenario(&head("1.36"), &nodes));
-    assert_eq!(gets(&off), 0);
+    assert!(
+        (1..=3).contains(&count_lease_reads(&breaker_on)),
+        "{}",
+        count_lease_reads(&breaker_on)
+    );
+    let breaker_off = run(&scenario(&settings("1.36"), &nodes));
+    assert_eq!(count_lease_reads(&breaker_off), 0);
     for node in nodes {
-        assert!(!change_times(&off, node, "ready", "Unknown").is_empty(), "{node}");
+        assert!(
+            !change_times(&breaker_off, node, "ready", "Unknown").is_empty(),
+            "{node}"
+        );
     }
-    let by_gate = run(&scenario(
+    let gate_off = run(&scenario(
         &format!(
             "featureGates: {{NodeControllerLeaseCircuitBreaker: false}}\n{}",
-            head("1.37")
+            settings("1.37")
         ),
         &nodes,
     ));
-    assert_eq!(changes(&by_gate), changes(&off));
+    assert_eq!(changes(&gate_off), changes(&breaker_off));
 }
 
 #[test]
@@ -74,18 +81,18 @@ fn failed_lease_read_delays_marking_the_node_unknown() {
     let fault = "{at: 20s, fault: {nodeOutage: {node: a}}}";
     let errors =
         "{at: 20s, fault: {apiErrors: {verb: get, kind: Lease, name: a, times: 4, reason: Timeout}}}";
-    let unknown = |actions: &str| {
+    let unknown_times = |actions: &str| {
         let text = scenario(
             &format!("{CONTROLLERS}\nactions: [{actions}]\nuntil: 3m"),
             &["a", "b", "c", "e"],
         );
         change_times(&run(&text), "a", "ready", "Unknown")
     };
-    let (plain, delayed) = (unknown(fault), unknown(&format!("{fault}, {errors}")));
-    assert_eq!((plain.len(), delayed.len()), (1, 1));
+    let (baseline, delayed) = (unknown_times(fault), unknown_times(&format!("{fault}, {errors}")));
+    assert_eq!((baseline.len(), delayed.len()), (1, 1));
     // Vector V59: the four failed reads make four passes skip node `a`. Passes start just over five seconds apart.
-    let later = delayed[0] - plain[0];
-    assert!((20.0..20.1).contains(&later), "{later}");
+    let delay = delayed[0] - baseline[0];
+    assert!((20.0..20.1).contains(&delay), "{delay}");
 }
 
 #[test]
@@ -101,24 +108,27 @@ fn failure_detection_delay_depends_on_the_version() {
         );
         let result = run(&text);
         let unknown = change_times(&result, "a", "ready", "Unknown");
-        let tainted = change_times(&result, "a", "taint", "unreachable:NoExecute");
-        assert_eq!((unknown.len(), tainted.len()), (1, 1), "{version}");
-        (unknown[0], tainted[0] - unknown[0])
+        let taint_times = change_times(&result, "a", "taint", "unreachable:NoExecute");
+        assert_eq!((unknown.len(), taint_times.len()), (1, 1), "{version}");
+        (unknown[0], taint_times[0] - unknown[0])
     };
-    let (at_31, after_31) = times("1.31");
-    let (at_32, after_32) = times("1.32");
-    let (at_34, after_34) = times("1.34");
-    let (at_37, after_37) = times("1.37");
-    assert!((at_32 - at_31 - 10.0).abs() < 0.1, "{at_31} {at_32}");
-    assert_eq!((at_32, at_34), (at_34, at_37));
-    for late in [after_31, after_32] {
-        assert!((4.9..5.3).contains(&late), "{late}");
+    let (unknown_at_31, taint_delay_31) = times("1.31");
+    let (unknown_at_32, taint_delay_32) = times("1.32");
+    let (unknown_at_34, taint_delay_34) = times("1.34");
+    let (unknown_at_37, taint_delay_37) = times("1.37");
+    assert!(
+        (unknown_at_32 - unknown_at_31 - 10.0).abs() < 0.1,
+        "{unknown_at_31} {unknown_at_32}"
+    );
+    assert_eq!((unknown_at_32, unknown_at_34), (unknown_at_34, unknown_at_37));
+    for delay in [taint_delay_31, taint_delay_32] {
+        assert!((4.9..5.3).contains(&delay), "{delay}");
     }
-    for same_pass in [after_34, after_37] {
-        assert!(same_pass < 0.3, "{same_pass}");
+    for delay in [taint_delay_34, taint_delay_37] {
+        assert!(delay < 0.3, "{delay}");
     }
     // Turning off a version switch restores the timing of the versions that predate the switch.
-    let with = |switches: &str| {
+    let times_with_switches = |switches: &str| {
         let text = scenario(
             &format!(
                 "switches: {{{switches}}}\n{CONTROLLERS}\nactions: [{{at: 60s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"
@@ -132,18 +142,21 @@ fn failure_detection_delay_depends_on_the_version() {
             change_times(&result, "a", "taint", "unreachable:NoExecute")[0] - unknown,
         )
     };
-    assert_eq!(with("node_grace_50s: false").0, at_31);
-    let (at, after) = with("node_noexecute_by_current_condition: false");
-    assert!(at == at_37 && (4.9..5.3).contains(&after), "{at} {after}");
+    assert_eq!(times_with_switches("node_grace_50s: false").0, unknown_at_31);
+    let (unknown_at, taint_delay) = times_with_switches("node_noexecute_by_current_condition: false");
+    assert!(
+        unknown_at == unknown_at_37 && (4.9..5.3).contains(&taint_delay),
+        "{unknown_at} {taint_delay}"
+    );
 }
 
 #[test]
 fn missing_ready_condition_is_retried_without_a_crash_since_1_30() {
     // NT-8: the node cache stalls before it shows the condition that the pass has written.
-    let run = |head: &str| {
+    let crashes = |settings: &str| {
         let text = format!(
             "kubeloupe: v1
-{head}
+{settings}
 controllers: [kubelet, nodelifecycle, tainteviction]
 actions:
 - {{at: 1s, fault: {{nodeOutage: {{node: a}}}}}}
@@ -167,19 +180,19 @@ objects:
         let crashed = lifecycle.crash().is_some();
         let result = run.finish();
         let unknown = change_times(&result, "a", "ready", "Unknown");
-        let tainted = change_times(&result, "a", "taint", "unreachable:NoExecute");
-        assert_eq!((unknown.len(), tainted.len()), (1, 1), "{head}");
+        let taint_times = change_times(&result, "a", "taint", "unreachable:NoExecute");
+        assert_eq!((unknown.len(), taint_times.len()), (1, 1), "{settings}");
         assert!(
-            unknown[0] < 90.0 && tainted[0] > 90.0,
-            "{head} {unknown:?} {tainted:?}"
+            unknown[0] < 90.0 && taint_times[0] > 90.0,
+            "{settings} {unknown:?} {taint_times:?}"
         );
         crashed
     };
-    assert!(run("kubernetes: \"1.29\""));
-    assert!(!run("kubernetes: \"1.30\""));
-    assert!(!run("kubernetes: \"1.37\""));
-    assert!(run("switches: {node_missing_ready_retries: false}"));
-    assert!(!run(
+    assert!(crashes("kubernetes: \"1.29\""));
+    assert!(!crashes("kubernetes: \"1.30\""));
+    assert!(!crashes("kubernetes: \"1.37\""));
+    assert!(crashes("switches: {node_missing_ready_retries: false}"));
+    assert!(!crashes(
         "kubernetes: \"1.29\"\nswitches: {node_missing_ready_retries: true}"
     ));
 }
@@ -233,10 +246,10 @@ fn monitor_period_starts_at_the_end_of_a_pass() {
         let scenario = read(&text);
         let mut run = ScenarioRun::new(&scenario, RunOptions::default());
         while !run.advance(1_000) {}
-        let (next, passes) = run.world().nodes().expect("nodes are simulated").passes();
+        let (next_pass, passes) = run.world().nodes().expect("nodes are simulated").passes();
         assert!(passes >= 10, "{passes}");
         assert_eq!(
-            next,
+            next_pass,
             Time(passes.cast_signed() * (period_ms + 1) * 1_000_000),
             "{flags}"
         );
@@ -253,18 +266,18 @@ fn failed_node_causes_a_lease_read_per_pass_and_counts_as_unhealthy() {
     let result = run(&text);
     let unknown = change_times(&result, "a", "ready", "Unknown");
     assert_eq!(unknown.len(), 1);
-    let reads = result.calls.iter().filter(|call| {
+    let read_calls = result.calls.iter().filter(|call| {
         call.by == "nodelifecycle" && call.verb == "get" && call.reference == "Lease kube-node-lease/a"
     });
-    let reads: Vec<f64> = reads.map(|call| seconds(&call.at)).collect();
-    assert!((reads[0] - unknown[0]).abs() < 0.1, "{reads:?}");
+    let read_times: Vec<f64> = read_calls.map(|call| seconds(&call.at)).collect();
+    assert!((read_times[0] - unknown[0]).abs() < 0.1, "{read_times:?}");
     assert!(
-        reads
+        read_times
             .windows(2)
             .all(|pair| (5.0..5.1).contains(&(pair[1] - pair[0]))),
-        "{reads:?}"
+        "{read_times:?}"
     );
-    assert!(reads.len() >= 20, "{reads:?}");
+    assert!(read_times.len() >= 20, "{read_times:?}");
     let zones = result.metrics.node_collector.expect("the controller runs");
     assert_eq!((zones[0].zone_size, zones[0].unhealthy_nodes_in_zone), (4, 1));
     // CB-12: the circuit breaker records no Events.

@@ -31,10 +31,10 @@ fn run(text: &str) -> ScenarioResult {
     run_scenario(&read(text), RunOptions::default())
 }
 
-/// A scenario with ready nodes that have one pod each. `head` holds its other fields. A node is written `name` or
+/// A scenario with ready nodes that have one pod each. `settings` holds its other fields. A node is written `name` or
 /// `name zone`.
-fn scenario(head: &str, nodes: &[&str]) -> String {
-    let mut text = format!("kubeloupe: v1\n{head}\nobjects:\n");
+fn scenario(settings: &str, nodes: &[&str]) -> String {
+    let mut text = format!("kubeloupe: v1\n{settings}\nobjects:\n");
     for node in nodes {
         let (node, zone) = node.split_once(' ').unwrap_or((node, ""));
         let labels = if zone.is_empty() {
@@ -76,9 +76,9 @@ fn seconds(text: &str) -> f64 {
     text.parse().expect("a number of seconds")
 }
 
-/// Reads a scenario whose nodes come from a `generate` field. `rest` holds that field and any others.
-fn generated(rest: &str) -> Result<Scenario, LoadError> {
-    let text = format!("kubeloupe: v1\n{CONTROLLERS}\n{rest}");
+/// Reads a scenario whose nodes come from a `generate` field. `fields` holds that field and any others.
+fn read_generated(fields: &str) -> Result<Scenario, LoadError> {
+    let text = format!("kubeloupe: v1\n{CONTROLLERS}\n{fields}");
     let source = Source {
         name: "generated.yaml",
         bytes: text.as_bytes(),

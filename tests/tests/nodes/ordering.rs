@@ -50,8 +50,8 @@ fn cluster_with(extra_yaml: &str, nodes: &[&str]) -> Driver {
         name: "scenario",
         bytes: text.as_bytes(),
     };
-    let read = read_scenario(source, &mut |name| Err(name.to_owned()), Limits::default());
-    let scenario = read.unwrap_or_else(|error| panic!("{error}"));
+    let result = read_scenario(source, &mut |name| Err(name.to_owned()), Limits::default());
+    let scenario = result.unwrap_or_else(|error| panic!("{error}"));
     Driver(ScenarioRun::new(&scenario, RunOptions::default()).world().clone())
 }
 
@@ -104,7 +104,7 @@ impl Driver {
         }
     }
 
-    fn ready(&self, node: &str) -> Option<ConditionStatus> {
+    fn ready_status(&self, node: &str) -> Option<ConditionStatus> {
         match &self.0.api().get(&self.key(node))?.facts {
             Facts::Node(facts) => Some(facts.condition(Name::READY)?.status),
             _ => None,
@@ -112,20 +112,14 @@ impl Driver {
     }
 
     /// Whether the node has the `unreachable:NoExecute` taint.
-    fn tainted(&self, node: &str) -> bool {
-        match &self
-            .0
-            .api()
-            .get(&self.key(node))
-            .expect("the node is there")
-            .facts
-        {
+    fn is_tainted(&self, node: &str) -> bool {
+        match &self.0.api().get(&self.key(node)).expect("the node exists").facts {
             Facts::Node(facts) => facts.has_taint(Name::TAINT_UNREACHABLE, Name::NO_EXECUTE),
             _ => false,
         }
     }
 
-    fn deleting(&self, pod: &str) -> bool {
+    fn is_deleting(&self, pod: &str) -> bool {
         let pod = self.pod(pod);
         let object = self.0.api().get(&ObjectKey {
             kind: self.kinds().pod,
@@ -183,9 +177,9 @@ impl Driver {
 
     /// Runs until just before the monitor pass after which, under the fair schedule, `condition` first holds.
     fn run_until_pass(&mut self, condition: impl Fn(&Driver) -> bool) {
-        let mut ahead = self.clone();
-        ahead.run_until(|driver, _| condition(driver));
-        let at = ahead.0.now();
+        let mut lookahead = self.clone();
+        lookahead.run_until(|driver, _| condition(driver));
+        let at = lookahead.0.now();
         self.run_until(|driver, next| driver.0.now() == at && *next == PASS);
     }
 
@@ -208,22 +202,25 @@ const SEVEN_NODES: [&str; 7] = ["a z", "b z", "c z", "d z", "e z", "f z", "g z"]
 fn nd_1_node_evaluated_first_is_tainted_first() {
     let mut driver = cluster(&SEVEN_NODES);
     driver.fail_nodes(&["a", "b"]);
-    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    driver.run_until_pass(|driver| driver.ready_status("a") == Some(ConditionStatus::Unknown));
     let mut fair = driver.clone();
     driver.choose(NodeChoice::BeginPass);
     driver.choose(NodeChoice::Evaluate(driver.name("b")));
     assert_eq!(
-        (driver.ready("a"), driver.ready("b")),
+        (driver.ready_status("a"), driver.ready_status("b")),
         (Some(ConditionStatus::True), Some(ConditionStatus::Unknown))
     );
     driver.finish_pass();
-    let soon = driver.0.now() + Duration::from_secs(5);
+    let deadline = driver.0.now() + Duration::from_secs(5);
     for (driver, first, second) in [(&mut fair, "a", "b"), (&mut driver, "b", "a")] {
-        driver.run_until_time(soon);
-        assert_eq!((driver.tainted(first), driver.tainted(second)), (true, false));
+        driver.run_until_time(deadline);
+        assert_eq!(
+            (driver.is_tainted(first), driver.is_tainted(second)),
+            (true, false)
+        );
         // RQ-7: the next token comes ten seconds after the first.
-        driver.run_until_time(soon + Duration::from_secs(10));
-        assert!(driver.tainted(second));
+        driver.run_until_time(deadline + Duration::from_secs(10));
+        assert!(driver.is_tainted(second));
     }
 }
 
@@ -232,8 +229,8 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
     let mut driver = cluster(&SEVEN_NODES);
     driver.fail_nodes(&["a", "b", "c"]);
     // The first node takes the zone's token. The others wait ten seconds, during which a pass requeues them (NT-7).
-    driver.run_until(|driver, _| driver.tainted("a"));
-    let waiting = |driver: &Driver| {
+    driver.run_until(|driver, _| driver.is_tainted("a"));
+    let queued_nodes = |driver: &Driver| {
         let zone = driver
             .lifecycle()
             .zone(driver.zone("z"))
@@ -247,19 +244,22 @@ fn nd_2_later_pass_can_reorder_the_taint_queue() {
             .collect::<Vec<_>>()
     };
     let (b, c) = (driver.name("b"), driver.name("c"));
-    assert_eq!(waiting(&driver), [b, c]);
+    assert_eq!(queued_nodes(&driver), [b, c]);
     let next_token_at = driver.0.now() + Duration::from_secs(10);
     driver.run_until(|driver, next| *next == PASS && driver.0.now() + Duration::from_secs(5) > next_token_at);
     let mut fair = driver.clone();
     driver.choose(NodeChoice::BeginPass);
     driver.choose(NodeChoice::Evaluate(c));
     driver.finish_pass();
-    assert_eq!(waiting(&driver), [c, b]);
+    assert_eq!(queued_nodes(&driver), [c, b]);
     fair.apply_enabled(PASS);
-    assert_eq!(waiting(&fair), [b, c]);
+    assert_eq!(queued_nodes(&fair), [b, c]);
     for (driver, first, second) in [(&mut fair, "b", "c"), (&mut driver, "c", "b")] {
         driver.run_until_time(next_token_at);
-        assert_eq!((driver.tainted(first), driver.tainted(second)), (true, false));
+        assert_eq!(
+            (driver.is_tainted(first), driver.is_tainted(second)),
+            (true, false)
+        );
     }
 }
 
@@ -278,16 +278,16 @@ fn nd_3_zone_order_decides_which_node_gets_an_api_error() {
     }))));
     let mut fair = driver.clone();
     fair.apply_enabled(TICK);
-    assert_eq!((fair.tainted("a"), fair.tainted("c")), (false, true));
+    assert_eq!((fair.is_tainted("a"), fair.is_tainted("c")), (false, true));
     driver.choose(NodeChoice::Zone(driver.zone("z")));
-    assert_eq!((driver.tainted("a"), driver.tainted("c")), (false, false));
+    assert_eq!((driver.is_tainted("a"), driver.is_tainted("c")), (false, false));
     // The rest of this iteration of the taint loop processes the other zone. It does not process zone `z` again.
     let enabled = driver.0.enabled();
     assert!(!enabled.contains(&Action::Nodes(NodeAction::One(NodeChoice::Zone(
         driver.zone("z")
     )))));
     driver.apply_enabled(TICK);
-    assert_eq!((driver.tainted("a"), driver.tainted("c")), (true, false));
+    assert_eq!((driver.is_tainted("a"), driver.is_tainted("c")), (true, false));
 }
 
 #[test]
@@ -327,13 +327,13 @@ fn nd_4_taint_loop_can_run_before_or_after_a_simultaneous_pass() {
     // A pass takes a millisecond, so with this period passes start just when the taint loop runs.
     let mut driver = cluster_with("flags: {node-monitor-period: 4.999s}", &SEVEN_NODES);
     driver.fail_nodes(&["a"]);
-    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    driver.run_until_pass(|driver| driver.ready_status("a") == Some(ConditionStatus::Unknown));
     let at = driver.0.now();
     assert!(!driver.0.enabled().contains(&TICK), "no node is queued yet");
     driver.apply_enabled(PASS);
     // Loop before pass: the node waits for the next iteration, 100 ms later.
     let mut fair = driver.clone();
-    fair.run_until(|driver, _| driver.tainted("a"));
+    fair.run_until(|driver, _| driver.is_tainted("a"));
     assert_eq!(fair.0.now(), at + Duration::from_millis(100));
     // Loop after pass: the node is queued but still Ready in the cache, which receives the change 20 ms later.
     // The token is spent (RQ-4), and a later pass has to queue the node again.
@@ -342,7 +342,7 @@ fn nd_4_taint_loop_can_run_before_or_after_a_simultaneous_pass() {
         !driver.0.enabled().contains(&TICK),
         "the loop runs once per instant"
     );
-    driver.run_until(|driver, _| driver.tainted("a"));
+    driver.run_until(|driver, _| driver.is_tainted("a"));
     assert_eq!(driver.0.now(), at + Duration::from_secs(10));
 }
 
@@ -351,39 +351,39 @@ fn nd_4_taint_added_during_the_pass_survives_master_disruption() {
     // ZN-8: a zone fails and one of its nodes waits for a token. Then the last node in another zone fails. With no
     // ready node in any zone, the controller enters what upstream calls master disruption mode, and removes its
     // NoExecute taints.
-    let found = ["c", "d", "e", "f", "g", "h"].into_iter().find_map(|last| {
-        let mut driver = cluster(&["a y", "b y", &format!("{last} z")]);
+    let found = ["c", "d", "e", "f", "g", "h"].into_iter().find_map(|last_node| {
+        let mut driver = cluster(&["a y", "b y", &format!("{last_node} z")]);
         driver.fail_nodes(&["a", "b"]);
         driver.run_until_time(Time(6_500_000_000));
-        // The node `last` must have renewed its Lease once by now. The time of a node's renewal depends on its name, so
-        // the test tries several names.
-        driver.fail_nodes(&[last]);
+        // `last_node` must have renewed its Lease once by now. The time of a node's renewal depends on its name, so the test
+        // tries several names.
+        driver.fail_nodes(&[last_node]);
         driver.run_until_pass(|driver| driver.lifecycle().is_in_master_disruption());
-        (driver.tainted("a") && !driver.tainted("b")).then_some(driver)
+        (driver.is_tainted("a") && !driver.is_tainted("b")).then_some(driver)
     });
-    let mut driver = found.expect("one of them renews at the right time");
+    let mut driver = found.expect("one of the nodes renews its Lease at the right time");
     let mut fair = driver.clone();
     fair.apply_enabled(PASS);
     fair.run_until_time(driver.0.now() + Duration::from_secs(30));
-    assert_eq!((fair.tainted("a"), fair.tainted("b")), (false, false));
+    assert_eq!((fair.is_tainted("a"), fair.is_tainted("b")), (false, false));
     // In the other order, the pass is still running when the next token becomes available.
     driver.choose(NodeChoice::BeginPass);
     while !driver.0.enabled().contains(&TICK) {
         driver.apply_enabled(Action::Advance);
     }
     driver.apply_enabled(TICK);
-    assert!(driver.tainted("b"));
+    assert!(driver.is_tainted("b"));
     driver.finish_pass();
     assert!(driver.lifecycle().is_in_master_disruption());
     driver.run_until_time(driver.0.now() + Duration::from_secs(30));
-    assert_eq!((driver.tainted("a"), driver.tainted("b")), (false, true));
+    assert_eq!((driver.is_tainted("a"), driver.is_tainted("b")), (false, true));
 }
 
 #[test]
 fn nd_5_seventh_update_attempt_can_succeed() {
     let mut driver = cluster(&SEVEN_NODES);
     driver.fail_nodes(&["a"]);
-    driver.run_until_pass(|driver| driver.ready("a") == Some(ConditionStatus::Unknown));
+    driver.run_until_pass(|driver| driver.ready_status("a") == Some(ConditionStatus::Unknown));
     let kind = driver.kinds().node;
     driver.apply(Action::Fault(Fault::Nodes(NodeFault::Refuse(RefusedCalls {
         verb: RefusedVerb::Update,
@@ -394,17 +394,17 @@ fn nd_5_seventh_update_attempt_can_succeed() {
     }))));
     let mut fair = driver.clone();
     fair.apply_enabled(PASS);
-    assert_eq!(fair.ready("a"), Some(ConditionStatus::Unknown));
+    assert_eq!(fair.ready_status("a"), Some(ConditionStatus::Unknown));
     assert_eq!(fair.lifecycle().skipped().len(), 0);
     driver.choose(NodeChoice::BeginPass);
     driver.choose(NodeChoice::EvaluateBriefly(driver.name("a")));
     driver.finish_pass();
-    assert_eq!(driver.ready("a"), Some(ConditionStatus::True));
+    assert_eq!(driver.ready_status("a"), Some(ConditionStatus::True));
     assert_eq!(driver.lifecycle().skipped().len(), 1);
     // The injected errors are used up, so the next pass updates the node.
     driver.run_until(|_, next| *next == PASS);
     driver.apply_enabled(PASS);
-    assert_eq!(driver.ready("a"), Some(ConditionStatus::Unknown));
+    assert_eq!(driver.ready_status("a"), Some(ConditionStatus::Unknown));
 }
 
 /// Returns a cluster of twenty nodes, and the names of two nodes that renew their Leases in the same second.
@@ -417,12 +417,12 @@ fn cluster_with_simultaneous_renewals(extra_yaml: &str) -> (Driver, [String; 2])
         .nodes()
         .and_then(|nodes| nodes.kubelets())
         .expect("nodes are simulated");
-    let mut due: Vec<(Time, String)> = kubelets
+    let mut renewal_times: Vec<(Time, String)> = kubelets
         .iter()
         .map(|(name, kubelet)| (kubelet.next, driver.0.cluster().names.text(name).to_owned()))
         .collect();
-    due.sort();
-    let pair = due
+    renewal_times.sort();
+    let pair = renewal_times
         .windows(2)
         .find(|pair| pair[0].0 == pair[1].0)
         .expect("twenty nodes share ten offsets");
@@ -488,7 +488,7 @@ fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
         });
         lease.expect("the Lease exists").meta.resource_version
     };
-    let next = |driver: &Driver, node: &str| {
+    let next_renewal = |driver: &Driver, node: &str| {
         let kubelets = driver
             .0
             .nodes()
@@ -507,15 +507,18 @@ fn nd_7_simultaneous_renewals_can_be_reordered_or_delayed() {
     other.choose(NodeChoice::Beat(other.name(later)));
     other.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
     assert!(version(&other, later) < version(&other, earlier));
-    assert_eq!(next(&other, earlier), next(&fair, earlier));
+    assert_eq!(next_renewal(&other, earlier), next_renewal(&fair, earlier));
     // Jitter: the clock advances before the kubelet renews, which shifts all its later renewals.
-    let mut late = driver;
-    let due = late.0.now();
-    late.apply_enabled(Action::Advance);
-    let by = late.0.now() - due;
-    assert!(by > Duration::ZERO);
-    late.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
-    assert_eq!(next(&late, &first), next(&fair, &first) + by);
+    let mut delayed = driver;
+    let due = delayed.0.now();
+    delayed.apply_enabled(Action::Advance);
+    let delay = delayed.0.now() - due;
+    assert!(delay > Duration::ZERO);
+    delayed.apply_enabled(Action::Nodes(NodeAction::Heartbeats));
+    assert_eq!(
+        next_renewal(&delayed, &first),
+        next_renewal(&fair, &first) + delay
+    );
 }
 
 #[test]
@@ -528,7 +531,7 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
         kind,
         stalls: true,
     })));
-    let reads = |step: &Step| {
+    let count_reads = |step: &Step| {
         let reads = step.effects.iter().filter(|effect| match effect {
             Effect::Call(call) => {
                 call.by == Actor::NodeLifecycle
@@ -540,41 +543,44 @@ fn nd_8_up_to_eight_workers_read_a_lease_before_the_breaker_opens() {
         reads.count()
     };
     // Under the fair schedule a pass uses one worker, so the first pass that reads a Lease reads only one (CB-9).
-    let mut at = Time::START;
-    let mut ahead = driver.clone();
-    while at == Time::START {
-        let next = ahead.next();
-        let now = ahead.0.now();
-        if reads(&ahead.apply(next)) > 0 {
-            at = now;
+    let mut first_read_at = Time::START;
+    let mut lookahead = driver.clone();
+    while first_read_at == Time::START {
+        let next = lookahead.next();
+        let now = lookahead.0.now();
+        if count_reads(&lookahead.apply(next)) > 0 {
+            first_read_at = now;
         }
     }
-    driver.run_until(|driver, next| driver.0.now() == at && *next == PASS);
+    driver.run_until(|driver, next| driver.0.now() == first_read_at && *next == PASS);
     let mut fair = driver.clone();
-    assert_eq!(reads(&fair.apply_enabled(PASS)), 1);
+    assert_eq!(count_reads(&fair.apply_enabled(PASS)), 1);
     driver.choose(NodeChoice::BeginPass);
-    let mut taken = 0;
-    let next_take_up = |driver: &Driver| {
+    let mut busy_workers = 0;
+    let next_worker_start = |driver: &Driver| {
         driver
             .0
             .enabled()
             .into_iter()
             .find(|action| matches!(action, Action::Nodes(NodeAction::One(NodeChoice::TakeUp(_)))))
     };
-    while let Some(action) = next_take_up(&driver) {
+    while let Some(action) = next_worker_start(&driver) {
         driver.apply_enabled(action);
-        taken += 1;
+        busy_workers += 1;
     }
-    assert_eq!(taken, 7, "the eighth worker is left to evaluate the next node");
-    let left = driver.lifecycle().unevaluated().iter().find(|node| {
+    assert_eq!(
+        busy_workers, 7,
+        "the eighth worker is left to evaluate the next node"
+    );
+    let overdue_node = driver.lifecycle().unevaluated().iter().find(|node| {
         let health = driver.lifecycle().health(node.meta.name).flatten();
         health.is_some_and(|health| driver.0.now() > health.probe + Duration::from_secs(50))
     });
     let mut total_reads = 0;
-    if let Some(name) = left.map(|node| node.meta.name) {
-        total_reads += reads(&driver.choose(NodeChoice::Evaluate(name)));
+    if let Some(name) = overdue_node.map(|node| node.meta.name) {
+        total_reads += count_reads(&driver.choose(NodeChoice::Evaluate(name)));
     }
-    total_reads += reads(&driver.apply_enabled(PASS));
+    total_reads += count_reads(&driver.apply_enabled(PASS));
     assert_eq!(total_reads, 8);
     assert_eq!(driver.lifecycle().skipped().len(), 20);
 }
@@ -584,17 +590,26 @@ fn te_7_timers_that_are_due_together_fire_in_any_order() {
     let mut driver = cluster(&SEVEN_NODES);
     driver.fail_nodes(&["a"]);
     driver.run_until(|_, next| *next == Action::Nodes(NodeAction::EvictionTimers));
-    assert_eq!((driver.deleting("p-a"), driver.deleting("q-a")), (false, false));
+    assert_eq!(
+        (driver.is_deleting("p-a"), driver.is_deleting("q-a")),
+        (false, false)
+    );
     let mut other = driver.clone();
     driver.choose(NodeChoice::Timer(driver.pod("p-a")));
-    assert_eq!((driver.deleting("p-a"), driver.deleting("q-a")), (true, false));
+    assert_eq!(
+        (driver.is_deleting("p-a"), driver.is_deleting("q-a")),
+        (true, false)
+    );
     other.choose(NodeChoice::Timer(other.pod("q-a")));
-    assert_eq!((other.deleting("p-a"), other.deleting("q-a")), (false, true));
+    assert_eq!(
+        (other.is_deleting("p-a"), other.is_deleting("q-a")),
+        (false, true)
+    );
     // The node may recover between the two timers.
     let node = other.name("a");
     other.apply(Action::Fault(Fault::Nodes(NodeFault::Node { node, down: false })));
     other.apply_enabled(Action::Nodes(NodeAction::EvictionTimers));
-    assert!(other.deleting("p-a"));
+    assert!(other.is_deleting("p-a"));
 }
 
 #[test]
@@ -625,19 +640,19 @@ fn number_of_items_per_step_does_not_change_the_state() {
             digests.push(driver.0.digest());
         }
         let zone = driver.zone("y");
-        let node = NodeFault::Zone { zone, down: false };
-        driver.apply(Action::Fault(Fault::Nodes(node)));
+        let recovery = NodeFault::Zone { zone, down: false };
+        driver.apply(Action::Fault(Fault::Nodes(recovery)));
         driver.run_until_time(seconds(500));
         digests.push(driver.0.digest());
         (digests, driver.0.steps())
     };
-    let (whole, steps) = run(u32::MAX);
+    let (unsliced_digests, steps) = run(u32::MAX);
     for slice_size in [1, 2, 3, 5] {
-        let (sliced, more) = run(slice_size);
-        assert_eq!(whole, sliced, "slices of {slice_size}");
+        let (sliced_digests, sliced_steps) = run(slice_size);
+        assert_eq!(unsliced_digests, sliced_digests, "slices of {slice_size}");
         assert!(
-            more > steps,
-            "{more} steps in slices of {slice_size}, {steps} in one piece"
+            sliced_steps > steps,
+            "{sliced_steps} steps in slices of {slice_size}, {steps} without slicing"
         );
     }
 }

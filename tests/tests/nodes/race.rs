@@ -12,8 +12,8 @@ const THREE_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, 
 const TWO_OF_FOUR_FAIL: &str = "[{at: 22s, fault: {zoneOutage: {zone: zone-b, count: 2}}}]";
 const ALL_ZONES_FAIL: &str =
     "[{at: 22s, fault: {zoneOutage: {zone: zone-a}}}, {at: 22s, fault: {zoneOutage: {zone: zone-b}}}]";
-const ON: &str = ", taintDuringPass: true";
-const OFF: &str = ", taintDuringPass: false";
+const TAINT_DURING_PASS_ON: &str = ", taintDuringPass: true";
+const TAINT_DURING_PASS_OFF: &str = ", taintDuringPass: false";
 
 fn outage(actions: &str, setting: &str) -> String {
     format!(
@@ -52,7 +52,7 @@ fn has_race_note(result: &ScenarioResult) -> bool {
 
 #[test]
 fn taint_during_pass_setting_lets_one_node_be_tainted_before_partial_disruption() {
-    let result = run(&outage(THREE_OF_FOUR_FAIL, ON));
+    let result = run(&outage(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_ON));
     assert_eq!(taints_and_evictions(&result), (vec![75], vec![105; 5]));
     assert_eq!(result.zones.last().unwrap().state, Some("PartialDisruption"));
     assert!(!has_race_note(&result));
@@ -60,7 +60,7 @@ fn taint_during_pass_setting_lets_one_node_be_tainted_before_partial_disruption(
 
 #[test]
 fn taint_during_pass_setting_lets_one_node_per_zone_be_tainted_in_a_total_outage() {
-    let result = run(&outage(ALL_ZONES_FAIL, ON));
+    let result = run(&outage(ALL_ZONES_FAIL, TAINT_DURING_PASS_ON));
     assert_eq!(taints_and_evictions(&result), (vec![75; 2], vec![105; 10]));
 }
 
@@ -73,16 +73,20 @@ fn unset_taint_during_pass_runs_like_false_and_reports_the_race() {
         "{:?}",
         result.notes
     );
-    let chosen = run(&outage(THREE_OF_FOUR_FAIL, OFF));
-    assert_eq!((&chosen.digest, chosen.steps), (&result.digest, result.steps));
-    assert!(!has_race_note(&chosen) && has_race_note(&run(&outage(ALL_ZONES_FAIL, ""))));
+    let explicit_off = run(&outage(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_OFF));
+    assert_eq!(
+        (&explicit_off.digest, explicit_off.steps),
+        (&result.digest, result.steps)
+    );
+    assert!(!has_race_note(&explicit_off) && has_race_note(&run(&outage(ALL_ZONES_FAIL, ""))));
 }
 
 #[test]
 fn taint_during_pass_setting_has_no_effect_where_the_race_cannot_occur() {
     // Before 1.34, a node is queued one pass after it becomes Unknown.
     for (actions, version) in [(TWO_OF_FOUR_FAIL, "1.34"), (THREE_OF_FOUR_FAIL, "1.33")] {
-        let [default, on] = ["", ON].map(|setting| run(&outage(actions, setting).replace("1.34", version)));
+        let [default, on] =
+            ["", TAINT_DURING_PASS_ON].map(|setting| run(&outage(actions, setting).replace("1.34", version)));
         assert_eq!((&default.digest, default.steps), (&on.digest, on.steps));
         assert!(!has_race_note(&default));
     }
@@ -90,7 +94,7 @@ fn taint_during_pass_setting_has_no_effect_where_the_race_cannot_occur() {
 
 #[test]
 fn random_schedule_can_produce_either_outcome_of_the_race() {
-    let evicted = |text: &str, schedule, seed| {
+    let count_evictions = |text: &str, schedule, seed| {
         let options = RunOptions {
             schedule,
             seed: Some(seed),
@@ -99,16 +103,22 @@ fn random_schedule_can_produce_either_outcome_of_the_race() {
         taints_and_evictions(&run_scenario(&read(text), options)).1.len()
     };
     let (fair, random) = (outage(THREE_OF_FOUR_FAIL, ""), Some(Schedule::Random));
-    let in_file = format!("{fair}schedule: random");
-    assert_eq!([1, 3].map(|seed| evicted(&in_file, None, seed)), [0, 0]);
+    let random_in_file = format!("{fair}schedule: random");
+    assert_eq!(
+        [1, 3].map(|seed| count_evictions(&random_in_file, None, seed)),
+        [0, 0]
+    );
     // Try several seeds, because not all lead to an eviction. As in a real cluster, the taint loop can spend the zone's
     // rate limiter token on a node that the controller's cache still shows as ready.
     let seed = [2, 4, 6]
         .into_iter()
-        .find(|&seed| evicted(&in_file, None, seed) == 5)
+        .find(|&seed| count_evictions(&random_in_file, None, seed) == 5)
         .unwrap();
-    assert_eq!(evicted(&fair, random, seed), 5);
-    assert_eq!(evicted(&fair, None, seed), 0);
-    assert_eq!(evicted(&in_file, Some(Schedule::Fair), seed), 0);
-    assert_eq!(evicted(&outage(THREE_OF_FOUR_FAIL, OFF), random, seed), 0);
+    assert_eq!(count_evictions(&fair, random, seed), 5);
+    assert_eq!(count_evictions(&fair, None, seed), 0);
+    assert_eq!(count_evictions(&random_in_file, Some(Schedule::Fair), seed), 0);
+    assert_eq!(
+        count_evictions(&outage(THREE_OF_FOUR_FAIL, TAINT_DURING_PASS_OFF), random, seed),
+        0
+    );
 }

@@ -1,6 +1,6 @@
 //! Limits and validation of scenarios with nodes.
 
-use super::{CONTROLLERS, generated, read, run, scenario, try_read};
+use super::{CONTROLLERS, read, read_generated, run, scenario, try_read};
 use kubeloupe_formats::Problem;
 use kubeloupe_formats::limits::{Limit, Limits};
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
@@ -11,24 +11,25 @@ fn node_changes_beyond_the_limit_are_counted_in_a_note() {
         &format!("{CONTROLLERS}\nactions: [{{at: 30s, fault: {{nodeOutage: {{node: a}}}}}}]\nuntil: 5m"),
         &["a", "b", "c", "e"],
     );
-    let all = run(&text);
+    let unlimited = run(&text);
     let options = RunOptions {
         limits: Limits::default().with(Limit::Recorded, 1),
         ..RunOptions::default()
     };
     let limited = run_scenario(&read(&text), options);
     assert_eq!((limited.nodes.len(), limited.zones.len()), (1, 1));
-    assert_eq!(limited.nodes[..], all.nodes[..1]);
-    let left_out = all.nodes.len() + all.zones.len() - 2;
-    assert!(left_out > 0);
-    let expected_note = format!("node and zone changes: {left_out}.");
+    assert_eq!(limited.nodes[..], unlimited.nodes[..1]);
+    let omitted_count = unlimited.nodes.len() + unlimited.zones.len() - 2;
+    assert!(omitted_count > 0);
+    let expected_note = format!("node and zone changes: {omitted_count}.");
     assert!(
         limited.notes.iter().any(|note| note.contains(&expected_note)),
         "{:?}",
         limited.notes
     );
     assert!(
-        all.notes
+        unlimited
+            .notes
             .iter()
             .all(|note| !note.contains("node and zone changes"))
     );
@@ -86,7 +87,7 @@ fn generated_clusters_and_heartbeats_are_validated() {
             "zone-b",
         ),
     ] {
-        let error = generated(text).unwrap_err().to_string();
+        let error = read_generated(text).unwrap_err().to_string();
         assert!(error.contains(message), "{error}");
     }
 }

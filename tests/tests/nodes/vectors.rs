@@ -25,22 +25,22 @@ fn specification_vectors_pass() {
             .as_str()
             .expect("each vector has an id")
             .to_owned();
-        let about = vector["about"].as_str().unwrap_or_default();
-        assert!(!about.is_empty() && seen.insert(id.clone()), "{id}");
-        let named = vector["recordings"].as_array().into_iter().flatten();
-        let named = named.map(|name| recordings.get(name.as_str().unwrap_or_default()));
+        let description = vector["about"].as_str().unwrap_or_default();
+        assert!(!description.is_empty() && seen.insert(id.clone()), "{id}");
+        let named_recordings = vector["recordings"].as_array().into_iter().flatten();
+        let named_recordings = named_recordings.map(|name| recordings.get(name.as_str().unwrap_or_default()));
         let inline = vector["runs"].as_array().into_iter().flatten().map(Some);
         let mut runs = 0;
-        for recording in named.chain(inline) {
+        for recording in named_recordings.chain(inline) {
             runs += 1;
             if let Err(difference) = replay(recording) {
-                failures.push(format!("{id} ({about}): {difference}"));
+                failures.push(format!("{id} ({description}): {difference}"));
             }
         }
         assert!(runs > 0, "{id} has nothing to run");
     }
-    let all: BTreeSet<String> = (1..=75).map(|number| format!("V{number:02}")).collect();
-    assert_eq!(seen, all);
+    let expected_ids: BTreeSet<String> = (1..=75).map(|number| format!("V{number:02}")).collect();
+    assert_eq!(seen, expected_ids);
     assert!(failures.is_empty(), "{}", failures.join("\n\n"));
 }
 

@@ -14,11 +14,11 @@ fn each_zone_has_its_own_eviction_rate() {
         ],
     );
     let result = run(&text);
-    let tainted = |node: &str| change_times(&result, node, "taint", "unreachable:NoExecute");
-    assert_eq!(["a1", "a2", "b1"].map(tainted), [[75.1], [85.1], [75.1]]);
+    let taint_times = |node: &str| change_times(&result, node, "taint", "unreachable:NoExecute");
+    assert_eq!(["a1", "a2", "b1"].map(taint_times), [[75.1], [85.1], [75.1]]);
 }
 
-/// Zone `a`, one of three, loses its four nodes at 30 s and gets them back at 400 s.
+/// A scenario with three zones, in which the four nodes of zone `a` fail at 30 s and recover at 400 s.
 fn zone_outage() -> String {
     let mut text = "kubeloupe: v1
 controllers: [garbagecollector, namespace, kubelet, nodelifecycle, tainteviction]
@@ -65,7 +65,7 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
     // The zone's state is never unset, even while the zone recovers.
     assert!(zones.iter().all(|(_, state, _)| state.is_some()), "{zones:?}");
     assert_eq!(zones.last().map(|zone| zone.1), Some(Some("Normal")));
-    let tainted: Vec<(&str, &str)> = result
+    let taints: Vec<(&str, &str)> = result
         .nodes
         .iter()
         .filter(|node| node.change == "taint")
@@ -73,7 +73,7 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
         .map(|node| (node.at.as_str(), node.node.as_str()))
         .collect();
     assert_eq!(
-        tainted,
+        taints,
         [
             ("90.1s", "a0"),
             ("100.1s", "a1"),
@@ -81,14 +81,14 @@ fn gradual_zone_outage_goes_from_partial_to_full_disruption() {
             ("120.1s", "a3")
         ]
     );
-    let evicted: Vec<(&str, &str)> = result
+    let evictions: Vec<(&str, &str)> = result
         .events
         .iter()
         .filter(|event| event.reason == "TaintManagerEviction")
         .map(|event| (event.at.as_str(), event.reference.as_str()))
         .collect();
     assert_eq!(
-        evicted,
+        evictions,
         [
             ("150.12s", "Pod d/pa0"),
             ("160.12s", "Pod d/pa1"),

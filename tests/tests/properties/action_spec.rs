@@ -3,7 +3,7 @@
 use super::world_spec::{ReferenceSpec, WorldSpec, finalizers, reference};
 use kubeloupe_core::apiserver::{DeleteOptions, OwnerPatch, Patch, Policy, Reason, Request, Target, Verb};
 use kubeloupe_core::object::{Object, OwnerReference};
-use kubeloupe_core::sim::{Action, Fault, Injected, World};
+use kubeloupe_core::sim::{Action, Fault, InjectedError, World};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -65,7 +65,7 @@ impl ActionSpec {
                 let calls = world.enabled().into_iter().filter_map(|action| match action {
                     Action::Call { worker, .. } => Some(Action::Call {
                         worker,
-                        answer: Some(Injected {
+                        answer: Some(InjectedError {
                             reason: Reason::Conflict,
                         }),
                     }),

@@ -39,15 +39,15 @@ impl InvariantChecker {
     /// Checks that owners and dependents list each other (GC-4). There is one exception, as upstream: an owner that was
     /// removed and is then referenced by a new dependent does not regain its old dependents.
     fn check_graph(&self, world: &World) -> Result<(), String> {
-        for broken in world.gc().check() {
-            let is_known = match broken {
+        for violation in world.gc().check() {
+            let is_known_exception = match violation {
                 GraphViolation::MissingDependent { owner, .. } => self.removed.contains(&owner.uid),
                 GraphViolation::StrayDependent { .. }
                 | GraphViolation::DetachedDependent { .. }
                 | GraphViolation::Leaked { .. } => false,
             };
-            if !is_known {
-                return Err(format!("GC-4 is broken: {broken:?}"));
+            if !is_known_exception {
+                return Err(format!("GC-4 is violated: {violation:?}"));
             }
         }
         Ok(())
@@ -85,7 +85,9 @@ fn check_call(before: &World, action: &Action, call: &Call) -> Result<(), String
             Ok(())
         }
         Verb::Patch(patch) => match &patch.finalizers {
-            Some(left) if is_whole_attempt && !left.contains(&Name::FOREGROUND_DELETION) => {
+            Some(remaining_finalizers)
+                if is_whole_attempt && !remaining_finalizers.contains(&Name::FOREGROUND_DELETION) =>
+            {
                 check_finalizer_removal(before, action, &call.request, object)
             }
             _ => Ok(()),
@@ -110,8 +112,9 @@ fn solid_owner<'w>(world: &'w World, object: &Object, reference: &OwnerReference
         name: reference.name,
     };
     let owner = world.api().get(&key)?;
-    let waits = owner.meta.is_deleting() && owner.meta.has_finalizer(Name::FOREGROUND_DELETION);
-    (owner.meta.uid == reference.uid && !waits).then_some(&**owner)
+    let is_deleting_dependents =
+        owner.meta.is_deleting() && owner.meta.has_finalizer(Name::FOREGROUND_DELETION);
+    (owner.meta.uid == reference.uid && !is_deleting_dependents).then_some(&**owner)
 }
 
 /// `foregroundDeletion` is only removed when the graph has no blocking dependent of the owner (GC-50).

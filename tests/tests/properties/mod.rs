@@ -11,7 +11,7 @@ use action_spec::{ActionSpec, action_specs};
 use invariants::InvariantChecker;
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::{Coverage, Diagnosis, FixGoal, Outcome};
-use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, Question};
+use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun};
 use kubeloupe_core::gc::{DotForm, DotNode, dot_nodes, write_dot};
 use kubeloupe_core::object::{ConditionStatus, Facts, Name, ObjectKey, Time};
 use kubeloupe_core::sim::{Action, BranchId, History, Schedule, World};
@@ -44,12 +44,12 @@ fn config() -> ProptestConfig {
 /// Builds the world and applies the actions, checking each step. Returns the world and the accepted actions.
 fn apply_actions(
     spec: &WorldSpec,
-    planned: &[ActionSpec],
+    planned_actions: &[ActionSpec],
     checker: &mut InvariantChecker,
 ) -> Result<(World, Vec<Action>), String> {
     let mut world = spec.world();
     let mut actions = Vec::new();
-    for action_spec in planned {
+    for action_spec in planned_actions {
         let Some(action) = action_spec.action(spec, &mut world) else {
             continue;
         };
@@ -72,7 +72,7 @@ fn settle(world: &mut World, checker: &mut InvariantChecker) -> Result<(), Strin
     Err(format!("not quiescent after {MAX_STEPS} steps"))
 }
 
-/// Runs a random schedule and injects the faults along the way. Returns the world and the applied actions.
+/// Runs a random schedule and injects the faults during it. Returns the world and the applied actions.
 fn run_with_faults(
     spec: &NodeClusterSpec,
     faults: &[FaultSpec],
@@ -82,11 +82,11 @@ fn run_with_faults(
     let mut world = spec.world();
     let mut actions = Vec::new();
     let mut pending = faults.iter();
-    let mut next = pending.next();
+    let mut next_fault = pending.next();
     for number in 0..steps {
-        let action = match next {
-            Some(fault_spec) if fault_spec.after <= number => {
-                next = pending.next();
+        let action = match next_fault {
+            Some(fault_spec) if fault_spec.after_steps <= number => {
+                next_fault = pending.next();
                 spec.action(&world, fault_spec)
             }
             _ => match world.next(Schedule::Random) {
@@ -112,16 +112,16 @@ proptest! {
     /// The graph stays consistent, the garbage collector deletes no object while it has an owner that exists and is not
     /// in foreground deletion (GC-40), and no owner loses its `foregroundDeletion` finalizer too early.
     #[test]
-    fn invariants_hold_and_the_world_settles(spec in world_spec(), planned in action_specs()) {
+    fn invariants_hold_and_the_world_settles(spec in world_spec(), planned_actions in action_specs()) {
         let mut checker = InvariantChecker::default();
-        let (mut world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
+        let (mut world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut checker))?;
         or_fail(settle(&mut world, &mut checker))?;
         prop_assert!(world.is_quiescent());
     }
 
     #[test]
-    fn enabled_actions_are_accepted(spec in world_spec(), planned in action_specs()) {
-        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+    fn enabled_actions_are_accepted(spec in world_spec(), planned_actions in action_specs()) {
+        let (world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         for action in world.enabled() {
             prop_assert!(world.clone().apply(&action).is_ok(), "{:?}", action);
         }
@@ -129,8 +129,8 @@ proptest! {
 
     /// The digest is the same whether or not effects are recorded.
     #[test]
-    fn same_actions_give_the_same_digest(spec in world_spec(), planned in action_specs()) {
-        let (world, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+    fn same_actions_give_the_same_digest(spec in world_spec(), planned_actions in action_specs()) {
+        let (world, actions) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         let mut replayed = spec.world();
         let mut silent = spec.world();
         for action in &actions {
@@ -148,19 +148,19 @@ proptest! {
     /// Any subset of the graph's nodes can be written and read back. Edges that upstream's output attaches to the wrong
     /// owner (GC-62) do not count as differences.
     #[test]
-    fn graph_round_trips_through_dot(spec in world_spec(), planned in action_specs(), left_out in any::<u64>()) {
-        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+    fn graph_round_trips_through_dot(spec in world_spec(), planned_actions in action_specs(), omit_mask in any::<u64>()) {
+        let (world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         let names = &world.cluster().names;
         let mut nodes = dot_nodes(world.gc().graph());
         let mut number = 0;
         nodes.retain(|_| {
             number += 1;
-            left_out >> (number % 64) & 1 == 0
+            omit_mask >> (number % 64) & 1 == 0
         });
-        let shown: Vec<&DotNode> = nodes.iter().collect();
-        let simulated = DotGraph::of(names, &nodes);
+        let retained_nodes: Vec<&DotNode> = nodes.iter().collect();
+        let simulated = DotGraph::from_nodes(names, &nodes);
         let read = |form| {
-            let text = write_dot(names, &shown, form);
+            let text = write_dot(names, &retained_nodes, form);
             dot::read("dump", &text, &Limits::default()).map_err(|error| TestCaseError::fail(error.to_string()))
         };
         let corrected = read(DotForm::Corrected)?;
@@ -183,9 +183,9 @@ proptest! {
 
     /// Any random schedule keeps the invariants, and the fair schedule reaches quiescence afterwards.
     #[test]
-    fn world_settles_after_a_random_schedule(spec in world_spec(), planned in action_specs(), steps in 0_usize..200) {
+    fn world_settles_after_a_random_schedule(spec in world_spec(), planned_actions in action_specs(), steps in 0_usize..200) {
         let mut checker = InvariantChecker::default();
-        let (mut world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
+        let (mut world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut checker))?;
         for _ in 0..steps {
             let Some(action) = world.next(Schedule::Random) else { break };
             prop_assert!(or_fail(checker.apply(&mut world, &action))?.is_some(), "rejected: {:?}", action);
@@ -196,10 +196,10 @@ proptest! {
     /// A history can restore the state after any step. An action applied there starts a new branch, and leaves the
     /// original branch unchanged.
     #[test]
-    fn history_restores_every_step_and_branch(spec in world_spec(), planned in action_specs(), back in any::<usize>(), other in any::<usize>()) {
-        let (end, actions) = or_fail(apply_actions(&spec, &planned, &mut InvariantChecker::default()))?;
+    fn history_restores_every_step_and_branch(spec in world_spec(), planned_actions in action_specs(), seek_choice in any::<usize>(), action_choice in any::<usize>()) {
+        let (final_world, actions) = or_fail(apply_actions(&spec, &planned_actions, &mut InvariantChecker::default()))?;
         let mut history = History::new(spec.world());
-        history.world_mut().cluster_mut().names = end.cluster().names.clone();
+        history.world_mut().cluster_mut().names = final_world.cluster().names.clone();
         let mut digests = vec![history.world().digest()];
         for action in &actions {
             prop_assert!(history.apply(action).is_ok());
@@ -214,11 +214,11 @@ proptest! {
             prop_assert!(history.seek(position).is_ok());
             prop_assert_eq!(history.world().digest(), *digest);
         }
-        let position = back % digests.len();
+        let position = seek_choice % digests.len();
         prop_assert!(history.seek(position).is_ok());
         let enabled = history.world().enabled();
         if !enabled.is_empty() {
-            prop_assert!(history.apply(&enabled[other % enabled.len()]).is_ok());
+            prop_assert!(history.apply(&enabled[action_choice % enabled.len()]).is_ok());
             prop_assert_eq!(history.position(), position + 1);
         }
         prop_assert!(history.switch(BranchId::default(), actions.len()).is_ok());
@@ -231,9 +231,9 @@ proptest! {
 
     /// Exactly the objects that are still terminating at quiescence are diagnosed as stuck, and their fixes free them.
     #[test]
-    fn permanently_terminating_objects_are_diagnosed_as_stuck(spec in world_spec(), planned in action_specs()) {
+    fn permanently_terminating_objects_are_diagnosed_as_stuck(spec in world_spec(), planned_actions in action_specs()) {
         let mut checker = InvariantChecker::default();
-        let (world, _) = or_fail(apply_actions(&spec, &planned, &mut checker))?;
+        let (world, _) = or_fail(apply_actions(&spec, &planned_actions, &mut checker))?;
         let mut settled = world.clone();
         or_fail(settle(&mut settled, &mut checker))?;
         let terminating: BTreeSet<ObjectKey> = settled
@@ -243,8 +243,8 @@ proptest! {
             .map(|object| object.key())
             .collect();
         // Diagnose both before and after the world settles.
-        for from in [&world, &settled] {
-            let diagnosis = diagnosis(from);
+        for start_world in [&world, &settled] {
+            let diagnosis = diagnosis(start_world);
             let stuck: BTreeSet<ObjectKey> = diagnosis
                 .findings
                 .iter()
@@ -260,9 +260,9 @@ proptest! {
                     prop_assert!(fixed.apply_silently(&action).is_ok(), "{:?}", action);
                 }
                 prop_assert!(fixed.run_silently(Schedule::Fair, None, u64::from(MAX_STEPS)));
-                let left = fixed.api().get(&finding.object.key());
-                let left = left.filter(|object| object.meta.uid == finding.object.meta.uid);
-                prop_assert!(left.is_none(), "{:?} leaves {:?}", fix, left);
+                let remaining = fixed.api().get(&finding.object.key());
+                let remaining = remaining.filter(|object| object.meta.uid == finding.object.meta.uid);
+                prop_assert!(remaining.is_none(), "{:?} leaves {:?}", fix, remaining);
             }
         }
     }
@@ -317,11 +317,11 @@ proptest! {
 }
 
 fn diagnosis(world: &World) -> Diagnosis {
-    let nothing = Question {
+    let empty_query = ForecastQuery {
         delete: Vec::new(),
         cascade: Cascade::ApiDefault,
     };
-    let mut run = ForecastRun::new(world, nothing, Set::default(), ForecastLimits::default());
+    let mut run = ForecastRun::new(world, empty_query, Set::default(), ForecastLimits::default());
     while !run.advance(u64::MAX) {}
     run.diagnosis(Coverage::Cluster)
 }

@@ -17,16 +17,15 @@ use std::sync::Arc;
 pub(crate) struct NodeClusterSpec {
     /// The zone of each node.
     zones: Vec<usize>,
-    /// The number of pods on each node.
-    pods: usize,
+    pods_per_node: usize,
     minor: u32,
     seed: u64,
 }
 
-/// A fault that is injected after `after` steps of a random schedule.
+/// A fault that is injected after `after_steps` steps of a random schedule.
 #[derive(Clone, Debug)]
 pub(crate) struct FaultSpec {
-    pub(crate) after: usize,
+    pub(crate) after_steps: usize,
     fault_type: usize,
     node: usize,
 }
@@ -44,7 +43,7 @@ pub(crate) fn node_cluster_spec() -> impl Strategy<Value = NodeClusterSpec> {
     )
         .prop_map(|(zones, pods, minor, seed)| NodeClusterSpec {
             zones,
-            pods,
+            pods_per_node: pods,
             minor,
             seed,
         })
@@ -52,8 +51,8 @@ pub(crate) fn node_cluster_spec() -> impl Strategy<Value = NodeClusterSpec> {
 
 pub(crate) fn fault_specs() -> impl Strategy<Value = Vec<FaultSpec>> {
     let fault_spec =
-        (0_usize..60, 0..FAULT_TYPES, 0_usize..6).prop_map(|(after, fault_type, node)| FaultSpec {
-            after,
+        (0_usize..60, 0..FAULT_TYPES, 0_usize..6).prop_map(|(after_steps, fault_type, node)| FaultSpec {
+            after_steps,
             fault_type,
             node,
         });
@@ -96,17 +95,21 @@ impl NodeClusterSpec {
                     ..NodeFacts::default()
                 })),
             }));
-            for pod in 0..self.pods {
+            for pod in 0..self.pods_per_node {
                 let name = names.intern(&format!("n{number}-p{pod}"));
                 // Pods with an even number get this toleration. The others have none.
-                let tolerates = Toleration {
+                let toleration = Toleration {
                     key: Name::EMPTY,
                     operator: TolerationOperator::Exists,
                     value: Name::EMPTY,
                     effect: Name::NO_EXECUTE,
                     seconds: Some(20),
                 };
-                let tolerations = if pod % 2 == 0 { vec![tolerates] } else { Vec::new() };
+                let tolerations = if pod % 2 == 0 {
+                    vec![toleration]
+                } else {
+                    Vec::new()
+                };
                 objects.push(Arc::new(Object {
                     kind: pod_kind,
                     meta: ObjectMeta {

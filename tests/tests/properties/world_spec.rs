@@ -33,10 +33,10 @@ pub(crate) struct ObjectSpec {
     is_scheduled: bool,
 }
 
-/// An owner reference to the object with the index `to`, possibly invalid.
+/// An owner reference to the object at `owner_index`, possibly invalid.
 #[derive(Clone, Debug)]
 pub(crate) struct ReferenceSpec {
-    to: usize,
+    owner_index: usize,
     error: ReferenceError,
     blocking: Option<bool>,
 }
@@ -110,8 +110,8 @@ pub(crate) fn reference() -> impl Strategy<Value = ReferenceSpec> {
         1 => Just(ReferenceError::UnknownKind),
         1 => Just(ReferenceError::Uid),
     ];
-    (0_usize..8, error, option::of(any::<bool>())).prop_map(|(to, error, blocking)| ReferenceSpec {
-        to,
+    (0_usize..8, error, option::of(any::<bool>())).prop_map(|(owner_index, error, blocking)| ReferenceSpec {
+        owner_index,
         error,
         blocking,
     })
@@ -189,13 +189,15 @@ impl WorldSpec {
     }
 
     pub(crate) fn reference(&self, cluster: &mut Cluster, reference: &ReferenceSpec) -> OwnerReference {
-        let to = reference.to % self.objects.len();
-        let (mut api_version, mut kind) = KINDS[self.objects[to].kind];
-        let (mut name, mut uid) = (format!("o{to}"), format!("uid{to}"));
+        let owner_index = reference.owner_index % self.objects.len();
+        let (mut api_version, mut kind) = KINDS[self.objects[owner_index].kind];
+        let (mut name, mut uid) = (format!("o{owner_index}"), format!("uid{owner_index}"));
         match reference.error {
             ReferenceError::None => {}
             ReferenceError::Name => "wrong".clone_into(&mut name),
-            ReferenceError::Kind => (api_version, kind) = KINDS[(self.objects[to].kind + 1) % KINDS.len()],
+            ReferenceError::Kind => {
+                (api_version, kind) = KINDS[(self.objects[owner_index].kind + 1) % KINDS.len()]
+            }
             ReferenceError::Version if api_version == "example.com/v1" => api_version = "example.com/v1beta1",
             ReferenceError::Version => api_version = "extensions/v1beta1",
             ReferenceError::UnknownKind => (api_version, kind) = ("nope.example.com/v1", "Ghost"),

@@ -32,7 +32,7 @@ fn read(text: &str) -> Scenario {
     try_read(text).unwrap_or_else(|error| panic!("{error}"))
 }
 
-fn error(text: &str) -> LoadError {
+fn read_error(text: &str) -> LoadError {
     match try_read(text) {
         Ok(_) => panic!("expected an error, but read: {text}"),
         Err(error) => error,

@@ -1,6 +1,6 @@
 //! Parsing scenario files, and the errors for invalid ones.
 
-use super::{error, read};
+use super::{read, read_error};
 use kubeloupe_core::apiserver::{Policy, Verb};
 use kubeloupe_core::object::{Duration, Time};
 use kubeloupe_core::sim::{Action, Schedule};
@@ -93,7 +93,7 @@ expect: {objects: []}
 
 #[test]
 fn errors_name_the_field_and_the_problem() {
-    let head = "kubeloupe: v1\n";
+    let header = "kubeloupe: v1\n";
     for (text, field, problem) in [
         ("title: x\n".to_owned(), "", Problem::MissingField("kubeloupe")),
         (
@@ -104,33 +104,33 @@ fn errors_name_the_field_and_the_problem() {
                 text: "v2".to_owned(),
             },
         ),
-        (format!("{head}---\n{head}"), "", Problem::SecondDocument),
+        (format!("{header}---\n{header}"), "", Problem::SecondDocument),
         (
-            format!("{head}actions: [{{at: 1s}}]\n"),
+            format!("{header}actions: [{{at: 1s}}]\n"),
             "actions[0]",
             Problem::OneVerb,
         ),
         (
-            format!("{head}actions: [{{at: 1s, delete: {{kind: Pod, namespace: a}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, delete: {{kind: Pod, namespace: a}}}}]\n"),
             "actions[0].delete",
             Problem::MissingField("name"),
         ),
         (
-            format!("{head}actions: [{{at: 1s, delete: {{kind: Pod, name: a}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, delete: {{kind: Pod, name: a}}}}]\n"),
             "actions[0].delete",
             Problem::NamespaceMissing {
                 kind: "Pod".to_owned(),
             },
         ),
         (
-            format!("{head}actions: [{{at: 1s, delete: {{kind: Node, namespace: b, name: a}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, delete: {{kind: Node, namespace: b, name: a}}}}]\n"),
             "actions[0].delete",
             Problem::NamespaceNotAllowed {
                 kind: "Node".to_owned(),
             },
         ),
         (
-            format!("{head}actions: [{{at: 1s, delete: {{kind: Ghost, name: a}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, delete: {{kind: Ghost, name: a}}}}]\n"),
             "actions[0].delete",
             Problem::UnknownKind {
                 api_version: String::new(),
@@ -138,12 +138,12 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
         (
-            format!("{head}actions: [{{at: 1s, create: {{kind: Pod}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, create: {{kind: Pod}}}}]\n"),
             "actions[0].create",
             Problem::NotAnObject,
         ),
         (
-            format!("{head}expect: {{objects: [{{ref: Pod}}]}}\n"),
+            format!("{header}expect: {{objects: [{{ref: Pod}}]}}\n"),
             "expect.objects[0].ref",
             Problem::Unreadable {
                 expected: Expected::Reference,
@@ -151,7 +151,7 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
         (
-            format!("{head}expect: {{objects: [{{ref: Pod a/b, at: soon}}]}}\n"),
+            format!("{header}expect: {{objects: [{{ref: Pod a/b, at: soon}}]}}\n"),
             "expect.objects[0].at",
             Problem::Unreadable {
                 expected: Expected::Comparison,
@@ -159,7 +159,7 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
         (
-            format!("{head}latency: {{watch: fast}}\n"),
+            format!("{header}latency: {{watch: fast}}\n"),
             "latency.watch",
             Problem::Unreadable {
                 expected: Expected::Duration,
@@ -167,7 +167,7 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
         (
-            format!("{head}kubernetes: \"1.12\"\n"),
+            format!("{header}kubernetes: \"1.12\"\n"),
             "kubernetes",
             Problem::MinorNotKnown {
                 minor: 12,
@@ -175,7 +175,7 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
         (
-            format!("{head}maxSteps: 100000000000\n"),
+            format!("{header}maxSteps: 100000000000\n"),
             "maxSteps",
             Problem::OutOfRange {
                 least: 0,
@@ -184,104 +184,104 @@ fn errors_name_the_field_and_the_problem() {
             },
         ),
     ] {
-        let found = error(&text);
+        let error = read_error(&text);
         assert_eq!(
-            (found.field.as_str(), &found.problem),
+            (error.field.as_str(), &error.problem),
             (field, &problem),
             "{text}"
         );
     }
     assert!(
-        error(&format!("{head}kubernetes: 1.37\n"))
+        read_error(&format!("{header}kubernetes: 1.37\n"))
             .to_string()
             .contains("quotes")
     );
-    let found = error(&format!("{head}files: [nowhere.yaml]\n"));
-    assert!(matches!(found.problem, Problem::File { .. }) && found.field == "files[0]");
-    let found = error(&format!(
-        "{head}objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: a, namespace: b}}}}]\n\
+    let error = read_error(&format!("{header}files: [nowhere.yaml]\n"));
+    assert!(matches!(error.problem, Problem::File { .. }) && error.field == "files[0]");
+    let error = read_error(&format!(
+        "{header}objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: a, namespace: b}}}}]\n\
          actions: [{{patch: {{kind: ConfigMap, namespace: b, name: a, metadata: {{finalizers: x}}}}}}]\n"
     ));
-    assert_eq!(found.field, "actions[0].patch.metadata.finalizers");
+    assert_eq!(error.field, "actions[0].patch.metadata.finalizers");
 }
 
 #[test]
 fn unknown_fields_and_values_get_a_suggestion() {
-    let head = "kubeloupe: v1\n";
+    let header = "kubeloupe: v1\n";
     for (text, name, suggestion) in [
-        (format!("{head}kuberntes: '1.37'\n"), "kuberntes", "kubernetes"),
+        (format!("{header}kuberntes: '1.37'\n"), "kuberntes", "kubernetes"),
         (
-            format!("{head}actions: [{{at: 1s, delete: {{kind: Pod, propogationPolicy: Orphan}}}}]\n"),
+            format!("{header}actions: [{{at: 1s, delete: {{kind: Pod, propogationPolicy: Orphan}}}}]\n"),
             "propogationPolicy",
             "propagationPolicy",
         ),
         (
-            format!("{head}expect: {{objects: [{{ref: Pod a/b, waitFor: kubelet}}]}}\n"),
+            format!("{header}expect: {{objects: [{{ref: Pod a/b, waitFor: kubelet}}]}}\n"),
             "waitFor",
             "waitsFor",
         ),
     ] {
-        let found = error(&text);
+        let error = read_error(&text);
         let Problem::UnknownField {
             name: unknown,
             nearest,
             ..
-        } = &found.problem
+        } = &error.problem
         else {
-            panic!("{found:?}")
+            panic!("{error:?}")
         };
         assert_eq!((unknown.as_str(), *nearest), (name, Some(suggestion)));
         assert!(
-            found
+            error
                 .to_string()
                 .contains(&format!("Did you mean `{suggestion}`?")),
-            "{found}"
+            "{error}"
         );
     }
     for (text, vocabulary, suggestion) in [
         (
-            format!("{head}controllers: [garbagecolector]\n"),
+            format!("{header}controllers: [garbagecolector]\n"),
             Vocabulary::Controller,
             Some("garbagecollector"),
         ),
         (
-            format!("{head}flags: {{concurrent-gc-sync: 3}}\n"),
+            format!("{header}flags: {{concurrent-gc-sync: 3}}\n"),
             Vocabulary::Flag,
             Some("concurrent-gc-syncs"),
         ),
-        (format!("{head}schedule: quick\n"), Vocabulary::Schedule, None),
+        (format!("{header}schedule: quick\n"), Vocabulary::Schedule, None),
         (
-            format!("{head}expect: {{objects: [{{ref: Pod a/b, fate: removed}}]}}\n"),
+            format!("{header}expect: {{objects: [{{ref: Pod a/b, fate: removed}}]}}\n"),
             Vocabulary::Fate,
             None,
         ),
         (
-            format!("{head}actions: [{{delete: {{kind: Pod, propagationPolicy: foreground}}}}]\n"),
+            format!("{header}actions: [{{delete: {{kind: Pod, propagationPolicy: foreground}}}}]\n"),
             Vocabulary::Policy,
             Some("Foreground"),
         ),
         (
-            format!("{head}actions: [{{fault: {{zoneOutrage: {{}}}}}}]\n"),
+            format!("{header}actions: [{{fault: {{zoneOutrage: {{}}}}}}]\n"),
             Vocabulary::Fault,
             Some("zoneOutage"),
         ),
     ] {
-        let found = error(&text);
+        let error = read_error(&text);
         let Problem::UnknownWord {
             vocabulary: actual_vocabulary,
             nearest,
             ..
-        } = &found.problem
+        } = &error.problem
         else {
-            panic!("{found:?}")
+            panic!("{error:?}")
         };
         assert_eq!(
             (*actual_vocabulary, *nearest),
             (vocabulary, suggestion),
-            "{found}"
+            "{error}"
         );
         if nearest.is_none() {
-            assert!(found.to_string().contains("Use one of: "), "{found}");
+            assert!(error.to_string().contains("Use one of: "), "{error}");
         }
     }
 }
@@ -325,13 +325,13 @@ fn repeated_json_key_concatenates_lists_and_otherwise_keeps_the_last_value() {
 
 #[test]
 fn a_list_over_its_limit_is_reported() {
-    let found = error(&format!(
+    let error = read_error(&format!(
         "kubeloupe: v1\nactions: [{{finalize: {{name: a, finalizers: [{}]}}}}]",
         "a,".repeat(1001)
     ));
-    assert_eq!(found.field, "actions[0].finalize.finalizers");
+    assert_eq!(error.field, "actions[0].finalize.finalizers");
     assert_eq!(
-        found.problem,
+        error.problem,
         Problem::Limit {
             limit: Limit::Finalizers,
             value: 1000
@@ -361,9 +361,9 @@ fn out_of_range_error_reports_the_bounds_and_the_line() {
             "from 0 to 18446744073709551615, found 1844674407370955",
         ),
     ] {
-        let found = error(&format!("kubeloupe: v1\n{yaml}\n"));
-        assert_eq!((found.field.as_str(), found.place.line), (field, 3), "{found}");
-        assert!(found.to_string().contains(message), "{found}");
+        let error = read_error(&format!("kubeloupe: v1\n{yaml}\n"));
+        assert_eq!((error.field.as_str(), error.place.line), (field, 3), "{error}");
+        assert!(error.to_string().contains(message), "{error}");
     }
     assert_eq!(
         read("kubeloupe: v1\nseed: 18446744073709551615\nmaxSteps: 0\n").seed,
@@ -390,8 +390,8 @@ fn unknown_field_error_names_the_field_once() {
             "expect.objects[0].fate: unknown fate `fate`",
         ),
     ] {
-        let found = error(text);
-        assert!(found.to_string().contains(message), "{found}");
+        let error = read_error(text);
+        assert!(error.to_string().contains(message), "{error}");
     }
 }
 
@@ -399,7 +399,7 @@ fn unknown_field_error_names_the_field_once() {
 fn invalid_rates_are_rejected() {
     for rate in ["0", "often", "1e9", "[]", "null"] {
         let text = format!("kubeloupe: v1\nflags: {{kube-api-qps: {rate}}}\n");
-        let error = error(&text);
+        let error = read_error(&text);
         assert_eq!(error.field, "flags.kube-api-qps", "{rate}");
     }
     assert_eq!(

@@ -52,11 +52,11 @@ fn garbage_collector_is_limited_to_forty_calls_per_second() {
 fn a_burst_is_not_throttled() {
     let result = run(&owner_with_dependents(15, ""));
     assert_eq!((result.calls.len(), result.metrics.client.delayed_calls), (31, 0));
-    let trace = RunOptions {
+    let options = RunOptions {
         trace: true,
         ..RunOptions::default()
     };
-    let traced = run_scenario(&read(&owner_with_dependents(16, "")), trace);
+    let traced = run_scenario(&read(&owner_with_dependents(16, "")), options);
     let messages: Vec<String> = traced
         .trace
         .into_iter()

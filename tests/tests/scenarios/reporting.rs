@@ -33,7 +33,7 @@ fn created_objects_have_the_time_of_their_creation() {
 fn expected_time_of_a_created_object_may_be_that_of_its_last_write() {
     let text = rollout();
     let result = run(&text);
-    let new = result
+    let new_replica_set = result
         .objects
         .iter()
         .find(|object| object.at.as_deref() == Some("100.02s"))
@@ -45,10 +45,10 @@ fn expected_time_of_a_created_object_may_be_that_of_its_last_write() {
     ] {
         let expect = format!(
             "expect: {{objects: [{{ref: {}, fate: created, at: {at}}}]}}",
-            new.reference
+            new_replica_set.reference
         );
-        let checked = &run(&format!("{text}{expect}")).expectations[0];
-        assert_eq!((checked.ok, checked.actual.as_str()), (ok, actual));
+        let expectation = &run(&format!("{text}{expect}")).expectations[0];
+        assert_eq!((expectation.ok, expectation.actual.as_str()), (ok, actual));
     }
 }
 
@@ -68,7 +68,7 @@ fn punctuation_mistakes_name_their_line_and_remedy() {
             "no-break spaces",
         ),
     ] {
-        let error = error(text);
+        let error = read_error(text);
         let message = describe_error(&error, Lang::En);
         assert!(error.place.line == line && message.contains(remedy), "{message}");
     }

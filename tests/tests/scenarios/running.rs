@@ -1,6 +1,6 @@
 //! Running scenarios: actions, expectations and results.
 
-use super::{DEPLOYMENT, error, read, run};
+use super::{DEPLOYMENT, read, read_error, run};
 use kubeloupe_core::sim::Schedule;
 use kubeloupe_formats::Problem;
 use kubeloupe_formats::limits::{Limit, Limits};
@@ -8,7 +8,7 @@ use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, run_scenario};
 
 /// Runs a scenario and asserts that all its expectations hold.
-fn check(text: &str) -> ScenarioResult {
+fn run_and_check(text: &str) -> ScenarioResult {
     let result = run(text);
     let failed: Vec<_> = result
         .expectations
@@ -22,7 +22,7 @@ fn check(text: &str) -> ScenarioResult {
 
 #[test]
 fn foreground_deletion_waits_for_the_pod_grace_period() {
-    let result = check(&format!(
+    let result = run_and_check(&format!(
         "{DEPLOYMENT}
 actions:
 - at: 1s
@@ -48,7 +48,7 @@ expect:
 
 #[test]
 fn without_a_kubelet_the_pod_stays() {
-    check(&format!(
+    run_and_check(&format!(
         "{DEPLOYMENT}
 controllers: [garbagecollector]
 actions:
@@ -65,7 +65,7 @@ expect:
 
 #[test]
 fn orphan_policy_keeps_dependents() {
-    check(&format!(
+    run_and_check(&format!(
         "{DEPLOYMENT}
 actions:
 - {{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Orphan}}}}
@@ -88,12 +88,12 @@ fn only_finalizers_declared_in_the_scenario_are_removed() {
           {"at": "1s", "delete": {"kind": "ConfigMap", "namespace": "s", "name": "b"}}],
         "expect": {"objects": [{"ref": "ConfigMap s/a", "fate": "deleted", "at": "<= 4s"},
           {"ref": "ConfigMap s/b", "fate": "stuck", "waitsFor": "finalizer example.com/y"}]}}"#;
-    check(text);
+    run_and_check(text);
 }
 
 #[test]
 fn patch_and_create_actions_are_applied() {
-    let result = check(
+    let result = run_and_check(
         r#"{"kubeloupe": "v1",
         "objects": [{"apiVersion": "v1", "kind": "ConfigMap",
             "metadata": {"name": "a", "namespace": "s", "uid": "a", "finalizers": ["example.com/x"]}}],
@@ -111,7 +111,7 @@ fn patch_and_create_actions_are_applied() {
 
 #[test]
 fn cross_namespace_owner_causes_an_event() {
-    let result = check(
+    let result = run_and_check(
         "kubeloupe: v1
 objects:
 - {apiVersion: v1, kind: ConfigMap, metadata: {name: owner, namespace: a, uid: u1}}
@@ -133,7 +133,7 @@ expect: {objects: [{ref: ConfigMap b/child, fate: deleted}]}
 }
 
 #[test]
-fn failed_expectations_report_the_actual_fate() {
+fn failed_expectations_report_the_actual_outcome() {
     let result = run(&format!(
         "{DEPLOYMENT}
 expect:
@@ -174,7 +174,7 @@ actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, prop
     let (first, second) = (run(&text), run(&text));
     assert_eq!(first.to_json(), second.to_json());
     let scenario = read(&text);
-    let fair = run_scenario(
+    let fair_result = run_scenario(
         &scenario,
         RunOptions {
             schedule: Some(Schedule::Fair),
@@ -182,8 +182,8 @@ actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, prop
             ..RunOptions::default()
         },
     );
-    let trace = fair.trace.expect("a trace was requested");
-    assert_eq!(trace.len() as u64, fair.steps);
+    let trace = fair_result.trace.expect("a trace was requested");
+    assert_eq!(trace.len() as u64, fair_result.steps);
     assert!(
         trace
             .iter()
@@ -199,49 +199,49 @@ fn result_is_truncated_to_its_limit_with_a_note() {
 actions: [{{at: 0s, delete: {{kind: Deployment, namespace: shop, name: web, propagationPolicy: Background}}}}]
 "
     ));
-    let whole = run_scenario(&scenario, RunOptions::default());
-    assert!(whole.calls.len() > 2);
+    let full = run_scenario(&scenario, RunOptions::default());
+    assert!(full.calls.len() > 2);
     let options = RunOptions {
         trace: true,
         limits: Limits::default().with(Limit::Recorded, 2),
         ..RunOptions::default()
     };
     let truncated = run_scenario(&scenario, options);
-    assert_eq!(truncated.calls, whole.calls[..2]);
+    assert_eq!(truncated.calls, full.calls[..2]);
     assert_eq!(truncated.trace.map(|trace| trace.len()), Some(2));
-    assert_eq!((truncated.steps, &truncated.digest), (whole.steps, &whole.digest));
-    let left_out = format!(
+    assert_eq!((truncated.steps, &truncated.digest), (full.steps, &full.digest));
+    let omitted_counts = format!(
         "requests: {}; Events: 0; trace steps: {}; node and zone changes: 0",
-        whole.calls.len() - 2,
-        whole.steps - 2
+        full.calls.len() - 2,
+        full.steps - 2
     );
-    let (note, before) = truncated.notes.split_last().expect("there is a note");
-    assert!(note.contains(&left_out), "{note}");
-    assert_eq!(before, whole.notes);
+    let (note, earlier_notes) = truncated.notes.split_last().expect("there is a note");
+    assert!(note.contains(&omitted_counts), "{note}");
+    assert_eq!(earlier_notes, full.notes);
 }
 
 #[test]
 fn run_stops_at_the_time_or_step_limit() {
-    let deleted = format!(
+    let pod_deletion = format!(
         "{DEPLOYMENT}
 actions: [{{at: 0s, delete: {{kind: Pod, namespace: shop, name: web-1-a}}}}]
 "
     );
     let result = run(&format!(
-        "{deleted}until: 5s\nexpect: {{objects: [{{ref: Pod shop/web-1-a, fate: deleting}}]}}\n"
+        "{pod_deletion}until: 5s\nexpect: {{objects: [{{ref: Pod shop/web-1-a, fate: deleting}}]}}\n"
     ));
     assert!(!result.quiescent && result.is_ok(), "{:?}", result.expectations);
     assert_eq!(result.time, "5s");
-    let result = run(&format!("{deleted}maxSteps: 1\n"));
+    let result = run(&format!("{pod_deletion}maxSteps: 1\n"));
     assert!(!result.quiescent);
     assert_eq!(result.steps, 1);
-    let result = run(&format!("{deleted}until: 1h\n"));
+    let result = run(&format!("{pod_deletion}until: 1h\n"));
     assert!(result.quiescent);
 }
 
 #[test]
 fn kind_is_served_once_its_crd_is_created() {
-    check(
+    run_and_check(
         r#"
 kubeloupe: v1
 actions:
@@ -264,7 +264,7 @@ expect:
 
 #[test]
 fn recovered_monitor_catches_up_on_missed_events() {
-    let result = check(
+    let result = run_and_check(
         r#"
 kubeloupe: v1
 objects:
@@ -280,14 +280,17 @@ expect:
   - {ref: ConfigMap ns/c, fate: deleted, at: ">= 20s"}
 "#,
     );
-    assert_eq!(result.metrics.resources_sync_errors, 0, "it was synced before");
-    let error = error("kubeloupe: v1\nactions: [{fault: {monitorFails: {kind: Nope}}}]\n");
+    assert_eq!(
+        result.metrics.resources_sync_errors, 0,
+        "the monitor had synced before it failed"
+    );
+    let error = read_error("kubeloupe: v1\nactions: [{fault: {monitorFails: {kind: Nope}}}]\n");
     assert!(matches!(error.problem, Problem::UnknownKind { .. }), "{error}");
     assert_eq!(error.field, "actions[0].fault");
 }
 
 #[test]
-fn refused_actions_are_reported() {
+fn rejected_actions_are_reported() {
     let result = run(r#"
 kubeloupe: v1
 objects:
@@ -302,14 +305,14 @@ actions:
     let actual: Vec<String> = result
         .refused
         .iter()
-        .map(|refusal| {
+        .map(|rejection| {
             format!(
                 "{} {} {} {}: {}",
-                refusal.at,
-                refusal.code,
-                refusal.reason.unwrap_or("-"),
-                refusal.rule,
-                refusal.message
+                rejection.at,
+                rejection.code,
+                rejection.reason.unwrap_or("-"),
+                rejection.rule,
+                rejection.message
             )
         })
         .collect();
@@ -326,7 +329,7 @@ actions:
     );
     assert_eq!(result.notes.len(), 4, "{:?}", result.notes);
     assert!(result.notes[1].contains("400 BadRequest") && result.notes[1].contains("API-18"));
-    // Refused requests write nothing, but still extend the run.
+    // Rejected requests write nothing, but still extend the run.
     assert_eq!(result.time, "7s");
     assert_eq!(result.stored.len(), 1);
 }

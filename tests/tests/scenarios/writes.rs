@@ -1,6 +1,6 @@
 //! `create`, `update` and `patch` either apply each field that a controller reads, or report that they do not.
 
-use super::{error, read, run, try_read};
+use super::{read, read_error, run, try_read};
 use kubeloupe_core::controllers::{ControllerSet, annotations_read, fields_read};
 use kubeloupe_core::object::{Facts, Names, builtin_kinds, merge_fields};
 use kubeloupe_core::sim::Effect;
@@ -34,22 +34,22 @@ impl Case {
     fn new((group, kind): (&str, &'static str), bodies: [Value; 2], typed: bool) -> Self {
         let names = &mut Names::default();
         let kinds = builtin_kinds(names, 37);
-        let known = kinds
+        let builtin = kinds
             .find_by_group(names.intern(group), names.intern(kind))
             .map(|id| kinds.get(id));
         Case {
-            api_version: known.map_or(format!("{group}/v1"), |known| {
-                names.text(known.preferred()).to_owned()
+            api_version: builtin.map_or(format!("{group}/v1"), |builtin| {
+                names.text(builtin.preferred()).to_owned()
             }),
             kind,
-            namespaced: known.is_none_or(|known| known.is_namespaced()),
+            namespaced: builtin.is_none_or(|builtin| builtin.is_namespaced()),
             bodies,
             typed,
         }
     }
 
     /// The object `name` with the first or second body.
-    fn object(&self, name: &str, body: usize) -> Value {
+    fn object(&self, name: &str, body_index: usize) -> Value {
         let mut object =
             json!({ "apiVersion": self.api_version, "kind": self.kind, "metadata": { "name": name } });
         if self.namespaced {
@@ -60,12 +60,12 @@ impl Case {
             let template = json!({ "metadata": { "labels": labels }, "spec": { "containers": containers } });
             object["spec"] = json!({ "selector": { "matchLabels": labels }, "template": template });
         }
-        merge_fields(&mut object, &self.bodies[body]);
+        merge_fields(&mut object, &self.bodies[body_index]);
         object
     }
 
-    fn patch(&self, name: &str, body: usize, subresource: Option<&str>) -> Value {
-        let mut patch = self.bodies[body].clone();
+    fn patch(&self, name: &str, body_index: usize, subresource: Option<&str>) -> Value {
+        let mut patch = self.bodies[body_index].clone();
         merge_fields(
             &mut patch,
             &json!({ "apiVersion": self.api_version, "kind": self.kind, "name": name }),
@@ -80,8 +80,9 @@ impl Case {
     }
 
     fn scenario(&self, objects: Vec<Value>, actions: Vec<Value>) -> Option<Scenario> {
-        let is_revisioned = ["StatefulSet", "DaemonSet", "ControllerRevision"].contains(&self.kind);
-        let controllers = if self.typed && !is_revisioned {
+        let uses_controller_revisions =
+            ["StatefulSet", "DaemonSet", "ControllerRevision"].contains(&self.kind);
+        let controllers = if self.typed && !uses_controller_revisions {
             TYPED_CONTROLLERS.to_vec()
         } else {
             // Leave out the two node controllers. When they run, conditions are kept only as `Facts`, and not as JSON.
@@ -96,13 +97,19 @@ impl Case {
     }
 
     /// Applies the scenario's actions without running any controller. Returns whether the objects `a` and `b` then
-    /// differ, or `None` if the API server refuses an action.
-    fn differs(&self, scenario: &Scenario) -> Option<bool> {
+    /// differ, or `None` if the API server rejects an action.
+    fn objects_differ(&self, scenario: &Scenario) -> Option<bool> {
         let mut world = scenario.world(1);
-        for timed in &scenario.actions {
-            let is_refusal =
+        for timed_action in &scenario.actions {
+            let is_rejection =
                 |effect: &Effect| matches!(effect, Effect::Call(call) if call.response.as_object().is_none());
-            if world.apply(&timed.action).unwrap().effects.iter().any(is_refusal) {
+            if world
+                .apply(&timed_action.action)
+                .unwrap()
+                .effects
+                .iter()
+                .any(is_rejection)
+            {
                 return None;
             }
         }
@@ -120,9 +127,9 @@ impl Case {
     }
 
     /// Whether the simulation can tell the two bodies apart when it loads them.
-    fn is_read(&self) -> bool {
+    fn is_field_read(&self) -> bool {
         let scenario = self.scenario(vec![self.object("a", 0), self.object("b", 1)], Vec::new());
-        scenario.is_some_and(|scenario| self.differs(&scenario) == Some(true))
+        scenario.is_some_and(|scenario| self.objects_differ(&scenario) == Some(true))
     }
 
     /// Writes the first body to `a` and the second to `b`.
@@ -133,44 +140,45 @@ impl Case {
         } else {
             initial.to_vec()
         };
-        let actions = [("a", 0), ("b", 1)].map(|(name, body)| match verb {
-            "patch" => json!({ verb: self.patch(name, body, subresource) }),
-            _ => json!({ verb: self.object(name, body) }),
+        let actions = [("a", 0), ("b", 1)].map(|(name, body_index)| match verb {
+            "patch" => json!({ verb: self.patch(name, body_index, subresource) }),
+            _ => json!({ verb: self.object(name, body_index) }),
         });
         let Some(scenario) = self.scenario(objects.clone(), actions.to_vec()) else {
             return Outcome::Reported;
         };
-        let other_notes = || self.scenario(objects.clone(), Vec::new()).unwrap().notes.len();
-        match self.differs(&scenario) {
+        let baseline_note_count = || self.scenario(objects.clone(), Vec::new()).unwrap().notes.len();
+        match self.objects_differ(&scenario) {
             Some(true) => Outcome::Applied,
-            Some(false) if scenario.notes.len() == other_notes() => Outcome::Dropped,
+            Some(false) if scenario.notes.len() == baseline_note_count() => Outcome::Dropped,
             _ => Outcome::Reported,
         }
     }
 
     /// The actions that ignore the field without an error or a note.
-    fn silent_losses(&self) -> Vec<String> {
+    fn silently_ignored_writes(&self) -> Vec<String> {
         let writes = [
             ("create", None),
             ("update", None),
             ("patch", None),
             ("patch", Some("status")),
         ];
-        let lost = writes
+        let ignored_writes = writes
             .into_iter()
             .filter(|&(verb, subresource)| self.write(verb, subresource) == Outcome::Dropped);
-        lost.map(|write| format!("{write:?} of {} {}", self.kind, self.bodies[1]))
+        ignored_writes
+            .map(|write| format!("{write:?} of {} {}", self.kind, self.bodies[1]))
             .collect()
     }
 }
 
-/// Builds nested JSON objects that have `value` at the path `keys`. `lists` is a bit mask: if bit `i` is set, the value
-/// of `keys[i]` is wrapped in a list.
-fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
+/// Builds nested JSON objects that have `value` at the path `keys`. If bit `i` of `list_mask` is set, the value of
+/// `keys[i]` is wrapped in a list.
+fn nest_value(keys: &[&str], list_mask: u32, value: Value) -> Value {
     keys.iter()
         .enumerate()
         .rev()
-        .fold(value, |value, (index, key)| match lists >> index & 1 {
+        .fold(value, |value, (index, key)| match list_mask >> index & 1 {
             1 => json!({ *key: [value] }),
             _ => json!({ *key: value }),
         })
@@ -178,8 +186,8 @@ fn nested(keys: &[&str], lists: u32, value: Value) -> Value {
 
 /// Builds the case for a field that a controller declares. A declaration does not give the field's type, so this tries
 /// values of several types until two of them load as different objects.
-fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
-    let pairs = [
+fn case_for_declared_field(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
+    let value_pairs = [
         [json!("Delete"), json!("Retain")],
         [json!(1), json!(2)],
         [json!(false), json!(true)],
@@ -201,26 +209,29 @@ fn declared_case(kind: (&str, &'static str), keys: &[&str]) -> Option<Case> {
                 .cloned();
             let volumes =
                 json!({ "volumes": [{ "name": name, "persistentVolumeClaim": { "claimName": "c" } }] });
-            nested(parents, 0, volumes)
+            nest_value(parents, 0, volumes)
         }
         _ => body,
     };
     let may_be_list = |index: &usize| !["spec", "status"].contains(&keys[*index]);
-    let lists = (0..keys.len() - 1).filter(may_be_list).map(|index| 1 << index);
+    let single_list_masks = (0..keys.len() - 1).filter(may_be_list).map(|index| 1 << index);
     let is_plural = |index: &usize| keys[*index].ends_with('s') || keys[*index].starts_with("env");
-    let plurals = (0..keys.len() - 1)
+    let plural_keys_mask = (0..keys.len() - 1)
         .filter(may_be_list)
         .filter(is_plural)
         .map(|index| 1 << index)
         .sum();
-    let candidates = [plurals, 0].into_iter().chain(lists).flat_map(|lists| {
-        let bodies = pairs.iter().map(move |pair| {
-            pair.clone()
-                .map(|value| with_volume_source(nested(keys, lists, value)))
+    let candidates = [plural_keys_mask, 0]
+        .into_iter()
+        .chain(single_list_masks)
+        .flat_map(|list_mask| {
+            let bodies = value_pairs.iter().map(move |pair| {
+                pair.clone()
+                    .map(|value| with_volume_source(nest_value(keys, list_mask, value)))
+            });
+            bodies.map(|bodies| Case::new(kind, bodies, false))
         });
-        bodies.map(|bodies| Case::new(kind, bodies, false))
-    });
-    candidates.into_iter().find(Case::is_read)
+    candidates.into_iter().find(Case::is_field_read)
 }
 
 #[test]
@@ -238,8 +249,8 @@ fn fields_declared_by_controllers_are_applied_or_reported_as_ignored() {
     fields.dedup();
     let mut failures = Vec::new();
     for (kind, keys) in fields {
-        match declared_case(kind, &keys) {
-            Some(case) => failures.extend(case.silent_losses()),
+        match case_for_declared_field(kind, &keys) {
+            Some(case) => failures.extend(case.silently_ignored_writes()),
             // Scenarios keep a node's conditions only as `Facts`, which `TYPED_FIELDS` covers.
             None if kind.1 == "Node" && keys.starts_with(&["status", "conditions"]) => {}
             None => failures.push(format!("no values were found for {keys:?} of {kind:?}")),
@@ -296,13 +307,13 @@ fn typed_fields_are_applied_or_reported_as_ignored() {
         for kind in kinds.split(' ') {
             let case = Case::new(
                 (group, kind),
-                values.clone().map(|value| nested(&keys, 0, value)),
+                values.clone().map(|value| nest_value(&keys, 0, value)),
                 true,
             );
-            if !case.is_read() {
+            if !case.is_field_read() {
                 failures.push(format!("{path} of {kind} is not read"));
             }
-            failures.extend(case.silent_losses());
+            failures.extend(case.silently_ignored_writes());
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
@@ -316,7 +327,7 @@ fn pod_update_may_only_add_tolerations_or_change_their_seconds() {
         )
     };
     let stored = pod("nodeName: n1, tolerations: [{key: a, effect: NoExecute, tolerationSeconds: 5}]");
-    for (spec, is_refused) in [
+    for (spec, is_rejected) in [
         ("", false),
         ("tolerations: [{key: a, effect: NoExecute}, {key: b}]", false),
         (
@@ -332,14 +343,14 @@ fn pod_update_may_only_add_tolerations_or_change_their_seconds() {
         let result = run(&format!(
             "kubeloupe: v1\ncontrollers: [tainteviction]\nobjects: [{stored}]\nactions: [{{update: {update}}}]"
         ));
-        let refusals: Vec<_> = result
+        let rejections: Vec<_> = result
             .refused
             .iter()
-            .map(|refusal| (refusal.code, refusal.message.contains("spec.tolerations")))
+            .map(|rejection| (rejection.code, rejection.message.contains("spec.tolerations")))
             .collect();
         assert_eq!(
-            refusals,
-            Vec::from_iter(is_refused.then_some((422, true))),
+            rejections,
+            Vec::from_iter(is_rejected.then_some((422, true))),
             "{spec}"
         );
     }
@@ -361,8 +372,8 @@ actions:
 - patch: {kind: Job, namespace: d, name: j, subresource: status, status: {failed: 3}}",
     );
     let mut world = scenario.world(1);
-    for timed in &scenario.actions {
-        world.apply(&timed.action).unwrap();
+    for timed_action in &scenario.actions {
+        world.apply(&timed_action.action).unwrap();
     }
     let fields = world.fields(world.api().objects().next().unwrap());
     assert_eq!(
@@ -391,7 +402,7 @@ actions:
 #[test]
 fn deleting_an_unavailable_api_service_lets_a_namespace_finish_terminating() {
     for settings in ["", "controllers: ['*']", "controllers: ['*']\nsnapshot: true"] {
-        for (api, fate) in [
+        for (api_service, outcome) in [
             ("v1beta1.metrics.k8s.io", "deleted"),
             ("v1.other.example.com", "stuck"),
         ] {
@@ -408,19 +419,27 @@ objects:
   status: {{conditions: [{{type: Available, status: 'False', reason: ServiceNotFound}}]}}
 actions:
 - delete: {{kind: Namespace, name: shop}}
-- {{at: 60s, delete: {{kind: APIService, name: {api}}}}}
+- {{at: 60s, delete: {{kind: APIService, name: {api_service}}}}}
 expect:
-  objects: [{{ref: Namespace shop, fate: {fate}{}}}]",
-                if fate == "deleted" { ", at: '>= 60s'" } else { "" }
+  objects: [{{ref: Namespace shop, fate: {outcome}{}}}]",
+                if outcome == "deleted" {
+                    ", at: '>= 60s'"
+                } else {
+                    ""
+                }
             ));
-            assert!(result.is_ok(), "{settings} {api}: {:?}", result.expectations);
+            assert!(
+                result.is_ok(),
+                "{settings} {api_service}: {:?}",
+                result.expectations
+            );
         }
     }
 }
 
 #[test]
 fn deployment_fields_of_the_wrong_type_are_rejected() {
-    let error = error(
+    let error = read_error(
         "kubeloupe: v1
 controllers: [deployment]
 objects: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: d}, spec: {paused: [1], template: {spec: {containers: [{name: c}]}}}}]",
@@ -430,7 +449,7 @@ objects: [{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespac
 
 #[test]
 fn scaling_a_stateful_set_needs_its_controller() {
-    let notes = |controller: &str| {
+    let notes_with_controller = |controller: &str| {
         let scenario = format!(
             "kubeloupe: v1
 controllers: [{controller}]
@@ -445,7 +464,7 @@ actions: [{{scale: {{kind: StatefulSet, namespace: d, name: db, replicas: 3}}}}]
         );
         run(&scenario).notes.concat()
     };
-    let advice = notes("garbagecollector");
+    let advice = notes_with_controller("garbagecollector");
     assert!(advice.contains("Add statefulset to controllers"), "{advice}");
-    assert_eq!(notes("statefulset"), "");
+    assert_eq!(notes_with_controller("statefulset"), "");
 }

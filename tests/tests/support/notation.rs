@@ -18,29 +18,33 @@ use serde_json::{Map, Value, json};
 const NOW_S: i64 = 12 * 3_600;
 
 /// A JSON List of the objects in `lines`, with a Lease that sets the current time.
-pub(crate) fn dump(lines: &str) -> Vec<u8> {
+pub(crate) fn build_dump(lines: &str) -> Vec<u8> {
     let mut items: Vec<Value> = lines
         .lines()
         .map(str::trim)
         .filter(|line| !line.is_empty())
-        .map(object)
+        .map(parse_object)
         .collect();
     items.push(json!({
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
         "metadata": {"name": "now", "namespace": "kube-system", "uid": "lease-now"},
-        "spec": {"renewTime": time(0)},
+        "spec": {"renewTime": timestamp_ago(0)},
     }));
     serde_json::to_vec(&json!({"apiVersion": "v1", "kind": "List", "items": items})).expect("valid JSON")
 }
 
-fn time(ago_s: i64) -> String {
+fn timestamp_ago(ago_s: i64) -> String {
     Epoch::DEFAULT.timestamp(Time::from_secs(NOW_S - ago_s))
 }
 
-fn object(line: &str) -> Value {
-    let mut words = line.split_whitespace();
-    let (api_version, kind, path) = (words.next(), words.next(), words.next().expect("an object name"));
+fn parse_object(line: &str) -> Value {
+    let mut tokens = line.split_whitespace();
+    let (api_version, kind, path) = (
+        tokens.next(),
+        tokens.next(),
+        tokens.next().expect("an object name"),
+    );
     let (path, uid) = path.split_once('#').unwrap_or((path, ""));
     let mut metadata = Map::new();
     match path.split_once('/') {
@@ -55,20 +59,23 @@ fn object(line: &str) -> Value {
     }
     let mut spec = Map::new();
     let (mut owners, mut finalizers) = (Vec::new(), Vec::new());
-    for word in words {
-        let (option, value) = word.split_once('=').expect("OPTION=VALUE");
+    for token in tokens {
+        let (option, value) = token.split_once('=').expect("OPTION=VALUE");
         let number = || value.parse::<i64>().expect("a number");
         match option {
-            "own" => owners.push(owner(value)),
+            "own" => owners.push(parse_owner_reference(value)),
             "fin" => finalizers.push(Value::from(value)),
             "node" => drop(spec.insert("nodeName".to_owned(), value.into())),
             "spec" => drop(spec.insert("finalizers".to_owned(), json!([value]))),
-            "age" => drop(metadata.insert("creationTimestamp".to_owned(), time(number()).into())),
+            "age" => drop(metadata.insert("creationTimestamp".to_owned(), timestamp_ago(number()).into())),
             "del" => {
                 let (ago_s, grace_s) = value.split_once('/').expect("AGO/GRACE");
                 let (ago_s, grace_s): (i64, i64) =
                     (ago_s.parse().expect("AGO"), grace_s.parse().expect("GRACE"));
-                metadata.insert("deletionTimestamp".to_owned(), time(ago_s - grace_s).into());
+                metadata.insert(
+                    "deletionTimestamp".to_owned(),
+                    timestamp_ago(ago_s - grace_s).into(),
+                );
                 metadata.insert("deletionGracePeriodSeconds".to_owned(), grace_s.into());
             }
             _ => panic!("unknown option {option}"),
@@ -83,7 +90,7 @@ fn object(line: &str) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "metadata": metadata, "spec": spec})
 }
 
-fn owner(text: &str) -> Value {
+fn parse_owner_reference(text: &str) -> Value {
     let parts: Vec<&str> = text.split('|').collect();
     let [api_version, kind, name, uid, ..] = parts.as_slice() else {
         panic!("invalid owner: {text}");

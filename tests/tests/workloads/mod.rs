@@ -11,7 +11,7 @@ use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{Scenario, read_scenario};
 
 /// Parses a scenario whose `files` are in `tests/cases`.
-fn read(text: &str) -> Scenario {
+fn parse_scenario(text: &str) -> Scenario {
     let cases = data_path("cases");
     let mut loader = |name: &str| std::fs::read(cases.join(name)).map_err(|error| format!("{name}: {error}"));
     let source = Source {

@@ -6,9 +6,12 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Replays a file, and checks its format and its counts of recordings and comparisons.
-fn replay(name: &str, recordings: usize, compared: usize) {
+fn replay(name: &str, recording_count: usize, comparison_count: usize) {
     let file = format!("workloads-{name}.jsonl.gz");
-    assert_eq!(check_recordings(file, recordings, compared).formats, [name]);
+    assert_eq!(
+        check_recordings(file, recording_count, comparison_count).formats,
+        [name]
+    );
 }
 
 #[test]
@@ -41,7 +44,8 @@ fn deployments_are_synced_as_recorded() {
     replay("deployment-sync", 580, 2157);
 }
 
-/// Vectors TV-1 to TV-40: each contains a case or names a recording, and lists expected values in `shows`.
+/// Checks the test vectors TV-1 to TV-40. Each contains a case or names a recording, and its `shows` field maps JSON
+/// pointers into that case to their expected values.
 #[test]
 fn specification_vectors_pass() {
     let vectors =
@@ -63,11 +67,11 @@ fn specification_vectors_pass() {
                     .unwrap_or_else(|| panic!("{id}: no recording {name}"))
                     .clone()
             }
-            Some(_) => panic!("{id}: a recording is a file and an id"),
+            Some(_) => panic!("{id}: `recording` must be a file name and an id"),
         };
-        let shows = vector["shows"].as_object().expect("a vector shows something");
-        assert!(!shows.is_empty(), "{id}");
-        for (pointer, value) in shows {
+        let expected_values = vector["shows"].as_object().expect("a vector has expected values");
+        assert!(!expected_values.is_empty(), "{id}");
+        for (pointer, value) in expected_values {
             assert_eq!(case.pointer(pointer), Some(value), "{id}: {pointer}");
         }
         let format = FORMATS.iter().find(|format| (format.matches)(&case));

@@ -1,19 +1,19 @@
 //! The ReplicaSet and Deployment controllers in a whole cluster: expectations, slow start, rollouts and collisions.
 
-use super::{read, trace_text};
+use super::{parse_scenario, trace_text};
 use crate::support::data_path;
 use kubeloupe_core::object::{Facts, Time};
 use kubeloupe_core::sim::{Effect, Schedule};
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
-fn case(name: &str) -> Scenario {
+fn read_case(name: &str) -> Scenario {
     let path = data_path("cases").join(format!("{name}.scenario.yaml"));
-    read(&std::fs::read_to_string(path).expect("the case is readable"))
+    parse_scenario(&std::fs::read_to_string(path).expect("the case is readable"))
 }
 
 /// Runs a scenario. Returns its result and the peak number of pods.
-fn run_and_count(scenario: &Scenario, options: RunOptions) -> (ScenarioResult, usize) {
+fn run_with_peak_pod_count(scenario: &Scenario, options: RunOptions) -> (ScenarioResult, usize) {
     let mut run = ScenarioRun::new(scenario, options);
     let mut peak = 0;
     while !run.advance(1) {
@@ -27,7 +27,7 @@ fn run_and_count(scenario: &Scenario, options: RunOptions) -> (ScenarioResult, u
     (run.finish(), peak)
 }
 
-fn pods(result: &ScenarioResult) -> usize {
+fn pod_count(result: &ScenarioResult) -> usize {
     result
         .stored
         .iter()
@@ -35,16 +35,17 @@ fn pods(result: &ScenarioResult) -> usize {
         .count()
 }
 
-fn calls<'r>(
+/// The time and status code of each API call that `caller` made with this verb on this kind.
+fn matching_calls<'r>(
     result: &'r ScenarioResult,
-    by: &'r str,
+    caller: &'r str,
     verb: &'r str,
     kind: &'r str,
 ) -> impl Iterator<Item = (&'r str, u16)> {
     let is_match = move |call: &&kubeloupe_formats::result::CallResult| {
         // A failed creation has no name, so its reference is only the resource.
         let reference = call.reference.to_lowercase();
-        call.by == by && call.verb == verb && reference.starts_with(&kind.to_lowercase())
+        call.by == caller && call.verb == verb && reference.starts_with(&kind.to_lowercase())
     };
     result
         .calls
@@ -53,7 +54,7 @@ fn calls<'r>(
         .map(|call| (call.at.as_str(), call.code))
 }
 
-fn traced() -> RunOptions {
+fn options_with_trace() -> RunOptions {
     RunOptions {
         trace: true,
         ..RunOptions::default()
@@ -62,9 +63,12 @@ fn traced() -> RunOptions {
 
 #[test]
 fn expired_expectations_double_the_pods_until_the_informer_catches_up() {
-    let (result, peak) = run_and_count(&case("45-expectations-expire-while-informer-lags.a"), traced());
+    let (result, peak) = run_with_peak_pod_count(
+        &read_case("45-expectations-expire-while-informer-lags.a"),
+        options_with_trace(),
+    );
     assert!(result.quiescent);
-    assert_eq!((peak, pods(&result)), (6, 3));
+    assert_eq!((peak, pod_count(&result)), (6, 3));
     let trace = trace_text(&result);
     assert!(trace.contains("expired after five minutes"), "{trace}");
     assert!(
@@ -79,44 +83,54 @@ fn expired_expectations_double_the_pods_until_the_informer_catches_up() {
 
 #[test]
 fn controller_of_a_newer_version_detects_its_stale_cache() {
-    let (result, peak) = run_and_count(&case("45-expectations-expire-while-informer-lags.b"), traced());
+    let (result, peak) = run_with_peak_pod_count(
+        &read_case("45-expectations-expire-while-informer-lags.b"),
+        options_with_trace(),
+    );
     assert!(result.quiescent);
-    assert_eq!((peak, pods(&result)), (3, 3));
+    assert_eq!((peak, pod_count(&result)), (3, 3));
     assert!(trace_text(&result).contains("is not as new as written version"));
 }
 
 #[test]
 fn expired_expectations_do_not_trigger_a_sync() {
-    let (result, peak) = run_and_count(&case("45-expectations-expire-while-informer-lags.c"), traced());
+    let (result, peak) = run_with_peak_pod_count(
+        &read_case("45-expectations-expire-while-informer-lags.c"),
+        options_with_trace(),
+    );
     assert!(result.quiescent);
-    assert_eq!((peak, pods(&result)), (3, 3));
+    assert_eq!((peak, pod_count(&result)), (3, 3));
     assert!(!trace_text(&result).contains("expired after five minutes"));
 }
 
 #[test]
 fn recreated_replica_set_does_not_inherit_expectations() {
-    let (result, _) = run_and_count(&case("47-recreate-same-name-keeps-expectations.a"), traced());
+    let (result, _) = run_with_peak_pod_count(
+        &read_case("47-recreate-same-name-keeps-expectations.a"),
+        options_with_trace(),
+    );
     assert!(result.quiescent);
-    let created: Vec<(&str, u16)> = calls(&result, "replicaset", "create", "Pod").collect();
+    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
     assert_eq!(created.len(), 2, "{created:?}");
     assert!(created.iter().all(|(_, code)| *code == 201));
     assert!(
         created[1].0.starts_with("2."),
-        "the second pod came at {}",
+        "the second pod was created at {}",
         created[1].0
     );
-    assert_eq!(pods(&result), 1);
+    assert_eq!(pod_count(&result), 1);
 }
 
 #[test]
 fn slow_start_stops_after_seven_calls_at_a_quota() {
-    let (result, peak) = run_and_count(&case("48-slow-start-against-quota.a"), traced());
+    let (result, peak) =
+        run_with_peak_pod_count(&read_case("48-slow-start-against-quota.a"), options_with_trace());
     assert!(result.quiescent);
-    assert_eq!((peak, pods(&result)), (5, 5));
-    let created: Vec<(&str, u16)> = calls(&result, "replicaset", "create", "Pod").collect();
-    let first = created.iter().filter(|(at, _)| *at == created[0].0);
-    assert_eq!(first.clone().count(), 7);
-    assert_eq!(first.filter(|(_, code)| *code == 403).count(), 2);
+    assert_eq!((peak, pod_count(&result)), (5, 5));
+    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
+    let first_sync_calls = created.iter().filter(|(at, _)| *at == created[0].0);
+    assert_eq!(first_sync_calls.clone().count(), 7);
+    assert_eq!(first_sync_calls.filter(|(_, code)| *code == 403).count(), 2);
     let retries = &created[7..];
     assert!(!retries.is_empty() && retries.iter().all(|(_, code)| *code == 403));
     let trace = trace_text(&result);
@@ -135,7 +149,7 @@ fn slow_start_stops_after_seven_calls_at_a_quota() {
 /// Pod events lag, so the ReplicaSet's status write triggers another sync before its pods are observed. Only the
 /// controller's expectations keep that sync from creating the pods again.
 fn scenario_with_lagging_pod_events(fault: &str) -> Scenario {
-    read(&format!(
+    parse_scenario(&format!(
         r#"
 kubeloupe: v1
 title: What expectations are for
@@ -162,15 +176,28 @@ until: quiescent
 
 #[test]
 fn without_expectations_pods_are_created_twice() {
-    let (with, peak_with) = run_and_count(&scenario_with_lagging_pod_events(""), traced());
-    let ignoring = scenario_with_lagging_pod_events("- { at: 0s, fault: { ignoreExpectations: {} } }");
-    let (without, peak_without) = run_and_count(&ignoring, traced());
-    assert!(with.quiescent && without.quiescent);
-    assert_eq!((peak_with, pods(&with)), (3, 3));
-    assert_eq!(pods(&without), 3, "surplus pods are eventually deleted");
-    assert!(peak_without > 3, "{peak_without} at most");
-    assert_eq!(calls(&with, "replicaset", "create", "Pod").count(), 3);
-    assert!(trace_text(&with).contains("its earlier changes (pending creations: 3, pending deletions: 0)"));
+    let (with_expectations, peak_with) =
+        run_with_peak_pod_count(&scenario_with_lagging_pod_events(""), options_with_trace());
+    let ignoring_scenario =
+        scenario_with_lagging_pod_events("- { at: 0s, fault: { ignoreExpectations: {} } }");
+    let (without_expectations, peak_without) =
+        run_with_peak_pod_count(&ignoring_scenario, options_with_trace());
+    assert!(with_expectations.quiescent && without_expectations.quiescent);
+    assert_eq!((peak_with, pod_count(&with_expectations)), (3, 3));
+    assert_eq!(
+        pod_count(&without_expectations),
+        3,
+        "surplus pods are eventually deleted"
+    );
+    assert!(peak_without > 3, "peak pod count: {peak_without}");
+    assert_eq!(
+        matching_calls(&with_expectations, "replicaset", "create", "Pod").count(),
+        3
+    );
+    assert!(
+        trace_text(&with_expectations)
+            .contains("its earlier changes (pending creations: 3, pending deletions: 0)")
+    );
 }
 
 const ROLLOUT: &str = r#"
@@ -212,74 +239,77 @@ until: quiescent
 
 #[test]
 fn rollout_respects_max_surge_and_max_unavailable() {
-    let scenario = read(&ROLLOUT.replace(" &web", ""));
-    let mut run = ScenarioRun::new(&scenario, traced());
-    let (mut peak, mut fewest) = (0, usize::MAX);
+    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let mut run = ScenarioRun::new(&scenario, options_with_trace());
+    let (mut peak, mut min_available) = (0, usize::MAX);
     while !run.advance(1) {
         let world = run.world();
-        let ready = |detail: &kubeloupe_core::object::PodDetail| !detail.conditions.is_empty();
+        let is_ready = |detail: &kubeloupe_core::object::PodDetail| !detail.conditions.is_empty();
         let active = world.api().objects().filter(|object| match &object.facts {
             Facts::Pod(_) => !object.meta.is_deleting(),
             _ => false,
         });
-        let (mut all, mut available) = (0, 0);
+        let (mut total, mut available) = (0, 0);
         for pod in active {
-            all += 1;
+            total += 1;
             if let Facts::Pod(facts) = &pod.facts {
-                available += usize::from(facts.detail.as_deref().is_some_and(ready));
+                available += usize::from(facts.detail.as_deref().is_some_and(is_ready));
             }
         }
-        peak = peak.max(all);
+        peak = peak.max(total);
         if world.now() > Time::from_secs(60) {
-            fewest = fewest.min(available);
+            min_available = min_available.min(available);
         }
     }
     let result = run.finish();
     assert!(result.quiescent);
     assert_eq!(peak, 5, "maxSurge 25% of 4 is 1");
-    assert_eq!(fewest, 3, "maxUnavailable 25% of 4 is 1");
-    assert_eq!(pods(&result), 4);
-    let sets: Vec<&serde_json::Value> = result
+    assert_eq!(min_available, 3, "maxUnavailable 25% of 4 is 1");
+    assert_eq!(pod_count(&result), 4);
+    let replica_sets: Vec<&serde_json::Value> = result
         .stored
         .iter()
         .filter(|object| object["kind"] == "ReplicaSet")
         .collect();
-    assert_eq!(sets.len(), 2);
-    let scaled: Vec<&str> = result
+    assert_eq!(replica_sets.len(), 2);
+    let scaling_messages: Vec<&str> = result
         .events
         .iter()
         .filter(|event| event.reason == "ScalingReplicaSet")
         .map(|event| event.message.as_str())
         .collect();
-    assert!(scaled[0].ends_with("from 0 to 4"), "{scaled:?}");
     assert!(
-        scaled.last().is_some_and(|last| last.ends_with("to 0")),
-        "{scaled:?}"
+        scaling_messages[0].ends_with("from 0 to 4"),
+        "{scaling_messages:?}"
+    );
+    assert!(
+        scaling_messages.last().is_some_and(|last| last.ends_with("to 0")),
+        "{scaling_messages:?}"
     );
 }
 
 #[test]
 fn rollout_reaches_the_desired_replicas_under_random_schedules() {
-    let scenario = read(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
     for seed in 1..=4 {
         let options = RunOptions {
             schedule: Some(Schedule::Random),
             seed: Some(seed),
             ..RunOptions::default()
         };
-        let (result, _) = run_and_count(&scenario, options);
+        let (result, _) = run_with_peak_pod_count(&scenario, options);
         assert!(
             result.quiescent,
             "seed {seed}: not quiescent after {} steps",
             result.steps
         );
-        assert_eq!(pods(&result), 4, "seed {seed}");
+        assert_eq!(pod_count(&result), 4, "seed {seed}");
     }
 }
 
 #[test]
 fn lost_deletions_are_found_by_a_relist() {
-    let scenario = read(
+    let scenario = parse_scenario(
         r#"
 kubeloupe: v1
 title: A lost deletion
@@ -311,10 +341,10 @@ actions:
 until: quiescent
 "#,
     );
-    let (result, _) = run_and_count(&scenario, traced());
+    let (result, _) = run_with_peak_pod_count(&scenario, options_with_trace());
     assert!(result.quiescent);
-    assert_eq!(pods(&result), 2);
-    let created: Vec<(&str, u16)> = calls(&result, "replicaset", "create", "Pod").collect();
+    assert_eq!(pod_count(&result), 2);
+    let created: Vec<(&str, u16)> = matching_calls(&result, "replicaset", "create", "Pod").collect();
     assert_eq!(created.len(), 2, "{created:?}");
     assert!(
         created[1].0.starts_with("40"),
@@ -325,12 +355,12 @@ until: quiescent
 
 #[test]
 fn repeated_runs_and_clones_have_the_same_digest() {
-    let scenario = read(&ROLLOUT.replace(" &web", ""));
-    let (first, _) = run_and_count(&scenario, RunOptions::default());
-    let (second, _) = run_and_count(&scenario, RunOptions::default());
+    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
+    let (first, _) = run_with_peak_pod_count(&scenario, RunOptions::default());
+    let (second, _) = run_with_peak_pod_count(&scenario, RunOptions::default());
     assert_eq!(first.digest, second.digest);
-    let other = scenario.clone();
-    let mut run = ScenarioRun::new(&other, RunOptions::default());
+    let cloned_scenario = scenario.clone();
+    let mut run = ScenarioRun::new(&cloned_scenario, RunOptions::default());
     while !run.advance(1) {
         let world = run.world();
         // A clone has the same digest.
@@ -344,7 +374,7 @@ fn repeated_runs_and_clones_have_the_same_digest() {
 #[test]
 fn workload_effects_have_messages_in_both_languages() {
     use kubeloupe_formats::text::{Lang, sentence};
-    let scenario = read(&ROLLOUT.replace(" &web", ""));
+    let scenario = parse_scenario(&ROLLOUT.replace(" &web", ""));
     let mut world = kubeloupe_core::sim::World::new(scenario.config.clone(), scenario.cluster.clone(), 1);
     world.assume_namespaces();
     world.load(scenario.objects.iter().cloned());
@@ -372,50 +402,54 @@ fn workload_effects_have_messages_in_both_languages() {
 
 /// Runs a case. Returns the Deployment's collisionCount, the name and size of each ReplicaSet, and the result.
 fn run_deployment_case(name: &str) -> (Option<i32>, Vec<(String, i32)>, ScenarioResult) {
-    let scenario = case(name);
+    let scenario = read_case(name);
     let mut run = ScenarioRun::new(&scenario, RunOptions::default());
     while !run.advance(100) {}
     let world = run.world();
-    let (mut count, mut sets) = (None, Vec::new());
+    let (mut collision_count, mut replica_sets) = (None, Vec::new());
     for object in world.api().objects() {
         match &object.facts {
-            Facts::Deployment(facts) => count = facts.status.collision_count,
+            Facts::Deployment(facts) => collision_count = facts.status.collision_count,
             Facts::ReplicaSet(facts) => {
                 let name = world.cluster().names.text(object.meta.name).to_owned();
-                sets.push((name, facts.spec.replicas));
+                replica_sets.push((name, facts.spec.replicas));
             }
             _ => {}
         }
     }
-    sets.sort();
-    (count, sets, run.finish())
+    replica_sets.sort();
+    (collision_count, replica_sets, run.finish())
 }
 
 #[test]
-fn case_52_collision_increments_the_count_and_changes_the_name() {
-    let named = |rows: &[(&str, i32)]| -> Vec<(String, i32)> {
+fn template_hash_collision_increments_the_count_and_changes_the_name() {
+    let to_owned_rows = |rows: &[(&str, i32)]| -> Vec<(String, i32)> {
         rows.iter()
             .map(|(name, size)| ((*name).to_owned(), *size))
             .collect()
     };
-    let (count, sets, result) = run_deployment_case("52-template-hash-collision.a");
-    assert_eq!(count, Some(1));
+    let (collision_count, replica_sets, result) = run_deployment_case("52-template-hash-collision.a");
+    assert_eq!(collision_count, Some(1));
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 0)];
-    assert_eq!(sets, named(&expected));
-    assert!(calls(&result, "deployment", "create", "replicaset").any(|(_, code)| code == 409));
+    assert_eq!(replica_sets, to_owned_rows(&expected));
+    assert!(matching_calls(&result, "deployment", "create", "replicaset").any(|(_, code)| code == 409));
     // The name of the new ReplicaSet is taken by a ReplicaSet with another owner. The controller does not modify that
     // ReplicaSet.
-    let (count, sets, _) = run_deployment_case("52-template-hash-collision.b");
-    assert_eq!(count, Some(1));
+    let (collision_count, replica_sets, _) = run_deployment_case("52-template-hash-collision.b");
+    assert_eq!(collision_count, Some(1));
     let expected = [("cats-5b8c", 0), ("cats-5c4cd6459", 1), ("cats-6d57d6f658", 1)];
-    assert_eq!(sets, named(&expected));
+    assert_eq!(replica_sets, to_owned_rows(&expected));
 }
 
 #[test]
-fn case_58_a_hash_label_from_another_kubernetes_version_starts_no_rollout() {
-    let (count, sets, result) = run_deployment_case("58-controller-upgrade-changes-hash-function.a");
-    assert_eq!(count, None);
+fn hash_label_from_another_kubernetes_version_starts_no_rollout() {
+    let (collision_count, replica_sets, result) =
+        run_deployment_case("58-controller-upgrade-changes-hash-function.a");
+    assert_eq!(collision_count, None);
     let expected = [("demo-olda1".to_owned(), 2), ("demo2-olda1".to_owned(), 2)];
-    assert_eq!(sets, expected);
-    assert_eq!(calls(&result, "deployment", "create", "replicaset").count(), 0);
+    assert_eq!(replica_sets, expected);
+    assert_eq!(
+        matching_calls(&result, "deployment", "create", "replicaset").count(),
+        0
+    );
 }

@@ -8,8 +8,8 @@ use kubeloupe_core::sim::World;
 use kubeloupe_formats::result::ScenarioResult;
 use kubeloupe_formats::scenario::{RunOptions, Scenario, ScenarioRun};
 
-fn read(text: &str) -> Scenario {
-    let mut scenario = super::read(text);
+fn parse_scenario(text: &str) -> Scenario {
+    let mut scenario = super::parse_scenario(text);
     // Without kubelets no rollout ends, so stop the controllers from managing pods, and test only the revisions.
     if !scenario.config.kubelet {
         scenario.config.disable_reconcilers();
@@ -26,7 +26,7 @@ struct FinalState {
 }
 
 impl FinalState {
-    fn numbers(&self) -> Vec<i64> {
+    fn revision_numbers(&self) -> Vec<i64> {
         self.revisions.iter().map(|(number, ..)| *number).collect()
     }
 }
@@ -62,7 +62,7 @@ fn final_state(world: &World) -> FinalState {
 }
 
 fn run(text: &str) -> (FinalState, ScenarioResult) {
-    let scenario = read(text);
+    let scenario = parse_scenario(text);
     let options = RunOptions {
         trace: true,
         ..RunOptions::default()
@@ -72,13 +72,13 @@ fn run(text: &str) -> (FinalState, ScenarioResult) {
     (final_state(run.world()), run.finish())
 }
 
-fn case(name: &str) -> (FinalState, ScenarioResult) {
+fn run_case(name: &str) -> (FinalState, ScenarioResult) {
     let path = data_path("cases").join(format!("{name}.scenario.yaml"));
     run(&std::fs::read_to_string(path).expect("the case is readable"))
 }
 
 /// The calls of the StatefulSet and DaemonSet controllers, as `verb ref code`.
-fn calls(result: &ScenarioResult) -> Vec<String> {
+fn controller_calls(result: &ScenarioResult) -> Vec<String> {
     let matching = result
         .calls
         .iter()
@@ -89,15 +89,15 @@ fn calls(result: &ScenarioResult) -> Vec<String> {
 }
 
 /// A StatefulSet or DaemonSet as one line of YAML.
-fn workload(kind: &str, image: &str, limit: u32) -> String {
+fn workload_yaml(kind: &str, image: &str, history_limit: u32) -> String {
     format!(
         "{{ apiVersion: apps/v1, kind: {kind}, metadata: {{ name: db, namespace: default }}, spec: {{ \
-         revisionHistoryLimit: {limit}, selector: {{ matchLabels: {{ app: db }} }}, template: {{ metadata: {{ labels: \
+         revisionHistoryLimit: {history_limit}, selector: {{ matchLabels: {{ app: db }} }}, template: {{ metadata: {{ labels: \
          {{ app: db }} }}, spec: {{ containers: [{{ name: c, image: \"{image}\" }}] }} }} }} }}"
     )
 }
 
-fn scenario(kind: &str, actions: &[(&str, &str, String)]) -> String {
+fn scenario_yaml(kind: &str, actions: &[(&str, &str, String)]) -> String {
     let controller = kind.to_lowercase();
     let mut text =
         format!("kubeloupe: v1\ncontrollers: [garbagecollector, namespace, {controller}]\nactions:\n");
@@ -108,12 +108,12 @@ fn scenario(kind: &str, actions: &[(&str, &str, String)]) -> String {
 }
 
 #[test]
-fn case_54_newer_duplicate_revision_is_rolled_out_once() {
-    let (state, result) = case("54-twin-revisions-same-number.a");
+fn newer_duplicate_revision_is_rolled_out_once() {
+    let (state, result) = run_case("54-twin-revisions-same-number.a");
     let status = ("db-7c9f".to_owned(), "db-7c9f".to_owned(), Some(0));
     assert_eq!(state.status, Some(status));
-    assert_eq!(state.numbers(), [1, 1]);
-    let mut created = calls(&result);
+    assert_eq!(state.revision_numbers(), [1, 1]);
+    let mut created = controller_calls(&result);
     created.retain(|call| call.starts_with("create"));
     assert_eq!(
         created,
@@ -122,34 +122,43 @@ fn case_54_newer_duplicate_revision_is_rolled_out_once() {
 }
 
 #[test]
-fn case_56_only_bytewise_comparison_creates_a_new_revision() {
-    let (state, _) = case("56-null-timestamp-in-revision-data.a");
-    assert_eq!(state.numbers(), [1, 2]);
-    let (current, update, count) = state.status.clone().expect("there is a set");
-    assert_eq!((&current, count), (&update, Some(0)));
+fn null_timestamp_creates_a_new_revision_only_with_bytewise_comparison() {
+    let (state, _) = run_case("56-null-timestamp-in-revision-data.a");
+    assert_eq!(state.revision_numbers(), [1, 2]);
+    let (current, update, collision_count) = state.status.clone().expect("the workload exists");
+    assert_eq!((&current, collision_count), (&update, Some(0)));
     assert_eq!(update, state.revisions[1].1);
     assert_ne!(update, "cache-84d9");
-    let (state, result) = case("56-null-timestamp-in-revision-data.b");
-    assert_eq!(state.numbers(), [1]);
-    let (_, update, _) = state.status.expect("there is a set");
+    let (state, result) = run_case("56-null-timestamp-in-revision-data.b");
+    assert_eq!(state.revision_numbers(), [1]);
+    let (_, update, _) = state.status.expect("the workload exists");
     assert_eq!(update, "cache-84d9");
-    assert!(!calls(&result).iter().any(|call| call.starts_with("create")));
+    assert!(
+        !controller_calls(&result)
+            .iter()
+            .any(|call| call.starts_with("create"))
+    );
 }
 
 #[test]
 fn old_revisions_are_truncated_to_the_history_limit() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let (state, result) = run(&scenario(
+        let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", workload(kind, "db:1", 1)),
-                ("10s", "update", workload(kind, "db:2", 1)),
-                ("20s", "update", workload(kind, "db:3", 1)),
+                ("0s", "create", workload_yaml(kind, "db:1", 1)),
+                ("10s", "update", workload_yaml(kind, "db:2", 1)),
+                ("20s", "update", workload_yaml(kind, "db:3", 1)),
             ],
         ));
-        assert_eq!(state.numbers(), [2, 3], "{kind} {:?}", calls(&result));
+        assert_eq!(
+            state.revision_numbers(),
+            [2, 3],
+            "{kind} {:?}",
+            controller_calls(&result)
+        );
         assert!(state.revisions.iter().all(|(_, _, owner)| owner == "db"));
-        let requests = calls(&result);
+        let requests = controller_calls(&result);
         let count = |verb: &str| requests.iter().filter(|call| call.starts_with(verb)).count();
         assert_eq!((count("create"), count("delete")), (3, 1), "{requests:?}");
         if kind == "StatefulSet" {
@@ -164,16 +173,16 @@ fn old_revisions_are_truncated_to_the_history_limit() {
 #[test]
 fn rollback_reuses_the_old_revision_with_a_new_number() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let (state, result) = run(&scenario(
+        let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", workload(kind, "db:1", 10)),
-                ("10s", "update", workload(kind, "db:2", 10)),
-                ("20s", "update", workload(kind, "db:1", 10)),
+                ("0s", "create", workload_yaml(kind, "db:1", 10)),
+                ("10s", "update", workload_yaml(kind, "db:2", 10)),
+                ("20s", "update", workload_yaml(kind, "db:1", 10)),
             ],
         ));
-        assert_eq!(state.numbers(), [2, 3], "{kind}");
-        let requests = calls(&result);
+        assert_eq!(state.revision_numbers(), [2, 3], "{kind}");
+        let requests = controller_calls(&result);
         let creates = requests.iter().filter(|call| call.starts_with("create")).count();
         assert_eq!(creates, 2, "{kind} {requests:?}");
         assert!(
@@ -188,11 +197,11 @@ fn rollback_reuses_the_old_revision_with_a_new_number() {
 #[test]
 fn revisions_are_garbage_collected_with_their_owner() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let (state, result) = run(&scenario(
+        let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", workload(kind, "db:1", 10)),
-                ("10s", "update", workload(kind, "db:2", 10)),
+                ("0s", "create", workload_yaml(kind, "db:1", 10)),
+                ("10s", "update", workload_yaml(kind, "db:2", 10)),
                 (
                     "20s",
                     "delete",
@@ -202,16 +211,16 @@ fn revisions_are_garbage_collected_with_their_owner() {
         ));
         assert_eq!(state.revisions, [], "{kind}");
         assert_eq!(state.status, None);
-        let collected = result
+        let gc_deletions = result
             .calls
             .iter()
             .filter(|call| call.by == "garbagecollector" && call.verb == "delete" && call.code == 200);
-        assert_eq!(collected.count(), 2, "{kind}");
+        assert_eq!(gc_deletions.count(), 2, "{kind}");
     }
 }
 
 /// A ControllerRevision without a controller.
-fn orphan(name: &str, labels: &str) -> String {
+fn orphan_revision_yaml(name: &str, labels: &str) -> String {
     format!(
         "{{ apiVersion: apps/v1, kind: ControllerRevision, metadata: {{ name: {name}, namespace: default, labels: \
          {labels} }}, revision: 7, data: {{ spec: {{}} }} }}"
@@ -221,20 +230,20 @@ fn orphan(name: &str, labels: &str) -> String {
 #[test]
 fn matching_orphan_revision_is_adopted() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let (state, result) = run(&scenario(
+        let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", orphan("old", "{ app: db }")),
-                ("1s", "create", orphan("other", "{ app: web }")),
-                ("2s", "create", workload(kind, "db:1", 10)),
+                ("0s", "create", orphan_revision_yaml("old", "{ app: db }")),
+                ("1s", "create", orphan_revision_yaml("other", "{ app: web }")),
+                ("2s", "create", workload_yaml(kind, "db:1", 10)),
             ],
         ));
-        let requests = calls(&result);
-        let first = [
+        let requests = controller_calls(&result);
+        let expected_first_requests = [
             format!("get {kind} default/db 200"),
             "patch ControllerRevision default/old 200".to_owned(),
         ];
-        assert_eq!(requests[..2], first, "{requests:?}");
+        assert_eq!(requests[..2], expected_first_requests, "{requests:?}");
         let owners: Vec<(i64, &str)> = state
             .revisions
             .iter()
@@ -250,25 +259,32 @@ fn matching_orphan_revision_is_adopted() {
 #[test]
 fn name_collision_increments_the_collision_count() {
     for kind in ["StatefulSet", "DaemonSet"] {
-        let (state, _) = run(&scenario(kind, &[("0s", "create", workload(kind, "db:1", 10))]));
+        let (state, _) = run(&scenario_yaml(
+            kind,
+            &[("0s", "create", workload_yaml(kind, "db:1", 10))],
+        ));
         let name = state.revisions[0].1.clone();
-        let (state, result) = run(&scenario(
+        let (state, result) = run(&scenario_yaml(
             kind,
             &[
-                ("0s", "create", orphan(&name, "{ app: web }")),
-                ("1s", "create", workload(kind, "db:1", 10)),
+                ("0s", "create", orphan_revision_yaml(&name, "{ app: web }")),
+                ("1s", "create", workload_yaml(kind, "db:1", 10)),
             ],
         ));
-        let (_, _, count) = state.status.clone().expect("there is a set");
-        assert_eq!(count, Some(1), "{kind}");
-        let requests = calls(&result);
+        let (_, _, collision_count) = state.status.clone().expect("the workload exists");
+        assert_eq!(collision_count, Some(1), "{kind}");
+        let requests = controller_calls(&result);
         let conflicts = requests.iter().filter(|call| call.ends_with(" 409")).count();
         let created = requests
             .iter()
             .filter(|call| call.starts_with("create") && call.ends_with(" 201"));
-        let syncs = if kind == "DaemonSet" { 2 } else { 1 };
-        assert_eq!((conflicts, created.count()), (syncs, 1), "{kind} {requests:?}");
-        assert_eq!(state.numbers(), [1, 7], "{kind}");
+        let expected_conflicts = if kind == "DaemonSet" { 2 } else { 1 };
+        assert_eq!(
+            (conflicts, created.count()),
+            (expected_conflicts, 1),
+            "{kind} {requests:?}"
+        );
+        assert_eq!(state.revision_numbers(), [1, 7], "{kind}");
         let trace = trace_text(&result);
         for text in ["already exists", "stale collision count"] {
             assert_eq!(trace.contains(text), kind == "DaemonSet", "{trace}");

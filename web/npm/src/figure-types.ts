@@ -3,22 +3,6 @@
 /** The alignment of text relative to its position, as in SVG's `text-anchor`. The default is the start. */
 export type Anchor = "middle" | "end";
 
-/** A drawing, and the transition that leads to it. */
-export interface Beat {
-  readonly width: number,
-  readonly height: number,
-  /** Indexes into the clip's groups, from back to front. */
-  readonly groups: ReadonlyArray<number>,
-  /** The real time that the transition takes. */
-  readonly millis: number,
-  /** Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last. */
-  readonly elapses: boolean,
-  /** The position on the timeline. */
-  readonly position: number,
-  /** The virtual time. */
-  readonly seconds: number,
-}
-
 /**
  * The motion of one step. Its last drawing is the state after the step.
  *
@@ -28,7 +12,8 @@ export interface Beat {
 export interface Clip {
   /** Each distinct group, once. */
   readonly groups: ReadonlyArray<Group>,
-  readonly beats: ReadonlyArray<Beat>,
+  /** The keyframes, in order. */
+  readonly keyframes: ReadonlyArray<Keyframe>,
 }
 
 /** An arc that starts at the top of a circle and runs clockwise. */
@@ -36,7 +21,7 @@ export interface Dial {
   readonly x: number,
   readonly y: number,
   readonly radius: number,
-  /** The share of the circle, from 0 to 1. */
+  /** The fraction of the circle, from 0 to 1. */
   readonly fraction: number,
   readonly stroke: Stroke,
 }
@@ -96,11 +81,11 @@ export interface Group {
   readonly shapes: ReadonlyArray<Shape>,
   /** Circular gauges, in front of the shapes. */
   readonly dials?: ReadonlyArray<Dial>,
-  /** The key of the group from which this one travels when it appears. */
+  /** The key of the group from which this group travels when it appears. */
   readonly from?: string,
-  /** The key of the group to which this one travels when it disappears. */
+  /** The key of the group to which this group travels when it disappears. */
   readonly to?: string,
-  /** The control point of the quadratic curve on which the group's centre travels to this place. */
+  /** The control point of the quadratic curve on which the group's centre travels to its position. */
   readonly via?: [number, number],
   /** Makes the group a button in the app, and identifies it. */
   readonly control?: string,
@@ -110,6 +95,22 @@ export interface Group {
 
 /** A colour, named after its CSS custom property. */
 export type Ink = "bg" | "panel" | "sunk" | "line" | "line-strong" | "ink" | "ink-soft" | "ink-faint" | "accent" | "accent-bg" | "on-accent" | "deleted" | "deleted-bg" | "stuck" | "stuck-bg" | "waiting" | "waiting-bg" | "orphaned" | "orphaned-bg" | "kept" | "kept-bg" | "virtual";
+
+/** One drawing of a clip, and the transition that leads to it. */
+export interface Keyframe {
+  readonly width: number,
+  readonly height: number,
+  /** Indexes into the clip's groups, from back to front. */
+  readonly groups: ReadonlyArray<number>,
+  /** The real time that the transition takes. */
+  readonly millis: number,
+  /** Whether virtual time elapses. If so, motion is linear, numbers count up or down, and other changes come last. */
+  readonly elapses: boolean,
+  /** The position on the timeline. */
+  readonly position: number,
+  /** The virtual time. */
+  readonly seconds: number,
+}
 
 /** The text of a scenario and of the files that it names. */
 export interface ScenarioFile {
@@ -124,7 +125,7 @@ export interface ScenarioFile {
 /** An SVG element. For text, `y` is the baseline. */
 export type Shape = { readonly type: "rect", readonly x: number, readonly y: number, readonly width: number, readonly height: number, readonly radius: number, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
   | { readonly type: "path", readonly d: string, readonly fill?: Ink, readonly stroke?: Stroke, readonly opacity?: number, }
-  | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, readonly mono?: boolean, readonly struck?: boolean, readonly opacity?: number, };
+  | { readonly type: "text", readonly x: number, readonly y: number, readonly size: number, readonly text: string, readonly fill: Ink, readonly anchor?: Anchor, readonly bold?: boolean, readonly mono?: boolean, /** Whether the text is struck through. */ readonly struck?: boolean, readonly opacity?: number, };
 
 /** The drawings of all frames at one width. */
 export interface Sheet {

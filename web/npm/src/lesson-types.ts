@@ -1,5 +1,5 @@
 // Generated from the Rust types by `cargo xtask bless typescript`. Do not edit.
-import type { Beat, Clip, Frame, Group, ScenarioFile } from "./figure-types.js";
+import type { Clip, Frame, Group, Keyframe, ScenarioFile } from "./figure-types.js";
 
 
 export interface Answer {
@@ -7,7 +7,7 @@ export interface Answer {
   readonly correct: boolean,
   /** The object in the picture, such as `Pod shop/web-1`, that the reader can click to select this answer. */
   readonly on?: string,
-  /** Shown if the answer is selected but wrong, or correct but not selected. */
+  /** The explanation that is shown if the answer is selected but wrong, or correct but not selected. */
   readonly why?: RichText,
 }
 
@@ -87,7 +87,7 @@ export interface Move {
 export interface Output {
   readonly command: string,
   readonly text: string,
-  /** Remarks of the simulator. */
+  /** Notes from the simulator. */
   readonly notes: ReadonlyArray<string>,
   readonly failed: boolean,
 }
@@ -97,6 +97,7 @@ export interface Question {
   /** Whether the reader selects any number of answers instead of one. */
   readonly multiple: boolean,
   readonly answers: ReadonlyArray<Answer>,
+  /** The explanation of the correct answer. */
   readonly why: RichText,
 }
 
@@ -134,6 +135,7 @@ export interface SceneOption {
   readonly on?: string,
   /** The commands that the option stands for, one on each line. */
   readonly command?: string,
+  /** The index of the scene that the option leads to. */
   readonly scene: number,
   /** Whether the option continues with the next step, instead of starting a side branch. */
   readonly main?: boolean,
@@ -150,8 +152,8 @@ export interface SceneSheet {
   readonly frames: ReadonlyArray<ReadonlyArray<number>>,
   /** The number of variants that fit side by side, 16 px apart: all of them, or 1. */
   readonly columns: number,
-  /** For each scene and variant, the animation from the previous scene. Its last beat is the scene's picture. */
-  readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Beat>>>,
+  /** For each scene and variant, the animation from the previous scene. Its last keyframe is the scene's picture. */
+  readonly scenes: ReadonlyArray<ReadonlyArray<ReadonlyArray<Keyframe>>>,
 }
 
 /** The text and structure of a lesson. */
@@ -196,7 +198,7 @@ export interface Term {
 
 /** The state of a challenge after the reader's input. */
 export interface Turn {
-  /** The motion from the previous picture. It has no beats if nothing has changed. */
+  /** The animation from the previous picture. It has no keyframes if nothing has changed. */
   readonly clip: Clip,
   readonly seconds: number,
   readonly goals: ReadonlyArray<GoalState>,

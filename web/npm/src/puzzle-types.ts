@@ -56,7 +56,7 @@ export type SearchResult = "holds" | "fails" | "tooLarge";
 
 /** The state after a list of moves. */
 export interface Turn {
-  /** The motion of the last move. Its last drawing is the state. */
+  /** The animation of the last move. Its last drawing is the state. */
   readonly clip: Clip,
   /** What the last move did, and what follows from it. */
   readonly caption: string,
@@ -75,7 +75,7 @@ export interface Turn {
 export interface Verdict {
   readonly result: SearchResult,
   readonly states: number,
-  /** The shortest failing order, after the moves that the search started from. */
+  /** The shortest failing sequence of moves, after the moves that the search started from. */
   readonly moves: ReadonlyArray<Move>,
   /** The failure, or the result with the number of states, as sentences. */
   readonly message: string,

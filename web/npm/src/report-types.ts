@@ -392,7 +392,7 @@ export interface HashReport extends Provenance {
 export interface ImpactForecast {
   /** The totals at the top of the report. */
   readonly summary: ForecastSummary,
-  /** The objects whose fate is different once operators remove their finalizers. */
+  /** The objects whose outcome is different once operators remove their finalizers. */
   readonly ifFinalized: ReadonlyArray<ObjectForecast>,
   /** What stops working, and other risks of the deletion. */
   readonly warnings: ReadonlyArray<string>,
@@ -451,7 +451,7 @@ export interface LeftOut {
   /** The index in a list, from 0. */
   readonly item?: number,
   /**
-   * For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (stray lines) or `message`
+   * For part of a file: `scalar`, `list`, `noKind`, `noApiVersion`, `noName`, `text` (non-data lines) or `message`
    * (a kubectl message). For a whole file: `file`, or if it was not opened, `name`, `link`, `special` or
    * `unreadable`. `more` counts the parts that are not listed individually. `duplicateKey` is an overridden YAML
    * key, and `missing` is input that is forbidden, failed or cut off.
@@ -527,7 +527,7 @@ export interface ObjectForecast {
   readonly waitsFor: ReadonlyArray<string>,
   /** The assumptions behind the outcome. */
   readonly assumes: ReadonlyArray<string>,
-  /** Whether the object has the same outcome even if the requested deletion is not made. */
+  /** Whether the outcome is unrelated to the deletion: the object has the same outcome if nothing is deleted. */
   readonly anyway: boolean,
 }
 
@@ -695,7 +695,7 @@ export interface ScenarioResult {
   readonly final: ReadonlyArray<KubernetesObject>,
   /** Every request, in order. */
   readonly calls: ReadonlyArray<CallResult>,
-  /** The actions of the scenario that the API server refused. */
+  /** The actions of the scenario that the API server rejected. */
   readonly refused: ReadonlyArray<RefusalResult>,
   /** Events that controllers recorded. */
   readonly events: ReadonlyArray<EventResult>,
@@ -774,6 +774,7 @@ export interface TemplateHashes {
   readonly ref: string,
   /** The file name. */
   readonly source: string,
+  /** `manifest`, or `stored` if the API server has already applied its defaults. */
   readonly form: string,
   readonly collisionCount: number | null,
   readonly error?: string,
@@ -781,6 +782,7 @@ export interface TemplateHashes {
   /** The ReplicaSet in the input that has this Deployment's template. */
   readonly currentReplicaSet?: string,
   readonly label?: HashLabel,
+  /** With `explain`, the text that is hashed. */
   readonly dump?: TemplateDump,
   /** With `explain`, how the hashed text differs between Kubernetes versions. */
   readonly versionsDiffer?: ReadonlyArray<TemplateComparison>,

@@ -16,7 +16,7 @@ export type Action = ActionData & { readonly id: string };
  * - `call`: A worker makes its next API call. If `answer` is set, the call is not sent and fails with that reason.
  * - `advance`: The clock advances to the next timer.
  * - `wake`: A timer-driven actor runs.
- * - `nodes`: A node controller or kubelet runs.
+ * - `nodes`: A node controller or kubelet runs. If the step processes a single node, Pod or zone, `about` names it.
  * - `fault`: A fault is injected or cleared.
  */
 export type ActionData = { readonly type: "client", readonly verb: string, readonly request: string, }
@@ -50,7 +50,7 @@ export type Agent = { readonly type: "kubelet", readonly ref: string, }
 /** The type of a watch event. */
 export type Change = "added" | "modified" | "deleted";
 
-/** The reason for the class of an owner reference. */
+/** The reason for the class of an owner reference. `lives` means that the owner exists and is not being deleted. */
 export type ClassReason = "cachedAbsent" | "notFound" | "otherUid" | "lives" | "deletingWithoutForeground" | "deletingInForeground";
 
 /** The `status` of a condition. */
@@ -70,7 +70,7 @@ export type ConditionStatus = "True" | "False" | "Unknown";
  * - `scopeMismatch`: A cluster-scoped object refers to a namespaced owner.
  * - `unreadable`: The object cannot be fetched, because its kind is unknown or its namespace is missing.
  * - `retryWithUidOnly`: After a harmless conflict, the DELETE is retried with only the UID precondition.
- * - `namespace`: The namespace controller finished a sync.
+ * - `namespace`: The namespace controller finished a sync. `pass` is its result.
  */
 export type Decision = { readonly type: "keep", }
   | { readonly type: "stripReferences", readonly uids: ReadonlyArray<string>, }
@@ -95,41 +95,42 @@ export interface DelayedItem {
   readonly failures: number,
 }
 
-/** The result of the garbage collector's discovery sync (GC-71). */
+/** The result of the garbage collector's discovery sync (GC-71). `resting` means that no sync was due. */
 export type DiscoveryRound = "nothingFound" | "unchanged" | "monitorsFailed" | "waiting" | "timedOut" | "accepted" | "resting";
 
-/** The source of a timer. */
+/** The source of a timer. `startGate` is the timeout after which the garbage collector's workers start (GC-73). */
 export type DueReason = "watchEvent" | "collector" | "namespace" | "workloads" | "agent" | "worker" | "startGate" | "discovery" | "client" | "nodes";
 
 /** An effect with a description for users. */
 export type Effect = EffectData & { readonly text: string };
 
 /**
- * An effect of a step. `rule` is an id for `kubeloupe explain`, and `ref` is `Kind namespace/name`.
+ * An effect of a step. `rule` is an id for `kubeloupe explain`, `ref` is `Kind namespace/name`, and `by` is the
+ * component that acted.
  * - `written`: The API server stored or removed an object and sent the watch event.
  * - `call`: An API request completed.
  * - `delivered`: An informer received a watch event.
  * - `takenIn`: An informer cached a batch of events before calling its handlers.
  * - `dropped`: A watch event was lost.
- * - `enqueued`: An item was enqueued, with a delay if `due` is set.
+ * - `enqueued`: An item was enqueued, with a delay if `due` is set. `why` is the reason.
  * - `due`: An item's delay ended.
  * - `dequeued`: A worker dequeued an item.
- * - `forgotten`: A worker finished an item without requeuing it.
+ * - `forgotten`: A worker finished an item without requeuing it. `why` is the reason.
  * - `nodeAdded`: The graph builder added a node for an observed object.
  * - `virtualAdded`: The graph builder added a virtual node for an owner that it has not observed.
  * - `nodeObserved`: A virtual node's object was observed. `was` is the previous identity, if it differs.
- * - `nodeReidentified`: A virtual node's identity was replaced with the identity in another dependent's owner reference (GC-25).
+ * - `nodeReidentified`: A virtual node's identity, `was`, was replaced with the one in another dependent's owner reference (GC-25).
  * - `nodeUpdated`: A graph node's owners or flags changed.
  * - `nodeRemoved`: A node was removed from the graph.
  * - `cacheAdded`: An owner was added to the absent-owner cache.
  * - `cacheHit`: An owner was found in the absent-owner cache, which saved a request.
  * - `cacheEvicted`: The oldest entry was evicted from the absent-owner cache.
- * - `classified`: The garbage collector classified an owner reference.
+ * - `classified`: The garbage collector classified an owner reference. `because` is the reason.
  * - `decided`: A controller decided how to handle an object.
  * - `eventRecorded`: A controller recorded an Event.
- * - `workload`: An effect of a workload controller.
+ * - `workload`: An effect of a workload controller. `what` holds the details.
  * - `waits`: A worker backs off before retrying a call.
- * - `nodes`: An effect of a node controller or kubelet.
+ * - `nodes`: An effect of a node controller or kubelet. `what` holds the details.
  * - `discoveryRound`: The garbage collector polled discovery, or stopped waiting for its monitors.
  * - `mapperReset`: The REST mapper's cache was reset.
  * - `monitorsStarted`: The garbage collector started its initial monitors.
@@ -209,7 +210,7 @@ export interface Expected {
  * - `sleep`: The clock advances to a time at which no timer fires.
  * - `discovery`: Discovery fails for these group versions. An empty list means all of them, and `null` means recovery.
  * - `monitor`: The garbage collector's list and watch of a resource fail or recover.
- * - `lag`: The workload controllers receive a resource's watch events with extra delay.
+ * - `lag`: The workload controllers receive a resource's watch events with the extra delay `by`.
  * - `loseEvents`: The workload controllers lose `count` watch events or, if `next` is set, the next add or deletion.
  * - `relist`: The workload controllers' informer relists a resource.
  * - `quota`: Sets or removes a namespace's quota of non-terminal Pods.
@@ -381,7 +382,11 @@ export interface NodeHealth {
   readonly ready: ConditionStatus | null,
 }
 
-/** A step of the node controllers or kubelets. `beat` and the values after it each process a single item. */
+/**
+ * A step of the node controllers or kubelets. `pass` checks the health of all nodes. `beat` and the values after it
+ * each process a single item: `beat` sends one kubelet's heartbeat, `takeUp` starts one node's health check, and
+ * `evaluateBriefly` evaluates a node with one attempt fewer to update its status (ND-5).
+ */
 export type NodeStep = "deliver" | "heartbeats" | "nodeWork" | "podWork" | "evictionWork" | "evictionTimers" | "taintTick" | "pass" | "beat" | "node" | "pod" | "evictionNode" | "evictionPod" | "deletion" | "timer" | "zone" | "beginPass" | "takeUp" | "evaluate" | "evaluateBriefly" | "endPass";
 
 /** A Node with the state of its kubelet and its health record. */
@@ -486,11 +491,14 @@ export interface Taint {
 /** The controller that owns an informer. */
 export type Watcher = "garbagecollector" | "namespace" | "workloads" | "nodelifecycle" | "tainteviction";
 
-/** Why an item was added to a queue or dropped from it. */
+/**
+ * The reason why an item was added to a queue or dropped from it. `badCoordinates` means that an owner reference
+ * does not match the object with its UID, and `remaining` that a namespace still has content or finalizers.
+ */
 export type Why = "virtualOwner" | "badCoordinates" | "ownerRemoved" | "ownerWaits" | "startsWaiting" | "startsOrphaning" | "unblocked" | "dependentRemoved" | "reidentified" | "stillVirtual" | "failed" | "unmappedKind" | "done" | "staleVirtual" | "alreadyDeleting" | "gone" | "scopeMismatch" | "remaining" | "namespaceDeleting" | "observed" | "availability" | "progressDeadline";
 
 /**
- * An effect of a workload controller. `left` is what it still expects afterwards.
+ * An effect of a workload controller. `left` holds the expectations that remain afterwards.
  * - `gate`: Expectations were checked at the start of a sync (EX-7).
  * - `pods`: Pods were counted (RS-14).
  * - `expectsCreations`: The expected creations were set.

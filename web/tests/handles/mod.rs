@@ -12,11 +12,11 @@ const SCENARIO: &[u8] = br#"{"kubeloupe": "v1", "files": ["claim.json"],
 const DEPLOYMENT: &str = r#"{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
     "spec": {"template": {"spec": {"containers": [{"name": "web", "image": "nginx:1"}]}}}}"#;
 
-fn question() -> Question {
-    Question::new("en", None, None, None).unwrap()
+fn default_options() -> CommandOptions {
+    CommandOptions::new("en", None, None, None).unwrap()
 }
 
-fn assert_same(value: Result<JsValue, JsValue>, json: &str) {
+fn assert_matches_json(value: Result<JsValue, JsValue>, json: &str) {
     assert_eq!(
         JSON::stringify(&value.unwrap()),
         JSON::stringify(&JSON::parse(json).unwrap())
@@ -33,9 +33,9 @@ fn json_at(json: &str, path: &str) -> JsValue {
 fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     // The test runner does not call the module's `start` function.
     kubeloupe_formats::catalogue::chinese::link();
-    let mut question = question();
-    question.now("2026-01-02T01:00:00Z").unwrap();
-    let mut dump = DumpHandle::new(sources("claim.json", CLAIM), &question).unwrap();
+    let mut options = default_options();
+    options.set_now("2026-01-02T01:00:00Z").unwrap();
+    let mut dump = DumpHandle::new(sources("claim.json", CLAIM), &options).unwrap();
     while !dump.advance(50).unwrap() {}
     assert!(message(&dump.diagnose_in(Some("typo".into())).unwrap_err()).contains("typo"));
     let mut diagnosis = dump.diagnose().unwrap();
@@ -44,7 +44,7 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
     let json = diagnosis.json("en").unwrap();
     assert_eq!(json_at(&json, "causes.0.id"), "claim-in-use");
     assert_eq!(json_at(&json, "findings.0.deletedFor"), "3600s");
-    assert_same(diagnosis.value("en"), &json);
+    assert_matches_json(diagnosis.value("en"), &json);
     assert!(diagnosis.markdown("zh").unwrap().contains("仍在使用"));
 }
 
@@ -52,15 +52,15 @@ fn diagnosis_handle_reports_a_cause_once_it_has_finished() {
 fn run_and_simulation_handles_reach_the_same_state() {
     assert_eq!(files_needed("scenario", SCENARIO, "en").unwrap(), ["claim.json"]);
     let files = sources("claim.json", CLAIM);
-    let mut run = RunHandle::new("scenario", SCENARIO, &files, &question(), false).unwrap();
+    let mut run = RunHandle::new("scenario", SCENARIO, &files, &default_options(), false).unwrap();
     while !run.advance(5) {}
-    let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &question()).unwrap();
+    let mut simulation = SimulationHandle::new("scenario", SCENARIO, &files, &default_options()).unwrap();
     while simulation.step().unwrap().is_some() {}
     assert_eq!(json_at(&run.json(), "digest"), simulation.digest());
     assert_eq!(simulation.object("Pod shop/db-0"), None);
 
-    assert_same(run.value(), &run.json());
-    assert_same(simulation.view_value("graph"), &simulation.view("graph").unwrap());
+    assert_matches_json(run.value(), &run.json());
+    assert_matches_json(simulation.view_value("graph"), &simulation.view("graph").unwrap());
 
     let fork = simulation.fork(0).unwrap();
     assert!(fork.object("Pod shop/db-0").is_some());
@@ -71,8 +71,8 @@ fn run_and_simulation_handles_reach_the_same_state() {
 
 #[wasm_bindgen_test]
 fn live_handle_turns_responses_into_a_dump() {
-    let mut live = LiveHandle::new("default", false, 1.8e12, &question()).unwrap();
-    while let Some(request) = live.request() {
+    let mut live = LiveHandle::new("default", false, 1.8e12, &default_options()).unwrap();
+    while let Some(request) = live.next_request() {
         let body = match request.path.split('?').next().unwrap() {
             "/version" => r#"{"major": "1", "minor": "34", "gitVersion": "v1.34.3"}"#,
             "/api" => r#"{"kind": "APIVersions", "versions": ["v1"]}"#,
@@ -86,12 +86,15 @@ fn live_handle_turns_responses_into_a_dump() {
             }
             other => panic!("unexpected request for {other}"),
         };
-        live.answer(request, 200, None, body.into()).unwrap();
+        live.handle_response(request, 200, None, body.into()).unwrap();
     }
     assert_eq!(live.progress(), [1, 1, 1]);
-    let mut dump = live.finish(&question()).unwrap();
+    let mut dump = live.finish(&default_options()).unwrap();
     while !dump.advance(50).unwrap() {}
-    assert_eq!((dump.objects(), dump.kubernetes().unwrap()), (1, "1.34".into()));
+    assert_eq!(
+        (dump.object_count(), dump.kubernetes_version().unwrap()),
+        (1, "1.34".into())
+    );
 }
 
 #[wasm_bindgen_test]
@@ -103,18 +106,25 @@ fn graph_comparison_finds_a_missing_object() {
     // The graph lists only objects that have an owner or a dependent.
     let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db-0", "uid": "p", "ownerReferences":
         [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "s"}]}}"#;
-    let (owned, other) = (graph_of(pod.as_bytes()), graph_of(DEPLOYMENT.as_bytes()));
-    assert!(owned.compare("graph.dot", &owned.dot(), "en").unwrap().same());
-    let different = owned.compare("graph.dot", &other.dot(), "en").unwrap();
-    assert!(!different.same() && different.text("en").contains("db-0"));
+    let (pod_graph, deployment_graph) = (graph_of(pod.as_bytes()), graph_of(DEPLOYMENT.as_bytes()));
+    assert!(
+        pod_graph
+            .compare("graph.dot", &pod_graph.dot(), "en")
+            .unwrap()
+            .is_equal()
+    );
+    let comparison = pod_graph
+        .compare("graph.dot", &deployment_graph.dot(), "en")
+        .unwrap();
+    assert!(!comparison.is_equal() && comparison.text("en").contains("db-0"));
 }
 
 #[wasm_bindgen_test]
 fn a_collision_has_the_hash_of_the_original() {
     let read = |manifest: &str| sources("web", manifest.as_bytes());
     let hash = |manifest: &str| {
-        let answer = hash_templates(&read(manifest), None, None, false, "en").unwrap();
-        json_at(&answer.json(), "templates.0.hashes.0.hash")
+        let result = hash_templates(&read(manifest), None, None, false, "en").unwrap();
+        json_at(&result.json(), "templates.0.hashes.0.hash")
             .as_string()
             .unwrap()
     };
@@ -133,8 +143,8 @@ fn a_collision_has_the_hash_of_the_original() {
 
 #[wasm_bindgen_test]
 fn version_tables_list_a_switch_only_where_it_changes() {
-    let lists = |table: VersionTable| table.json().contains("namespace_pods_first");
-    assert!(lists(switch_table("en")));
-    assert!(lists(version_changes("1.32", "1.33", "en").unwrap()));
-    assert!(!lists(version_changes("1.35", "1.36", "en").unwrap()));
+    let has_switch = |table: VersionTable| table.json().contains("namespace_pods_first");
+    assert!(has_switch(switch_table("en")));
+    assert!(has_switch(version_changes("1.32", "1.33", "en").unwrap()));
+    assert!(!has_switch(version_changes("1.35", "1.36", "en").unwrap()));
 }

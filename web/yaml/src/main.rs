@@ -10,8 +10,8 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 /// Converts one YAML document in UTF-8 to events.
 ///
-/// `node` and `as_text` are the fields of a `RejectedNode`. If `node` is set, the events end with an error
-/// (`Event::Fault`) at that node.
+/// `node` and `as_text` are the fields of a `RejectedNode`: the index of a node that the caller could not accept, and
+/// whether a string is required there. If `node` is set, the events end with an error (`Event::Fault`) at that node.
 #[wasm_bindgen]
 pub fn events(
     text: &[u8],

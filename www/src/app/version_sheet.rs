@@ -5,7 +5,7 @@ use crate::store::{use_cluster, use_forecast, use_shell, use_stores};
 use crate::ui::{Segment, Segments, use_lang};
 use kubeloupe_core::versions::COMPARED_MINORS;
 use kubeloupe_formats::text::Lang;
-use kubeloupe_formats::versions::{VersionChange, release_candidate_note, what_changes};
+use kubeloupe_formats::versions::{VersionChange, release_candidate_note, version_changes};
 use yew::prelude::*;
 
 /// The components whose version differences affect a forecast.
@@ -61,7 +61,7 @@ fn changes(from: u32, to: u32, lang: Lang) -> Html {
     if from == to {
         return html! { <p class="note">{tr!(lang, version_hint)}</p> };
     }
-    let changes = what_changes(from, to, lang);
+    let changes = version_changes(from, to, lang);
     let (simulated, others): (Vec<_>, Vec<_>) = changes
         .iter()
         .partition(|change| change.simulated && FORECAST_COMPONENTS.contains(&change.part));

@@ -2,7 +2,7 @@
 
 use super::catalog::{Catalog, ObjectId};
 use kubeloupe_core::Map;
-use kubeloupe_core::analyse::{ExplanationStep, Fate, Impact, Verdict};
+use kubeloupe_core::analyse::{ExplanationStep, Impact, ObjectOutcome, Verdict};
 use kubeloupe_formats::text::Lang;
 
 /// The categories of outcomes that have their own symbol and colour.
@@ -32,16 +32,16 @@ impl Mark {
         Mark::Changed,
     ];
 
-    pub fn of(fate: Fate) -> Self {
+    pub fn of(fate: ObjectOutcome) -> Self {
         match fate {
-            Fate::Deleted => Mark::Deleted,
-            Fate::Orphaned => Mark::Orphaned,
-            Fate::Stuck | Fate::Uncollectable => Mark::Stuck,
-            Fate::Deleting => Mark::Waiting,
-            Fate::Created => Mark::Created,
-            Fate::Changed => Mark::Changed,
-            Fate::Kept => Mark::Kept,
-            Fate::Untouched => Mark::Untouched,
+            ObjectOutcome::Deleted => Mark::Deleted,
+            ObjectOutcome::Orphaned => Mark::Orphaned,
+            ObjectOutcome::Stuck | ObjectOutcome::Uncollectable => Mark::Stuck,
+            ObjectOutcome::Deleting => Mark::Waiting,
+            ObjectOutcome::Created => Mark::Created,
+            ObjectOutcome::Changed => Mark::Changed,
+            ObjectOutcome::Kept => Mark::Kept,
+            ObjectOutcome::Untouched => Mark::Untouched,
         }
     }
 

@@ -68,7 +68,9 @@ impl PuzzleHandle {
     }
 
     pub fn go(&self, program: &str) -> Result<String, Error> {
-        self.0.go(&parse::<Vec<String>>(program)?).map_err(to_error)
+        self.0
+            .go_source(&parse::<Vec<String>>(program)?)
+            .map_err(to_error)
     }
 }
 

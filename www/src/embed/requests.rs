@@ -40,7 +40,7 @@ pub(super) fn figure(source: &Value, frame: &Value, lens: Lens) -> Option<OpenRe
 
 /// Uses the lens's preset if the file is one, because a preset's faults can be edited.
 fn request(file: ScenarioSource, lens: Lens, position: u64, options: Value) -> OpenRequest {
-    let source = match Example::of(lens).find(|example| example.text == &*file.text) {
+    let source = match Example::for_lens(lens).find(|example| example.text == &*file.text) {
         Some(example) if lens != Lens::Hash => LensSource::Preset(example.name.to_owned()),
         _ => LensSource::Scenario(file.clone()),
     };

@@ -21,7 +21,8 @@ pub(super) struct Captions {
 impl Captions {
     pub(super) fn of(run: &DeletionSession) -> Self {
         let (world, position, steps) = (run.world(), run.position(), run.key_steps());
-        let closing = (run.is_complete() && position == run.length()).then(|| steps.closing(world, position));
+        let closing =
+            (run.is_complete() && position == run.length()).then(|| steps.end_event(world, position));
         let action = run
             .last_action()
             .filter(|action| run.effects().is_empty() || matches!(action, Action::Fault(_)));

@@ -38,7 +38,7 @@ impl DerefMut for DeletionSession {
 impl DeletionSession {
     /// Starts with `actions`, in a world whose controllers are running.
     pub fn new(world: World, source: &Rc<Source>, actions: &[Action]) -> Result<Self, HistoryError> {
-        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::without_background());
+        let recorder = DeletionRecorder::new(source.clone(), world.now(), KeySteps::ignoring_earlier_work());
         Ok(Self::from_run(Run::new(world, recorder).starting_with(actions)?))
     }
 

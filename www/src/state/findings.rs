@@ -3,7 +3,7 @@
 use crate::cluster::{Catalog, Mark, ObjectId};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Finding, Outcome};
-use kubeloupe_core::analyse::{Assumption, Fate, Impact};
+use kubeloupe_core::analyse::{Assumption, Impact, ObjectOutcome};
 use kubeloupe_formats::diagnosis::Findings;
 
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ impl IndexedFindings {
             .forecast
             .verdicts
             .iter_mut()
-            .filter(|one| one.anyway && one.fate == Fate::Stuck)
+            .filter(|one| one.anyway && one.fate == ObjectOutcome::Stuck)
         {
             let findings = catalog
                 .by_key(&verdict.object.key())
@@ -48,7 +48,7 @@ impl IndexedFindings {
                 .first()
                 .is_some_and(|&index| self.list()[index].outcome == Outcome::Slow)
             {
-                verdict.fate = Fate::Deleting;
+                verdict.fate = ObjectOutcome::Deleting;
                 verdict
                     .assumes
                     .retain(|one| !matches!(one, Assumption::FinalizerStays(_)));

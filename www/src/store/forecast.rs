@@ -215,7 +215,7 @@ impl ForecastStore {
         for cascade in Cascade::ALL {
             let mut question = question.clone();
             question.cascade = cascade;
-            let mut run = ImpactRun::new(start.with_question(question));
+            let mut run = ImpactRun::new(start.with_query(question));
             let advance = |workspace: &Workspace, run: &mut ImpactRun| match &baseline {
                 None => workspace.advance(run, BATCH_STEPS.into()),
                 baseline => run

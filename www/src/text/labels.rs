@@ -1,15 +1,15 @@
 //! Labels for the enums of the simulation.
 
-use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
 use kubeloupe_core::sim::{DueReason, HistoryError, ReferenceClass};
-use kubeloupe_formats::catalogue::grouped;
+use kubeloupe_formats::catalogue::format_thousands;
 use kubeloupe_formats::limits::Limit;
 use kubeloupe_formats::live::LiveError;
 use kubeloupe_formats::text::Lang;
 
 /// `4,999 × Pod`.
 pub fn kind_count(count: usize, kind: &str) -> String {
-    format!("{} × {kind}", grouped(count as u64))
+    format!("{} × {kind}", format_thousands(count as u64))
 }
 
 /// Why a live cluster could not be read.
@@ -56,32 +56,32 @@ pub fn policy_description(lang: Lang, cascade: Cascade) -> &'static str {
 }
 
 /// The forecast outcome of an object, for lists.
-pub fn outcome_name(lang: Lang, fate: Fate) -> &'static str {
+pub fn outcome_name(lang: Lang, fate: ObjectOutcome) -> &'static str {
     match fate {
-        Fate::Deleted => tr!(lang, outcome_deleted),
-        Fate::Orphaned => tr!(lang, outcome_orphaned),
-        Fate::Kept => tr!(lang, outcome_kept),
-        Fate::Stuck => tr!(lang, outcome_stuck),
-        Fate::Uncollectable => tr!(lang, outcome_uncollectable),
-        Fate::Deleting => tr!(lang, outcome_deleting),
-        Fate::Created => tr!(lang, outcome_created),
-        Fate::Changed => tr!(lang, outcome_changed),
-        Fate::Untouched => tr!(lang, outcome_untouched),
+        ObjectOutcome::Deleted => tr!(lang, outcome_deleted),
+        ObjectOutcome::Orphaned => tr!(lang, outcome_orphaned),
+        ObjectOutcome::Kept => tr!(lang, outcome_kept),
+        ObjectOutcome::Stuck => tr!(lang, outcome_stuck),
+        ObjectOutcome::Uncollectable => tr!(lang, outcome_uncollectable),
+        ObjectOutcome::Deleting => tr!(lang, outcome_deleting),
+        ObjectOutcome::Created => tr!(lang, outcome_created),
+        ObjectOutcome::Changed => tr!(lang, outcome_changed),
+        ObjectOutcome::Untouched => tr!(lang, outcome_untouched),
     }
 }
 
 /// The forecast outcome of an object, as a sentence.
-pub fn outcome_sentence(lang: Lang, fate: Fate) -> &'static str {
+pub fn outcome_sentence(lang: Lang, fate: ObjectOutcome) -> &'static str {
     match fate {
-        Fate::Deleted => tr!(lang, verdict_deleted),
-        Fate::Orphaned => tr!(lang, verdict_orphaned),
-        Fate::Kept => tr!(lang, verdict_kept),
-        Fate::Stuck => tr!(lang, verdict_stuck),
-        Fate::Uncollectable => tr!(lang, verdict_uncollectable),
-        Fate::Deleting => tr!(lang, verdict_deleting),
-        Fate::Created => tr!(lang, verdict_created),
-        Fate::Changed => tr!(lang, verdict_changed),
-        Fate::Untouched => tr!(lang, verdict_untouched),
+        ObjectOutcome::Deleted => tr!(lang, verdict_deleted),
+        ObjectOutcome::Orphaned => tr!(lang, verdict_orphaned),
+        ObjectOutcome::Kept => tr!(lang, verdict_kept),
+        ObjectOutcome::Stuck => tr!(lang, verdict_stuck),
+        ObjectOutcome::Uncollectable => tr!(lang, verdict_uncollectable),
+        ObjectOutcome::Deleting => tr!(lang, verdict_deleting),
+        ObjectOutcome::Created => tr!(lang, verdict_created),
+        ObjectOutcome::Changed => tr!(lang, verdict_changed),
+        ObjectOutcome::Untouched => tr!(lang, verdict_untouched),
     }
 }
 

@@ -8,7 +8,7 @@ pub use crate::DecodeError as Damaged;
 #[deprecated(note = "renamed to `RejectedNode`")]
 pub type Refusal = crate::RejectedNode;
 
-#[cfg(feature = "handed")]
+#[cfg(feature = "external-parser")]
 #[doc(hidden)]
 #[deprecated(note = "renamed to `set_external_parser`")]
 pub fn hand(parser: wasm_bindgen::JsValue) {

@@ -5,7 +5,7 @@ use super::index::ObjectIndex;
 use super::{Blocker, Link};
 use crate::Set;
 use crate::analyse::object_id::ObjectId;
-use crate::analyse::run::since;
+use crate::analyse::run::relative_time;
 use crate::analyse::run_log::RunLog;
 use crate::model::Identity;
 use crate::object::{
@@ -27,30 +27,30 @@ pub(super) struct Chain {
 }
 
 impl Chain {
-    /// Removes the links that have no known end time and are absent from `end`, the chain at the end of the run. An
-    /// example is a wait for a controller that is about to act.
-    pub(super) fn remove_transient(&mut self, end: &Chain) {
-        let stays = |link: &Link| {
-            let same = |other: &Link| other.of == link.of && other.blocker == link.blocker;
-            link.at.is_some() || end.links.iter().any(same)
+    /// Removes the links that have no known end time and are absent from `final_chain`, the chain at the end of the
+    /// run. An example is a wait for a controller that is about to act.
+    pub(super) fn remove_transient(&mut self, final_chain: &Chain) {
+        let should_keep = |link: &Link| {
+            let is_same_wait = |other: &Link| other.of == link.of && other.blocker == link.blocker;
+            link.at.is_some() || final_chain.links.iter().any(is_same_wait)
         };
-        self.links.retain(stays);
+        self.links.retain(should_keep);
     }
 
-    /// Adds the links of `end` that this chain lacks, each after the other links of the same object.
-    pub(super) fn extend(&mut self, end: &Chain) {
-        self.omitted += end.omitted;
-        for link in &end.links {
-            let same = |existing: &Link| existing.of == link.of && existing.blocker == link.blocker;
-            if self.links.iter().any(same) {
+    /// Adds the links of `final_chain` that this chain lacks, each after the other links of the same object.
+    pub(super) fn extend(&mut self, final_chain: &Chain) {
+        self.omitted += final_chain.omitted;
+        for link in &final_chain.links {
+            let is_same_wait = |existing: &Link| existing.of == link.of && existing.blocker == link.blocker;
+            if self.links.iter().any(is_same_wait) {
                 continue;
             }
             if self.links.len() >= MAX_LINKS {
                 self.omitted += 1;
                 continue;
             }
-            let after = self.links.iter().rposition(|existing| existing.of == link.of);
-            let position = after.map_or(self.links.len(), |last| last + 1);
+            let last_sibling = self.links.iter().rposition(|existing| existing.of == link.of);
+            let position = last_sibling.map_or(self.links.len(), |last| last + 1);
             self.links.insert(position, link.clone());
         }
     }
@@ -60,19 +60,19 @@ impl Chain {
 pub(super) struct ChainContext<'a> {
     pub(super) index: ObjectIndex<'a>,
     /// The pods that use each terminating claim, and the claim of each terminating volume.
-    pub(super) users: &'a super::storage::Users,
+    pub(super) users: &'a super::storage::StorageUsers,
     pub(super) log: &'a RunLog,
     pub(super) config: &'a Config,
     /// Whether a node's kubelet is down.
-    pub(super) is_silent: &'a (dyn Fn(Name) -> bool + Sync),
+    pub(super) is_unresponsive: &'a (dyn Fn(Name) -> bool + Sync),
     /// The origin of relative times.
-    pub(super) now: Time,
+    pub(super) time_origin: Time,
     /// Whether the namespace controller deletes pods before all other content (NS-12).
     pub(super) pods_first: bool,
 }
 
 /// Returns the wait chain of `object`.
-pub(super) fn chain(context: &ChainContext<'_>, object: &Arc<Object>) -> Chain {
+pub(super) fn build_chain(context: &ChainContext<'_>, object: &Arc<Object>) -> Chain {
     walk(context, object, false)
 }
 
@@ -81,24 +81,24 @@ pub(super) fn direct_links(context: &ChainContext<'_>, object: &Arc<Object>) -> 
     walk(context, object, true).links
 }
 
-fn walk(context: &ChainContext<'_>, object: &Arc<Object>, direct: bool) -> Chain {
-    let mut walk = ChainBuilder {
+fn walk(context: &ChainContext<'_>, object: &Arc<Object>, direct_only: bool) -> Chain {
+    let mut builder = ChainBuilder {
         context,
-        direct,
+        direct_only,
         chain: Chain::default(),
         path: Vec::new(),
         seen: Set::default(),
     };
     if let Some(position) = context.index.position(&object.key()) {
-        walk.visit(position);
+        builder.visit(position);
     }
-    walk.chain
+    builder.chain
 }
 
 struct ChainBuilder<'w, 'a> {
     context: &'w ChainContext<'a>,
     /// Whether to add only the links at depth 0.
-    direct: bool,
+    direct_only: bool,
     chain: Chain,
     /// The positions in the [`ObjectIndex`] of the objects from the root of the chain to the current object.
     path: Vec<u32>,
@@ -107,14 +107,16 @@ struct ChainBuilder<'w, 'a> {
 
 impl ChainBuilder<'_, '_> {
     /// Adds a link from the current object. `at` is when the wait ends, and `is_cause` marks a root cause.
-    fn add(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
-        if !self.direct && self.chain.links.len() >= MAX_LINKS {
+    fn add_link(&mut self, blocker: Blocker, at: Option<Time>, is_cause: bool) {
+        if !self.direct_only && self.chain.links.len() >= MAX_LINKS {
             self.chain.omitted += 1;
             return;
         }
-        let Some(&of) = self.path.last() else { return };
+        let Some(&waiter_position) = self.path.last() else {
+            return;
+        };
         self.chain.links.push(Link {
-            of: self.identity(of),
+            of: self.identity(waiter_position),
             depth: u32::try_from(self.path.len() - 1).unwrap_or(u32::MAX),
             blocker,
             is_cause,
@@ -123,17 +125,19 @@ impl ChainBuilder<'_, '_> {
     }
 
     fn add_cause(&mut self, blocker: Blocker) {
-        self.add(blocker, None, true);
+        self.add_link(blocker, None, true);
     }
 
     fn identity(&self, position: u32) -> Identity {
-        self.context.index.identity(self.context.index.at(position))
+        self.context
+            .index
+            .identity(self.context.index.object_at(position))
     }
 
     /// Adds a link from the current object to the object at `position`, then adds that object's own links.
     fn follow(&mut self, blocker: Blocker, position: u32) {
-        self.add(blocker, None, false);
-        if self.direct || self.seen.contains(&position) {
+        self.add_link(blocker, None, false);
+        if self.direct_only || self.seen.contains(&position) {
             return;
         }
         // Limit the recursion depth, because an ownership chain can be arbitrarily long.
@@ -145,8 +149,8 @@ impl ChainBuilder<'_, '_> {
     fn visit(&mut self, position: u32) {
         self.seen.insert(position);
         self.path.push(position);
-        let object = self.context.index.at(position).clone();
-        let before = (self.chain.links.len(), self.chain.omitted);
+        let object = self.context.index.object_at(position).clone();
+        let counts_before = (self.chain.links.len(), self.chain.omitted);
         for &finalizer in &object.meta.finalizers {
             self.explain_finalizer(&object, finalizer);
         }
@@ -158,7 +162,7 @@ impl ChainBuilder<'_, '_> {
         {
             self.explain_namespace_deletion(&object, facts);
         }
-        if (self.chain.links.len(), self.chain.omitted) == before && object.meta.is_deleting() {
+        if (self.chain.links.len(), self.chain.omitted) == counts_before && object.meta.is_deleting() {
             self.add_cause(Blocker::Nothing);
         }
         self.path.pop();
@@ -183,10 +187,10 @@ impl ChainBuilder<'_, '_> {
                 let users: Vec<u32> = users
                     .filter_map(|user| self.context.index.position(user))
                     .collect();
-                self.add(Blocker::Finalizer(finalizer), None, users.is_empty());
+                self.add_link(Blocker::Finalizer(finalizer), None, users.is_empty());
                 for position in users {
                     let user = Blocker::Dependent(self.identity(position));
-                    if self.context.index.at(position).meta.is_deleting() {
+                    if self.context.index.object_at(position).meta.is_deleting() {
                         self.follow(user, position);
                     } else {
                         self.add_cause(user);
@@ -198,15 +202,15 @@ impl ChainBuilder<'_, '_> {
 
     fn explain_foreground_deletion(&mut self, object: &Arc<Object>) {
         let index = &self.context.index;
-        let blocking: Vec<u32> = index.blocking(object.meta.uid).to_vec();
-        if blocking.is_empty() {
+        let blocking_dependents: Vec<u32> = index.blocking_dependents(object.meta.uid).to_vec();
+        if blocking_dependents.is_empty() {
             return self.add_cause(Blocker::Controller(Name::FOREGROUND_DELETION));
         }
-        for position in blocking {
-            let dependent = self.context.index.at(position).clone();
+        for position in blocking_dependents {
+            let dependent = self.context.index.object_at(position).clone();
             let identity = self.identity(position);
-            if let Some(from) = self.path.iter().position(|&ancestor| ancestor == position) {
-                let cycle: Vec<Identity> = self.path[from..]
+            if let Some(cycle_start) = self.path.iter().position(|&ancestor| ancestor == position) {
+                let cycle: Vec<Identity> = self.path[cycle_start..]
                     .iter()
                     .map(|&ancestor| self.identity(ancestor))
                     .collect();
@@ -216,7 +220,7 @@ impl ChainBuilder<'_, '_> {
             } else {
                 let blocker = self.undeleted_dependent_blocker(&dependent, identity);
                 let is_cause = !matches!(blocker, Blocker::Dependent(_));
-                self.add(blocker, None, is_cause);
+                self.add_link(blocker, None, is_cause);
             }
         }
     }
@@ -254,15 +258,15 @@ impl ChainBuilder<'_, '_> {
     }
 
     fn explain_orphaning(&mut self, object: &Object) {
-        let entry = self.context.log.get(ObjectId::of(object));
-        let refusals = entry.map_or(&[][..], |entry| &entry.refusals);
-        if refusals.is_empty() {
+        let history = self.context.log.get(ObjectId::from_object(object));
+        let rejected_patches = history.map_or(&[][..], |history| &history.rejected_patches);
+        if rejected_patches.is_empty() {
             return self.add_cause(Blocker::Controller(Name::ORPHAN));
         }
-        for refusal in refusals {
+        for rejected_patch in rejected_patches {
             self.add_cause(Blocker::Refusal {
-                dependent: refusal.dependent,
-                causes: refusal.causes.clone(),
+                dependent: rejected_patch.dependent,
+                causes: rejected_patch.causes.clone(),
             });
         }
     }
@@ -293,14 +297,14 @@ impl ChainBuilder<'_, '_> {
             self.add_cause(Blocker::NoNode);
         } else if !config.kubelet {
             self.add_cause(Blocker::NoKubelet);
-        } else if (self.context.is_silent)(pod.node) {
+        } else if (self.context.is_unresponsive)(pod.node) {
             self.add_cause(Blocker::SilentNode(pod.node));
         } else if config.unconfirmed_pods.contains(&object.meta.uid) {
             self.add_cause(Blocker::Unconfirmed(pod.node));
         } else {
-            let ends = object.meta.deletion_timestamp;
-            let due = ends.map(|at| since(self.context.now, at));
-            self.add(Blocker::Grace { node: pod.node }, due, true);
+            let grace_period_end = object.meta.deletion_timestamp;
+            let relative_end = grace_period_end.map(|at| relative_time(self.context.time_origin, at));
+            self.add_link(Blocker::Grace { node: pod.node }, relative_end, true);
         }
     }
 
@@ -324,10 +328,10 @@ impl ChainBuilder<'_, '_> {
             Some(DiscoveryFailure::Whole(error)) => self.add_cause(Blocker::WholeDiscovery(*error)),
             None => {}
         }
-        let content = self.context.index.content(namespace.meta.name).to_vec();
+        let content = self.context.index.namespace_content(namespace.meta.name).to_vec();
         let (pods, others): (Vec<u32>, Vec<u32>) = content
             .into_iter()
-            .partition(|&position| matches!(self.context.index.at(position).facts, Facts::Pod(_)));
+            .partition(|&position| matches!(self.context.index.object_at(position).facts, Facts::Pod(_)));
         let after_pods = self.context.pods_first && !pods.is_empty();
         let mut has_content = !pods.is_empty();
         for position in pods {
@@ -341,7 +345,7 @@ impl ChainBuilder<'_, '_> {
             );
         }
         for position in others {
-            let object = self.context.index.at(position);
+            let object = self.context.index.object_at(position);
             // An object without finalizers is removed as soon as the namespace controller deletes it.
             if !object.meta.is_deleting() && object.meta.finalizers.is_empty() {
                 continue;
@@ -350,12 +354,12 @@ impl ChainBuilder<'_, '_> {
             let object = self.identity(position);
             self.follow(Blocker::Content { object, after_pods }, position);
         }
-        let reported = if has_content {
+        let reported_condition = if has_content {
             None
         } else {
             remaining_content_condition(facts)
         };
-        if let Some(condition) = reported {
+        if let Some(condition) = reported_condition {
             self.add_cause(Blocker::Condition(condition.clone()));
         } else if !has_content && self.context.index.cluster.discovery_failure.is_none() {
             self.add_cause(Blocker::Controller(Name::KUBERNETES));

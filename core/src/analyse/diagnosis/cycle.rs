@@ -6,12 +6,12 @@ use crate::sorted::sort;
 use alloc::vec::Vec;
 
 /// Returns the ownership cycles, each as a sorted list of positions in `index`.
-pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<u32>> {
+pub(super) async fn find_cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<u32>> {
     let count = index.objects.len();
     let owners = |position: u32| {
-        let object = index.at(position);
+        let object = index.object_at(position);
         let references = object.meta.owner_references.iter();
-        references.filter_map(move |reference| index.owner(reference, object.meta.namespace))
+        references.filter_map(move |reference| index.owner_position(reference, object.meta.namespace))
     };
     // Topologically remove the objects that no cycle leads to (Kahn's algorithm). Few objects remain afterwards.
     let mut pending_owners: Vec<u32> = alloc::vec![0; count];
@@ -31,8 +31,8 @@ pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<
     pace.spend(count).await;
     while let Some(owner) = ready.pop() {
         pace.spend(1).await;
-        let from = edges.partition_point(|edge| edge.0 < owner);
-        for &(_, dependent) in edges[from..].iter().take_while(|edge| edge.0 == owner) {
+        let first_edge = edges.partition_point(|edge| edge.0 < owner);
+        for &(_, dependent) in edges[first_edge..].iter().take_while(|edge| edge.0 == owner) {
             let pending = &mut pending_owners[dependent as usize];
             *pending -= 1;
             if *pending == 0 {
@@ -43,9 +43,9 @@ pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<
     let remaining: Vec<u32> = (0..count as u32)
         .filter(|&position| pending_owners[position as usize] > 0)
         .collect();
-    let mut components = components(&remaining, count, owners);
+    let mut components = strongly_connected_components(&remaining, count, owners);
     components.retain(|component| match component.as_slice() {
-        [only] => owners(*only).any(|owner| owner == *only),
+        [position] => owners(*position).any(|owner| owner == *position),
         _ => true,
     });
     for component in &mut components {
@@ -57,10 +57,10 @@ pub(super) async fn cycles(index: &ObjectIndex<'_>, pace: &mut Pace) -> Vec<Vec<
 
 /// Returns the strongly connected components among `nodes`, using Tarjan's algorithm. It is iterative because an
 /// ownership chain can be long enough to overflow the stack.
-fn components<I: Iterator<Item = u32>>(
+fn strongly_connected_components<I: Iterator<Item = u32>>(
     nodes: &[u32],
     count: usize,
-    next: impl Fn(u32) -> I,
+    successors: impl Fn(u32) -> I,
 ) -> Vec<Vec<u32>> {
     const UNSEEN: u32 = u32::MAX;
     let mut visit_order: Vec<u32> = alloc::vec![UNSEEN; count];
@@ -77,39 +77,39 @@ fn components<I: Iterator<Item = u32>>(
         if visit_order[root as usize] != UNSEEN {
             continue;
         }
-        let mut work: Vec<(u32, Vec<u32>)> = Vec::new();
-        let mut enter = Some(root);
+        let mut call_stack: Vec<(u32, Vec<u32>)> = Vec::new();
+        let mut node_to_visit = Some(root);
         loop {
-            if let Some(node) = enter.take() {
+            if let Some(node) = node_to_visit.take() {
                 visit_order[node as usize] = counter;
                 low_link[node as usize] = counter;
                 counter += 1;
                 stack.push(node);
                 on_stack[node as usize] = true;
-                let neighbours = next(node).filter(|&other| is_node[other as usize]);
-                work.push((node, neighbours.collect()));
+                let neighbours = successors(node).filter(|&other| is_node[other as usize]);
+                call_stack.push((node, neighbours.collect()));
             }
-            let Some((node, neighbours)) = work.last_mut() else {
+            let Some((node, neighbours)) = call_stack.last_mut() else {
                 break;
             };
             let node = *node;
             if let Some(other) = neighbours.pop() {
                 if visit_order[other as usize] == UNSEEN {
-                    enter = Some(other);
+                    node_to_visit = Some(other);
                 } else if on_stack[other as usize] {
                     low_link[node as usize] = low_link[node as usize].min(visit_order[other as usize]);
                 }
                 continue;
             }
-            work.pop();
-            if let Some((parent, _)) = work.last() {
+            call_stack.pop();
+            if let Some((parent, _)) = call_stack.last() {
                 low_link[*parent as usize] = low_link[*parent as usize].min(low_link[node as usize]);
             }
             if low_link[node as usize] == visit_order[node as usize] {
-                let from = stack.iter().rposition(|&other| other == node).unwrap_or(0);
-                let component = stack.split_off(from);
-                for &popped in &component {
-                    on_stack[popped as usize] = false;
+                let component_start = stack.iter().rposition(|&other| other == node).unwrap_or(0);
+                let component = stack.split_off(component_start);
+                for &component_node in &component {
+                    on_stack[component_node as usize] = false;
                 }
                 found.push(component);
             }

@@ -117,12 +117,12 @@ pub enum Problem {
     },
 }
 
-/// How much of a cluster a world holds.
+/// How much of the cluster the simulated state contains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Coverage {
     /// A partial dump. A kind with no objects in the dump may still have objects in the cluster.
     Dump,
-    /// The whole cluster. An object that is not in the world does not exist.
+    /// The whole cluster. An object that is not in the simulated state does not exist.
     Cluster,
 }
 

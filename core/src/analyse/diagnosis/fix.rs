@@ -1,6 +1,6 @@
 //! Fixes, and their translation into simulation actions.
 
-use crate::analyse::diagnosis::live;
+use crate::analyse::diagnosis::live_object;
 use crate::model::{Create, DeleteOptions, Finalize, OwnerPatch, Patch, Policy, Request, Target, Verb};
 use crate::object::{DiscoveryFailure, Facts, GroupFailure, List, Name, Object, ObjectKey, OwnerReference};
 use crate::sim::{Action, Fault, World};
@@ -83,7 +83,7 @@ impl Fix {
         // Several edits can target one object, so each must see the result of the earlier ones.
         let mut edited: Vec<(ObjectKey, Object)> = Vec::new();
         for edit in &self.edits {
-            edit.add_to(&mut actions, world, &mut edited);
+            edit.append_actions(&mut actions, world, &mut edited);
         }
         actions
     }
@@ -93,7 +93,7 @@ impl Edit {
     /// Returns the actions that apply the edit to `world`. There are none if the edit's object no longer exists.
     pub fn actions(&self, world: &World) -> Vec<Action> {
         let mut actions = Vec::new();
-        self.add_to(&mut actions, world, &mut Vec::new());
+        self.append_actions(&mut actions, world, &mut Vec::new());
         actions
     }
 
@@ -111,16 +111,21 @@ impl Edit {
         }
     }
 
-    fn add_to(&self, actions: &mut Vec<Action>, world: &World, edited: &mut Vec<(ObjectKey, Object)>) {
+    fn append_actions(
+        &self,
+        actions: &mut Vec<Action>,
+        world: &World,
+        edited: &mut Vec<(ObjectKey, Object)>,
+    ) {
         let current = self.object().map(|object| {
-            let earlier = edited.iter().find(|(key, _)| *key == object.key());
-            earlier.map_or_else(
-                || live(world, object).map(|live| (**live).clone()),
-                |(_, earlier)| Some(earlier.clone()),
+            let edited_version = edited.iter().find(|(key, _)| *key == object.key());
+            edited_version.map_or_else(
+                || live_object(world, object).map(|live| (**live).clone()),
+                |(_, edited_version)| Some(edited_version.clone()),
             )
         });
         let mut current = match current {
-            None => return self.add_discovery(actions, world),
+            None => return self.append_discovery_action(actions, world),
             Some(None) => return,
             Some(Some(current)) => current,
         };
@@ -136,7 +141,7 @@ impl Edit {
                 current.meta.finalizers = remaining.clone();
                 send(
                     target,
-                    patch(Patch {
+                    patch_verb(Patch {
                         finalizers: Some(remaining),
                         ..Patch::default()
                     }),
@@ -155,20 +160,25 @@ impl Edit {
                 current.meta.owner_references = references.clone();
                 send(
                     target,
-                    patch(Patch {
+                    patch_verb(Patch {
                         owner_references: Some(OwnerPatch::Replace(references)),
                         ..Patch::default()
                     }),
                 );
             }
-            Edit::Finalize { token, .. } => {
+            Edit::Finalize {
+                token: spec_finalizer,
+                ..
+            } => {
                 let Facts::Namespace(facts) = &current.facts else {
                     return;
                 };
                 let remaining = facts.spec_finalizers.iter().copied();
                 let finalize = Finalize {
                     resource_version: current.meta.resource_version,
-                    spec_finalizers: remaining.filter(|finalizer| finalizer != token).collect(),
+                    spec_finalizers: remaining
+                        .filter(|finalizer| finalizer != spec_finalizer)
+                        .collect(),
                 };
                 send(target, Verb::Finalize(Box::new(finalize)));
             }
@@ -194,20 +204,21 @@ impl Edit {
         edited.push((current.key(), current));
     }
 
-    fn add_discovery(&self, actions: &mut Vec<Action>, world: &World) {
+    fn append_discovery_action(&self, actions: &mut Vec<Action>, world: &World) {
         let remaining = match (self, &world.cluster().discovery_failure) {
-            (Edit::RepairDiscovery(repaired), Some(DiscoveryFailure::Groups(groups))) => {
-                let earlier = actions.iter().rev().find_map(|action| match action {
+            (Edit::RepairDiscovery(repaired_group), Some(DiscoveryFailure::Groups(groups))) => {
+                let previous_failure = actions.iter().rev().find_map(|action| match action {
                     Action::Fault(Fault::Discovery(failure)) => Some(failure.as_ref()),
                     _ => None,
                 });
-                let groups = match earlier {
+                let groups = match previous_failure {
                     Some(Some(DiscoveryFailure::Groups(remaining))) => remaining,
                     Some(None) => return,
                     _ => groups,
                 };
                 let remaining = groups.iter().copied();
-                let remaining = remaining.filter(|failure| failure.group_version != repaired.group_version);
+                let remaining =
+                    remaining.filter(|failure| failure.group_version != repaired_group.group_version);
                 DiscoveryFailure::from_groups(&world.cluster().names, remaining)
             }
             _ => None,
@@ -234,6 +245,6 @@ impl ReferenceChange {
     }
 }
 
-fn patch(patch: Patch) -> Verb {
+fn patch_verb(patch: Patch) -> Verb {
     Verb::Patch(Box::new(patch))
 }

@@ -17,9 +17,9 @@ pub(super) struct ObjectIndex<'a> {
     /// For each position, the next position with the same UID. This is nearly always `NONE`.
     next_with_same_uid: Vec<u32>,
     /// For each owner UID, the dependents that have a blocking reference to it.
-    blocking: Map<Name, Vec<u32>>,
+    blocking_dependents: Map<Name, Vec<u32>>,
     /// For each terminating namespace, the objects in it.
-    content: Map<Name, Vec<u32>>,
+    namespace_content: Map<Name, Vec<u32>>,
     /// For each kind whose CRD is terminating, the objects of that kind.
     instances: Map<KindId, Vec<u32>>,
     pub(super) has_crds: bool,
@@ -44,8 +44,8 @@ impl<'a> ObjectIndex<'a> {
             by_key: Map::default(),
             by_uid: Map::default(),
             next_with_same_uid: alloc::vec![NONE; objects.len()],
-            blocking: Map::default(),
-            content: Map::default(),
+            blocking_dependents: Map::default(),
+            namespace_content: Map::default(),
             instances: Map::default(),
             has_crds: objects.iter().any(|object| matches!(object.facts, Facts::Crd(_))),
             objects,
@@ -55,10 +55,10 @@ impl<'a> ObjectIndex<'a> {
     }
 
     async fn fill(&mut self, pace: &mut Pace) {
-        let namespace = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
+        let namespace_kind = self.cluster.kinds.find_by_group(Name::EMPTY, Name::NAMESPACE);
         for object in self.objects.iter().filter(|object| object.meta.is_deleting()) {
-            if Some(object.kind) == namespace {
-                self.content.insert(object.meta.name, Vec::new());
+            if Some(object.kind) == namespace_kind {
+                self.namespace_content.insert(object.meta.name, Vec::new());
             }
             if let Facts::Crd(facts) = object.facts
                 && let Some(kind) = facts.defines
@@ -70,33 +70,33 @@ impl<'a> ObjectIndex<'a> {
         for (position, object) in self.objects.iter().enumerate().rev() {
             pace.spend(1).await;
             let position = position as u32;
-            if let Some(later) = self.by_uid.insert(object.meta.uid, position) {
-                self.next_with_same_uid[position as usize] = later;
+            if let Some(next_position) = self.by_uid.insert(object.meta.uid, position) {
+                self.next_with_same_uid[position as usize] = next_position;
             }
         }
         for (position, object) in self.objects.iter().enumerate() {
             let position = position as u32;
             pace.spend(2).await;
             self.by_key.insert(object.key(), position);
-            if let Some(content) = self.content.get_mut(&object.meta.namespace) {
+            if let Some(content) = self.namespace_content.get_mut(&object.meta.namespace) {
                 content.push(position);
             }
             if let Some(instances) = self.instances.get_mut(&object.kind) {
                 instances.push(position);
             }
             // An object that the garbage collector does not watch cannot block its owner.
-            let watched = self.cluster.kinds.get(object.kind).monitored;
+            let is_watched = self.cluster.kinds.get(object.kind).monitored;
             let references = object.meta.owner_references.iter();
-            for reference in references.filter(|reference| watched && reference.blocks()) {
-                let blocking = self.blocking.entry(reference.uid).or_default();
-                if blocking.last() != Some(&position) {
-                    blocking.push(position);
+            for reference in references.filter(|reference| is_watched && reference.blocks()) {
+                let dependents = self.blocking_dependents.entry(reference.uid).or_default();
+                if dependents.last() != Some(&position) {
+                    dependents.push(position);
                 }
             }
         }
     }
 
-    pub(super) fn at(&self, position: u32) -> &'a Arc<Object> {
+    pub(super) fn object_at(&self, position: u32) -> &'a Arc<Object> {
         self.objects[position as usize]
     }
 
@@ -105,16 +105,16 @@ impl<'a> ObjectIndex<'a> {
     }
 
     pub(super) fn get(&self, key: &ObjectKey) -> Option<&'a Arc<Object>> {
-        self.position(key).map(|position| self.at(position))
+        self.position(key).map(|position| self.object_at(position))
     }
 
     /// Returns the objects with this UID. Only an edited dump has more than one.
-    pub(super) fn with_uid(&self, uid: Name) -> impl Iterator<Item = &'a Arc<Object>> {
+    pub(super) fn objects_with_uid(&self, uid: Name) -> impl Iterator<Item = &'a Arc<Object>> {
         let mut next = self.by_uid.get(&uid).copied().unwrap_or(NONE);
         core::iter::from_fn(move || {
             let position = (next != NONE).then_some(next)?;
             next = self.next_with_same_uid[position as usize];
-            Some(self.at(position))
+            Some(self.object_at(position))
         })
     }
 
@@ -123,12 +123,12 @@ impl<'a> ObjectIndex<'a> {
         self.assumed_uids.contains(&uid)
     }
 
-    pub(super) fn blocking(&self, uid: Name) -> &[u32] {
-        self.blocking.get(&uid).map_or(&[], Vec::as_slice)
+    pub(super) fn blocking_dependents(&self, uid: Name) -> &[u32] {
+        self.blocking_dependents.get(&uid).map_or(&[], Vec::as_slice)
     }
 
-    pub(super) fn content(&self, namespace: Name) -> &[u32] {
-        self.content.get(&namespace).map_or(&[], Vec::as_slice)
+    pub(super) fn namespace_content(&self, namespace: Name) -> &[u32] {
+        self.namespace_content.get(&namespace).map_or(&[], Vec::as_slice)
     }
 
     pub(super) fn instances(&self, kind: KindId) -> &[u32] {
@@ -137,7 +137,7 @@ impl<'a> ObjectIndex<'a> {
 
     /// Returns the key of the owner that `reference` names, for a dependent in `namespace`. Returns `None` if the kind
     /// is not served, or if the kind is namespaced and the dependent is cluster-scoped.
-    pub(super) fn key_of(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
+    pub(super) fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
         let kind = self.cluster.kinds.served(reference.api_version, reference.kind)?;
         let namespaced = self.cluster.kinds.get(kind).is_namespaced();
         if namespaced && namespace == Name::EMPTY {
@@ -151,9 +151,9 @@ impl<'a> ObjectIndex<'a> {
     }
 
     /// Returns the position of the owner whose key and UID match `reference`.
-    pub(super) fn owner(&self, reference: &OwnerReference, namespace: Name) -> Option<u32> {
-        let position = self.position(&self.key_of(reference, namespace)?)?;
-        (self.at(position).meta.uid == reference.uid).then_some(position)
+    pub(super) fn owner_position(&self, reference: &OwnerReference, namespace: Name) -> Option<u32> {
+        let position = self.position(&self.owner_key(reference, namespace)?)?;
+        (self.object_at(position).meta.uid == reference.uid).then_some(position)
     }
 
     pub(super) fn identity(&self, object: &Object) -> Identity {

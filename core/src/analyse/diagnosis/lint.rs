@@ -1,7 +1,7 @@
 //! Static checks of owner references and UIDs, and their fixes.
 
 use super::index::ObjectIndex;
-use super::reference::{corrected, find_fault};
+use super::reference::{corrected_reference, find_fault};
 use super::remedy::extra_controller_references;
 use super::{Coverage, Edit, Fix, FixGoal, Missing, Outcome, Problem, ReferenceChange, ReferenceFault};
 use crate::Set;
@@ -19,7 +19,7 @@ pub(super) struct Lint {
     pub(super) problem: Problem,
     pub(super) rule: Rule,
     /// The related objects; see [`Finding::others`](super::Finding::others).
-    pub(super) others: Vec<Identity>,
+    pub(super) related_objects: Vec<Identity>,
     /// The information needed to verify the problem, if any.
     pub(super) missing: Option<Missing>,
     /// Whether the reference prevents garbage collection of the object, regardless of its other owners (GC-38).
@@ -31,20 +31,20 @@ pub(super) struct Lint {
 }
 
 /// Checks the owner references and the UID of `object`.
-pub(super) fn lints(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> {
+pub(super) fn lint_object(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> {
     let mut found_lints = Vec::new();
     let references = &object.meta.owner_references;
     for (position, reference) in references.iter().enumerate() {
         let Some((fault, intended_owner)) = find_fault(index, object, reference) else {
             continue;
         };
-        let named_before = references[..position]
+        let uid_appears_earlier = references[..position]
             .iter()
             .any(|other| other.uid == reference.uid);
-        let named_after = references[position + 1..]
+        let uid_appears_later = references[position + 1..]
             .iter()
             .any(|other| other.uid == reference.uid);
-        let duplicate_uid = reference.uid != Name::EMPTY && (named_before || named_after);
+        let duplicate_uid = reference.uid != Name::EMPTY && (uid_appears_earlier || uid_appears_later);
         found_lints.push(Lint {
             problem: if duplicate_uid {
                 Problem::UidNamedTwice(*reference)
@@ -57,16 +57,17 @@ pub(super) fn lints(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> 
             rule: if duplicate_uid {
                 Rule("GC-41a")
             } else {
-                rule(fault)
+                rule_for_fault(fault)
             },
-            others: intended_owner
+            related_objects: intended_owner
                 .map(|owner| index.identity(owner))
                 .into_iter()
                 .collect(),
             missing: missing_information(index, reference, fault),
             broken_references: broken_references(index, object),
-            stops_collection: index.key_of(reference, object.meta.namespace).is_none(),
-            corrected_reference: intended_owner.and_then(|owner| corrected(index, object, reference, owner)),
+            stops_collection: index.owner_key(reference, object.meta.namespace).is_none(),
+            corrected_reference: intended_owner
+                .and_then(|owner| corrected_reference(index, object, reference, owner)),
         });
     }
     if extra_controller_references(object).next().is_some() {
@@ -74,7 +75,7 @@ pub(super) fn lints(index: &ObjectIndex<'_>, object: &Arc<Object>) -> Vec<Lint> 
     }
     let mut duplicates: Vec<Identity> = Vec::new();
     for other in index
-        .with_uid(object.meta.uid)
+        .objects_with_uid(object.meta.uid)
         .filter(|other| other.key() != object.key())
         .take(MAX_DUPLICATES)
     {
@@ -93,8 +94,8 @@ fn broken_references(index: &ObjectIndex<'_>, object: &Object) -> Vec<OwnerRefer
         Some((fault, _)) => fault != ReferenceFault::NotInDump,
         None => {
             let owner = index
-                .owner(reference, object.meta.namespace)
-                .map(|position| index.at(position));
+                .owner_position(reference, object.meta.namespace)
+                .map(|position| index.object_at(position));
             owner.is_some_and(|owner| owner.meta.is_deleting())
         }
     };
@@ -104,29 +105,35 @@ fn broken_references(index: &ObjectIndex<'_>, object: &Object) -> Vec<OwnerRefer
 /// Returns the lint for an ownership cycle. It applies to the first object in `cycle`.
 pub(super) fn cycle_lint(index: &ObjectIndex<'_>, cycle: &[u32]) -> Lint {
     let in_cycle: Set<u32> = cycle.iter().copied().collect();
-    let blocking = cycle.iter().all(|&position| {
-        let object = index.at(position);
+    let is_blocking = cycle.iter().all(|&position| {
+        let object = index.object_at(position);
         let references = object.meta.owner_references.iter();
         references
             .filter(|reference| {
                 index
-                    .owner(reference, object.meta.namespace)
+                    .owner_position(reference, object.meta.namespace)
                     .is_some_and(|owner| in_cycle.contains(&owner))
             })
             .any(OwnerReference::blocks)
     });
-    let rule = if blocking { Rule("GC-42") } else { Rule("GC-41") };
-    let others = cycle[1..]
+    let rule = if is_blocking { Rule("GC-42") } else { Rule("GC-41") };
+    let related_objects = cycle[1..]
         .iter()
-        .map(|&position| index.identity(index.at(position)));
-    simple_lint(Problem::Circle { blocking }, rule, others.collect())
+        .map(|&position| index.identity(index.object_at(position)));
+    simple_lint(
+        Problem::Circle {
+            blocking: is_blocking,
+        },
+        rule,
+        related_objects.collect(),
+    )
 }
 
-fn simple_lint(problem: Problem, rule: Rule, others: Vec<Identity>) -> Lint {
+fn simple_lint(problem: Problem, rule: Rule, related_objects: Vec<Identity>) -> Lint {
     Lint {
         problem,
         rule,
-        others,
+        related_objects,
         missing: None,
         stops_collection: false,
         broken_references: Vec::new(),
@@ -134,7 +141,7 @@ fn simple_lint(problem: Problem, rule: Rule, others: Vec<Identity>) -> Lint {
     }
 }
 
-fn rule(fault: ReferenceFault) -> Rule {
+fn rule_for_fault(fault: ReferenceFault) -> Rule {
     match fault {
         ReferenceFault::WrongApiVersion | ReferenceFault::UnknownKind => Rule("GC-38"),
         ReferenceFault::NoUid => Rule("API-1"),
@@ -149,14 +156,14 @@ fn missing_information(
     fault: ReferenceFault,
 ) -> Option<Missing> {
     let kinds = &index.cluster.kinds;
-    let failing = index.cluster.discovery_failure.as_ref();
+    let discovery_failure = index.cluster.discovery_failure.as_ref();
     match fault {
         ReferenceFault::NotInDump => kinds
             .served(reference.api_version, reference.kind)
             .map(Missing::Kind),
         // A served kind needs no further information. For any other custom kind, only the CRDs can say if it exists.
         _ if kinds.served(reference.api_version, reference.kind).is_some() => None,
-        _ if failing.is_some_and(|failure| failure.affects(reference.api_version)) => {
+        _ if discovery_failure.is_some_and(|failure| failure.affects(reference.api_version)) => {
             Some(Missing::GroupVersion(reference.api_version))
         }
         _ if index.coverage == Coverage::Dump && !is_built_in(index, reference) && !index.has_crds => {
@@ -173,8 +180,9 @@ fn is_built_in(index: &ObjectIndex<'_>, reference: &OwnerReference) -> bool {
         .text(reference.api_version)
         .split_once('/')
         .map_or("", |(group, _)| group);
-    let built_in = |kind: &Kind| kind.known_from == KindSource::BuiltIn && names.text(kind.group) == group;
-    !group.contains('.') || kinds.ids().any(|id| built_in(kinds.get(id)))
+    let is_built_in_kind =
+        |kind: &Kind| kind.known_from == KindSource::BuiltIn && names.text(kind.group) == group;
+    !group.contains('.') || kinds.ids().any(|id| is_built_in_kind(kinds.get(id)))
 }
 
 impl Lint {
@@ -216,14 +224,14 @@ impl Lint {
         if fault == ReferenceFault::NotInDump || object.meta.is_deleting() {
             return Vec::new();
         }
-        let correct = self.corrected_reference.map(|corrected_reference| {
+        let correction = self.corrected_reference.map(|corrected_reference| {
             let changes = alloc::vec![(*reference, ReferenceChange::Correct(corrected_reference))];
             references_fix(object, changes, FixGoal::Repairs)
         });
-        let delete = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
-        correct
+        let deletion = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
+        correction
             .into_iter()
-            .chain(delete)
+            .chain(deletion)
             .chain(self.keep_fix(object))
             .collect()
     }
@@ -240,25 +248,29 @@ impl Lint {
 
     fn cycle_fixes(&self, object: &Arc<Object>, outcome: Outcome) -> Vec<Fix> {
         let in_cycle = |reference: &&OwnerReference| {
-            reference.uid == object.meta.uid || self.others.iter().any(|other| other.uid == reference.uid)
+            reference.uid == object.meta.uid
+                || self
+                    .related_objects
+                    .iter()
+                    .any(|other| other.uid == reference.uid)
         };
         let cycle_references = object.meta.owner_references.iter().filter(in_cycle);
         let changes = cycle_references
             .map(|&reference| (reference, ReferenceChange::Remove))
             .collect();
         let break_cycle = references_fix(object, changes, FixGoal::Repairs);
-        let delete = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
-        delete.into_iter().chain([break_cycle]).collect()
+        let deletion = (outcome == Outcome::Uncollectable).then(|| delete_fix(object));
+        deletion.into_iter().chain([break_cycle]).collect()
     }
 }
 
 fn references_fix(
     object: &Arc<Object>,
     changes: Vec<(OwnerReference, ReferenceChange)>,
-    aim: FixGoal,
+    goal: FixGoal,
 ) -> Fix {
     Fix {
-        aim,
+        aim: goal,
         edits: alloc::vec![Edit::References {
             object: object.clone(),
             changes,

@@ -21,10 +21,10 @@ pub use link::{Blocker, Link};
 pub use trial::{TrialResult, trial};
 pub use waits::Wait;
 
-use super::derive_verdicts::verdicts;
+use super::derive_verdicts::derive_verdicts;
 use super::object_id::ObjectId;
-use super::run::{ForecastRun, since};
-use super::{Fate, Reason, Verdict};
+use super::run::{ForecastRun, relative_time};
+use super::{ObjectOutcome, Reason, Verdict};
 use crate::job::Pace;
 use crate::model::Identity;
 use crate::object::{ConditionMessage, Facts, KindId, Name, Object, Time};
@@ -34,17 +34,17 @@ use crate::versions::Switch;
 use crate::{Map, Set};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use chain::{Chain, ChainContext, chain};
-use cycle::cycles;
+use chain::{Chain, ChainContext, build_chain};
+use cycle::find_cycles;
 use index::ObjectIndex;
-use lint::{Lint, cycle_lint, lints};
+use lint::{Lint, cycle_lint, lint_object};
 use remedy::removal_fixes;
 
 /// A deletion that completes within this time is not reported as slow.
 const SLOW_AFTER: Time = Time::from_secs(5);
 
 /// Returns the currently stored version of `object`, or `None` if it was removed or replaced.
-pub(super) fn live<'w>(world: &'w World, object: &Object) -> Option<&'w Arc<Object>> {
+pub(super) fn live_object<'w>(world: &'w World, object: &Object) -> Option<&'w Arc<Object>> {
     let live = world.api().get(&object.key())?;
     (live.meta.uid == object.meta.uid).then_some(live)
 }
@@ -56,27 +56,27 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
     let quiescent = view.quiescent;
     let index = ObjectIndex::new(
         view.initial_cluster,
-        view.start.iter().collect(),
+        view.initial_objects.iter().collect(),
         assumed_uids,
         coverage,
         pace,
     )
     .await;
     let pods_first = world.config().switches().has(Switch::NamespacePodsFirst);
-    let verdicts = verdicts(&view, view.started_at, None, pace).await;
-    let fates: Map<ObjectId, &Verdict> = verdicts
+    let verdicts = derive_verdicts(&view, view.started_at, None, pace).await;
+    let verdicts_by_id: Map<ObjectId, &Verdict> = verdicts
         .iter()
-        .map(|verdict| (ObjectId::of(&verdict.object), verdict))
+        .map(|verdict| (ObjectId::from_object(&verdict.object), verdict))
         .collect();
-    let users = &storage::users(world);
-    let is_silent = &|node| world.is_silent(node);
+    let users = &storage::storage_users(world);
+    let is_unresponsive = &|node| world.is_silent(node);
     let before = ChainContext {
         index,
         users,
         log,
         config: world.config(),
-        is_silent,
-        now: view.started_at,
+        is_unresponsive,
+        time_origin: view.started_at,
         pods_first,
     };
     let after = ChainContext {
@@ -91,14 +91,14 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         users,
         log,
         config: world.config(),
-        is_silent,
-        now: view.started_at,
+        is_unresponsive,
+        time_origin: view.started_at,
         pods_first,
     };
     let diagnoser = Diagnoser {
         before,
         after,
-        fates,
+        verdicts_by_id,
         quiescent,
     };
     let findings = diagnoser.findings(pace).await;
@@ -112,7 +112,7 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
             .map(|object| object.meta.owner_references.len())
             .sum(),
         now: view.started_at,
-        end: since(
+        end: relative_time(
             view.started_at,
             if quiescent {
                 world.last_write()
@@ -122,19 +122,19 @@ pub(super) async fn diagnose(run: &ForecastRun, coverage: Coverage, pace: &mut P
         ),
         quiescent,
         steps: run.steps(),
-        waits_for_monitors: waits_for_monitors(world),
+        waits_for_monitors: unsynced_monitor_kinds(world),
     }
 }
 
 /// Returns the kinds whose unsynced informers keep the workers of the garbage collector from running.
-fn waits_for_monitors(world: &World) -> Vec<KindId> {
+fn unsynced_monitor_kinds(world: &World) -> Vec<KindId> {
     if !world.config().garbage_collector || world.discovery_state().workers_may_run(world.now()) {
         return Vec::new();
     }
     let monitors = world.informers().iter();
-    let waits =
+    let unsynced_monitors =
         monitors.filter(|monitor| monitor.id.watcher == Watcher::GarbageCollector && !monitor.is_synced());
-    waits.map(|monitor| monitor.id.kind).collect()
+    unsynced_monitors.map(|monitor| monitor.id.kind).collect()
 }
 
 struct Diagnoser<'a> {
@@ -142,7 +142,7 @@ struct Diagnoser<'a> {
     before: ChainContext<'a>,
     /// The state at the end of the run.
     after: ChainContext<'a>,
-    fates: Map<ObjectId, &'a Verdict>,
+    verdicts_by_id: Map<ObjectId, &'a Verdict>,
     quiescent: bool,
 }
 
@@ -150,7 +150,7 @@ impl Diagnoser<'_> {
     async fn findings(&self, pace: &mut Pace) -> Vec<Finding> {
         let index = &self.before.index;
         let mut cycles_by_first: Map<u32, Vec<u32>> = Map::default();
-        for cycle in cycles(index, pace).await {
+        for cycle in find_cycles(index, pace).await {
             if let Some(&first) = cycle.first() {
                 cycles_by_first.insert(first, cycle);
             }
@@ -158,23 +158,23 @@ impl Diagnoser<'_> {
         let mut findings = Vec::new();
         for (position, object) in index.objects.iter().enumerate() {
             pace.spend(4).await;
-            let mut lints = lints(index, object);
+            let mut lints = lint_object(index, object);
             // A cycle of terminating objects is reported in their wait chains instead.
             let own_cycle = cycles_by_first
                 .get(&(position as u32))
                 .filter(|_| !object.meta.is_deleting());
             lints.extend(own_cycle.map(|cycle| cycle_lint(index, cycle)));
-            let verdict = self.fates.get(&ObjectId::of(object)).copied();
+            let verdict = self.verdicts_by_id.get(&ObjectId::from_object(object)).copied();
             if object.meta.is_deleting() {
-                let absent = take_absent_owners(object, &mut lints);
+                let absent_owners = take_absent_owners(object, &mut lints);
                 findings.push(Finding {
-                    others: absent,
+                    others: absent_owners,
                     ..self.terminating_finding(object, verdict)
                 });
             } else if let Some(verdict) = verdict {
                 // Check whether an invalid owner reference already explains the deletion. In a snapshot, a reference
                 // that cannot be checked does not count, because its owner is assumed to exist.
-                let explained = lints
+                let is_explained = lints
                     .iter()
                     .filter(|lint| lint.missing.is_none() || !self.before.config.is_snapshot())
                     .any(|lint| {
@@ -183,7 +183,7 @@ impl Diagnoser<'_> {
                             Problem::Reference { .. } | Problem::UidNamedTwice(_)
                         )
                     });
-                findings.extend(self.cascade_finding(object, verdict, explained));
+                findings.extend(self.cascade_finding(object, verdict, is_explained));
             }
             for lint in lints {
                 findings.push(self.lint_finding(object, verdict, lint));
@@ -196,10 +196,10 @@ impl Diagnoser<'_> {
     /// Returns the finding for an object that was terminating at the start.
     fn terminating_finding(&self, object: &Arc<Object>, verdict: Option<&Verdict>) -> Finding {
         let (mut outcome, at) = match verdict.map(|verdict| (verdict.fate, verdict.at)) {
-            Some((Fate::Deleted, at)) => {
-                let soon = at.is_none_or(|at| at <= SLOW_AFTER);
+            Some((ObjectOutcome::Deleted, at)) => {
+                let is_fast = at.is_none_or(|at| at <= SLOW_AFTER);
                 (
-                    if soon {
+                    if is_fast {
                         Outcome::WillBeDeleted
                     } else {
                         Outcome::Slow
@@ -207,18 +207,18 @@ impl Diagnoser<'_> {
                     at,
                 )
             }
-            Some((Fate::Deleting, at)) => (Outcome::Slow, at),
+            Some((ObjectOutcome::Deleting, at)) => (Outcome::Slow, at),
             _ => (Outcome::Stuck, None),
         };
-        let stuck = outcome == Outcome::Stuck;
-        let final_chain = if stuck {
-            chain(&self.after, object)
+        let is_stuck = outcome == Outcome::Stuck;
+        let final_chain = if is_stuck {
+            build_chain(&self.after, object)
         } else {
             Chain::default()
         };
-        let mut wait_chain = chain(&self.before, object);
+        let mut wait_chain = build_chain(&self.before, object);
         self.set_end_times(&mut wait_chain);
-        if stuck {
+        if is_stuck {
             wait_chain.remove_transient(&final_chain);
         }
         wait_chain.extend(&final_chain);
@@ -235,9 +235,9 @@ impl Diagnoser<'_> {
         let rule = wait_chain
             .links
             .first()
-            .map_or(Rule("API-17"), |link| rule_of(&link.blocker));
+            .map_or(Rule("API-17"), |link| rule_for_blocker(&link.blocker));
         Finding {
-            fixes: if stuck {
+            fixes: if is_stuck {
                 removal_fixes(&self.after.index, object, &wait_chain)
             } else {
                 Vec::new()
@@ -252,11 +252,16 @@ impl Diagnoser<'_> {
         }
     }
 
-    /// Returns the finding for an object that is deleted in a cascade. Returns `None` if `explained` is set, which
+    /// Returns the finding for an object that is deleted in a cascade. Returns `None` if `is_explained` is set, which
     /// means that an invalid owner reference already explains the deletion.
-    fn cascade_finding(&self, object: &Arc<Object>, verdict: &Verdict, explained: bool) -> Option<Finding> {
+    fn cascade_finding(
+        &self,
+        object: &Arc<Object>,
+        verdict: &Verdict,
+        is_explained: bool,
+    ) -> Option<Finding> {
         let (outcome, at) = self.outcome(Some(verdict));
-        if !matches!(outcome, Outcome::WillBeDeleted | Outcome::Slow | Outcome::Stuck) || explained {
+        if !matches!(outcome, Outcome::WillBeDeleted | Outcome::Slow | Outcome::Stuck) || is_explained {
             return None;
         }
         let reasons = [
@@ -268,7 +273,7 @@ impl Diagnoser<'_> {
         ];
         let step = verdict.why.iter().find(|step| reasons.contains(&step.reason))?;
         let wait_chain = if outcome == Outcome::Stuck {
-            chain(&self.after, object)
+            build_chain(&self.after, object)
         } else {
             Chain::default()
         };
@@ -284,14 +289,14 @@ impl Diagnoser<'_> {
                     .collect(),
             }],
         });
-        let removal = if outcome == Outcome::Stuck {
+        let unblocking_fixes = if outcome == Outcome::Stuck {
             removal_fixes(&self.after.index, object, &wait_chain)
         } else {
             Vec::new()
         };
         Some(Finding {
             others: step.refs.clone(),
-            fixes: removal.into_iter().chain(keep_fix).collect(),
+            fixes: unblocking_fixes.into_iter().chain(keep_fix).collect(),
             at,
             ..self.finding(
                 object,
@@ -313,13 +318,13 @@ impl Diagnoser<'_> {
             outcome = Outcome::Uncollectable;
         }
         let wait_chain = if outcome == Outcome::Stuck {
-            chain(&self.after, object)
+            build_chain(&self.after, object)
         } else {
             Chain::default()
         };
         Finding {
             fixes: lint.fixes(object, outcome),
-            others: lint.others,
+            others: lint.related_objects,
             missing: lint.missing,
             at,
             ..self.finding(object, lint.problem, lint.rule, outcome, verdict, wait_chain)
@@ -357,12 +362,15 @@ impl Diagnoser<'_> {
             return (Outcome::Stays, None);
         };
         match verdict.fate {
-            Fate::Deleted => (Outcome::WillBeDeleted, verdict.at),
-            Fate::Stuck => (Outcome::Stuck, None),
-            Fate::Deleting => (Outcome::Slow, verdict.at),
-            Fate::Uncollectable => (Outcome::Uncollectable, None),
-            Fate::Orphaned => (Outcome::LosesReference, verdict.at),
-            Fate::Kept | Fate::Created | Fate::Changed | Fate::Untouched => (Outcome::Stays, None),
+            ObjectOutcome::Deleted => (Outcome::WillBeDeleted, verdict.at),
+            ObjectOutcome::Stuck => (Outcome::Stuck, None),
+            ObjectOutcome::Deleting => (Outcome::Slow, verdict.at),
+            ObjectOutcome::Uncollectable => (Outcome::Uncollectable, None),
+            ObjectOutcome::Orphaned => (Outcome::LosesReference, verdict.at),
+            ObjectOutcome::Kept
+            | ObjectOutcome::Created
+            | ObjectOutcome::Changed
+            | ObjectOutcome::Untouched => (Outcome::Stays, None),
         }
     }
 
@@ -373,15 +381,15 @@ impl Diagnoser<'_> {
             if link.at.is_some() {
                 continue;
             }
-            let next = match &link.blocker {
-                Blocker::Dependent(next) | Blocker::Instance(next) => next,
+            let target = match &link.blocker {
+                Blocker::Dependent(target) | Blocker::Instance(target) => target,
                 Blocker::Content { object, .. } => object,
                 _ => continue,
             };
-            let id = ObjectId::of_identity(&self.before.index.cluster.kinds, next);
-            let verdict = id.and_then(|id| self.fates.get(&id));
+            let id = ObjectId::from_identity(&self.before.index.cluster.kinds, target);
+            let verdict = id.and_then(|id| self.verdicts_by_id.get(&id));
             link.at = verdict
-                .filter(|verdict| verdict.fate == Fate::Deleted)
+                .filter(|verdict| verdict.fate == ObjectOutcome::Deleted)
                 .and_then(|verdict| verdict.at);
         }
     }
@@ -393,10 +401,10 @@ impl Diagnoser<'_> {
         };
         let index = &self.before.index;
         let kinds = &index.cluster.kinds;
-        let dumped: Set<(Name, Name)> = index
-            .content(object.meta.name)
+        let dumped_resources: Set<(Name, Name)> = index
+            .namespace_content(object.meta.name)
             .iter()
-            .map(|&position| kinds.get(index.at(position).kind))
+            .map(|&position| kinds.get(index.object_at(position).kind))
             .map(|kind| (kind.group, kind.resource))
             .collect();
         let mut missing = Vec::new();
@@ -407,7 +415,7 @@ impl Diagnoser<'_> {
         {
             if let ConditionMessage::Remaining(counts) = &condition.message {
                 let resources = counts.iter().map(|count| (count.group, count.resource));
-                missing.extend(resources.filter(|resource| !dumped.contains(resource)));
+                missing.extend(resources.filter(|resource| !dumped_resources.contains(resource)));
             }
         }
         (!missing.is_empty()).then_some(Missing::Content(missing))
@@ -417,13 +425,13 @@ impl Diagnoser<'_> {
 /// Removes the lints for absent and unverifiable owners, and returns the absent owners. For a terminating object, an
 /// absent owner is usually the cause of the deletion and not a problem.
 fn take_absent_owners(object: &Object, lints: &mut Vec<Lint>) -> Vec<Identity> {
-    let mut absent = Vec::new();
+    let mut absent_owners = Vec::new();
     lints.retain(|lint| match &lint.problem {
         Problem::Reference {
             reference,
             fault: ReferenceFault::Absent,
         } => {
-            absent.push(Identity::of_reference(reference, object.meta.namespace));
+            absent_owners.push(Identity::of_reference(reference, object.meta.namespace));
             false
         }
         Problem::Reference {
@@ -432,10 +440,10 @@ fn take_absent_owners(object: &Object, lints: &mut Vec<Lint>) -> Vec<Identity> {
         } => false,
         _ => true,
     });
-    absent
+    absent_owners
 }
 
-fn rule_of(blocker: &Blocker) -> Rule {
+fn rule_for_blocker(blocker: &Blocker) -> Rule {
     Rule(match blocker {
         Blocker::Finalizer(_) | Blocker::Nothing => "API-17",
         Blocker::Dependent(_) => "GC-50",

@@ -17,13 +17,15 @@ pub(super) fn find_fault<'a>(
 ) -> Option<(ReferenceFault, Option<&'a Arc<Object>>)> {
     let kinds = &index.cluster.kinds;
     let namespace = object.meta.namespace;
-    let with_uid = best_uid_match(index, object, reference);
+    let uid_match = best_uid_match(index, object, reference);
     if reference.uid == Name::EMPTY {
-        let with_name = index.key_of(reference, namespace).and_then(|key| index.get(&key));
-        return Some((ReferenceFault::NoUid, with_name));
+        let name_match = index
+            .owner_key(reference, namespace)
+            .and_then(|key| index.get(&key));
+        return Some((ReferenceFault::NoUid, name_match));
     }
     let Some(kind) = kinds.served(reference.api_version, reference.kind) else {
-        return Some(match with_uid {
+        return Some(match uid_match {
             None => (ReferenceFault::UnknownKind, None),
             Some(owner) if kinds.get(owner.kind).kind == reference.kind => {
                 (ReferenceFault::WrongApiVersion, Some(owner))
@@ -31,14 +33,14 @@ pub(super) fn find_fault<'a>(
             Some(owner) => (ReferenceFault::WrongKind, Some(owner)),
         });
     };
-    let Some(key) = index.key_of(reference, namespace) else {
-        return Some((ReferenceFault::NamespacedOwner, with_uid));
+    let Some(key) = index.owner_key(reference, namespace) else {
+        return Some((ReferenceFault::NamespacedOwner, uid_match));
     };
-    let with_name = index.get(&key);
-    if with_name.is_some_and(|owner| owner.meta.uid == reference.uid) {
+    let name_match = index.get(&key);
+    if name_match.is_some_and(|owner| owner.meta.uid == reference.uid) {
         return None;
     }
-    if let Some(owner) = with_uid {
+    if let Some(owner) = uid_match {
         let fault = if owner.kind != kind {
             ReferenceFault::WrongKind
         } else if owner.meta.name != reference.name {
@@ -48,9 +50,9 @@ pub(super) fn find_fault<'a>(
         };
         return Some((fault, Some(owner)));
     }
-    if let Some(owner) = with_name {
-        let newer = owner.meta.creation_timestamp > object.meta.creation_timestamp;
-        let fault = if newer {
+    if let Some(owner) = name_match {
+        let is_newer = owner.meta.creation_timestamp > object.meta.creation_timestamp;
+        let fault = if is_newer {
             ReferenceFault::Recreated
         } else {
             ReferenceFault::WrongUid
@@ -81,18 +83,18 @@ fn best_uid_match<'a>(
         return None;
     }
     // The first candidate wins a tie.
-    index
-        .with_uid(reference.uid)
-        .take(MAX_CANDIDATES)
-        .fold(None, |best: Option<&Arc<Object>>, owner| match best {
+    index.objects_with_uid(reference.uid).take(MAX_CANDIDATES).fold(
+        None,
+        |best: Option<&Arc<Object>>, owner| match best {
             Some(best) if score(best) >= score(owner) => Some(best),
             _ => Some(owner),
-        })
+        },
+    )
 }
 
 /// Returns `reference` changed to point to `owner`. Returns `None` if the owner's kind is not served, or if the owner
 /// is namespaced and `object` is not in the owner's namespace.
-pub(super) fn corrected(
+pub(super) fn corrected_reference(
     index: &ObjectIndex<'_>,
     object: &Object,
     reference: &OwnerReference,

@@ -12,13 +12,17 @@ use alloc::vec::Vec;
 /// Returns the fixes that let a stuck object be removed, smallest first. One resolves every root cause in the chain,
 /// and the other edits only the object itself.
 pub(super) fn removal_fixes(index: &ObjectIndex<'_>, object: &Arc<Object>, chain: &Chain) -> Vec<Fix> {
-    let causes = root_cause_edits(index, chain);
-    let own = if needs_finalization(object) {
+    let cause_edits = root_cause_edits(index, chain);
+    let own_edits = if needs_finalization(object) {
         None
     } else {
         object_edits(object)
     };
-    let mut fixes: Vec<Fix> = causes.into_iter().chain(own).map(removal_fix).collect();
+    let mut fixes: Vec<Fix> = cause_edits
+        .into_iter()
+        .chain(own_edits)
+        .map(removal_fix)
+        .collect();
     // The sort is stable, so the root-cause fix wins a tie.
     sort_by_key(&mut fixes, |fix| fix.edits.len());
     dedup(&mut fixes);
@@ -62,16 +66,16 @@ fn push_merged(edits: &mut Vec<Edit>, edit: Edit) {
                 Edit::RemoveFinalizers { object, finalizers },
                 Edit::RemoveFinalizers {
                     object: other,
-                    finalizers: more,
+                    finalizers: new_finalizers,
                 },
-            ) if object.key() == other.key() => return finalizers.extend(more),
+            ) if object.key() == other.key() => return finalizers.extend(new_finalizers),
             (
                 Edit::References { object, changes },
                 Edit::References {
                     object: other,
-                    changes: more,
+                    changes: new_changes,
                 },
-            ) if object.key() == other.key() => return changes.extend(more),
+            ) if object.key() == other.key() => return changes.extend(new_changes),
             (existing, edit) if existing == edit => return,
             _ => {}
         }
@@ -81,7 +85,7 @@ fn push_merged(edits: &mut Vec<Edit>, edit: Edit) {
 
 /// Returns the edit that resolves the link's blocker, if there is one.
 pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit> {
-    let waiter = find(index, &link.of)?;
+    let waiter = find_object(index, &link.of)?;
     let delete_again = |force| Edit::Delete {
         object: waiter.clone(),
         policy: Policy::Background,
@@ -95,16 +99,16 @@ pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit
         Blocker::Controller(Name::FOREGROUND_DELETION | Name::ORPHAN) | Blocker::Nothing => {
             delete_again(false)
         }
-        Blocker::Deadlock(cycle) => unblock(find(index, cycle.first()?)?, waiter.meta.uid)?,
+        Blocker::Deadlock(cycle) => unblock_edit(find_object(index, cycle.first()?)?, waiter.meta.uid)?,
         Blocker::UnmappedKind { dependent, .. } | Blocker::ScopeMismatch(dependent) => {
-            unblock(find(index, dependent)?, waiter.meta.uid)?
+            unblock_edit(find_object(index, dependent)?, waiter.meta.uid)?
         }
-        Blocker::Refusal { dependent, .. } => repair_invalid_references(find(index, dependent)?)?,
+        Blocker::Refusal { dependent, .. } => repair_invalid_references(find_object(index, dependent)?)?,
         Blocker::Discovery(failure) => Edit::RepairDiscovery(*failure),
         Blocker::WholeDiscovery(_) => Edit::RepairWholeDiscovery,
-        Blocker::SpecFinalizer(token) => Edit::Finalize {
+        Blocker::SpecFinalizer(spec_finalizer) => Edit::Finalize {
             namespace: waiter,
-            token: *token,
+            token: *spec_finalizer,
         },
         Blocker::Grace { .. }
         | Blocker::SilentNode(_)
@@ -123,7 +127,7 @@ pub(super) fn edit_for_link(index: &ObjectIndex<'_>, link: &Link) -> Option<Edit
 fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
     let gc_finalizers = [Name::FOREGROUND_DELETION, Name::ORPHAN];
     let finalizers = object.meta.finalizers.iter().copied();
-    let foreign: Vec<Name> = finalizers
+    let other_finalizers: Vec<Name> = finalizers
         .filter(|finalizer| !gc_finalizers.contains(finalizer))
         .collect();
     let force = !object.meta.grace_period_is_zero();
@@ -131,10 +135,10 @@ fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
         .iter()
         .any(|&finalizer| object.meta.has_finalizer(finalizer));
     let mut edits = Vec::new();
-    if !foreign.is_empty() {
+    if !other_finalizers.is_empty() {
         edits.push(Edit::RemoveFinalizers {
             object: object.clone(),
-            finalizers: foreign,
+            finalizers: other_finalizers,
         });
     }
     if force || has_gc_finalizer {
@@ -151,7 +155,7 @@ fn object_edits(object: &Arc<Object>) -> Option<Vec<Edit>> {
 ///
 /// Returns `None` if there are several such references. The garbage collector compares only the last one with its
 /// previous state (GC-18), so it might not notice the change.
-fn unblock(dependent: Arc<Object>, owner: Name) -> Option<Edit> {
+fn unblock_edit(dependent: Arc<Object>, owner: Name) -> Option<Edit> {
     let references = dependent.meta.owner_references.iter().copied();
     let matching: Vec<OwnerReference> = references.filter(|reference| reference.uid == owner).collect();
     let [reference] = matching.as_slice() else {
@@ -201,7 +205,7 @@ pub(super) fn extra_controller_references(object: &Object) -> impl Iterator<Item
         .skip(1)
 }
 
-pub(super) fn find(index: &ObjectIndex<'_>, identity: &Identity) -> Option<Arc<Object>> {
+pub(super) fn find_object(index: &ObjectIndex<'_>, identity: &Identity) -> Option<Arc<Object>> {
     let kind = index.cluster.kinds.known(identity.api_version, identity.kind)?;
     let key = ObjectKey {
         kind,

@@ -2,18 +2,18 @@
 
 use crate::Map;
 use crate::controllers::kinds::{CLAIM, POD, VOLUME};
-use crate::controllers::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, uses};
+use crate::controllers::volumes::{CLAIM_FINALIZER, VOLUME_FINALIZER, mounts, pod_uses_claim};
 use crate::object::{Name, Object, ObjectKey};
 use crate::sim::World;
 use alloc::vec::Vec;
 
 /// Maps a claim or volume, paired with its protection finalizer, to its users: the pods that use the claim, or the
 /// claim that is bound to the volume.
-pub(super) type Users = Map<(ObjectKey, Name), Vec<ObjectKey>>;
+pub(super) type StorageUsers = Map<(ObjectKey, Name), Vec<ObjectKey>>;
 
 /// The users of the terminating claims and volumes. There are none if no built-in reconciler is enabled.
-pub(super) fn users(world: &World) -> Users {
-    let mut users = Users::default();
+pub(super) fn storage_users(world: &World) -> StorageUsers {
+    let mut users = StorageUsers::default();
     let kinds = [CLAIM, VOLUME]
         .into_iter()
         .filter_map(|kind| world.cluster().kind_named(kind));
@@ -23,26 +23,26 @@ pub(super) fn users(world: &World) -> Users {
     {
         return users;
     }
-    world.clone().inspect(|cx| {
-        let terminating = |object: &&Object| object.meta.is_deleting();
+    world.clone().with_reconcile_context(|cx| {
+        let is_terminating = |object: &&Object| object.meta.is_deleting();
         for pod in cx.list(POD, None) {
             for mount in mounts(cx, pod) {
                 if cx
                     .get(mount.claim)
-                    .filter(terminating)
-                    .is_some_and(|claim| uses(cx, pod, claim))
+                    .filter(is_terminating)
+                    .is_some_and(|claim| pod_uses_claim(cx, pod, claim))
                 {
                     let pods = users.entry((mount.claim, cx.name(CLAIM_FINALIZER))).or_default();
                     pods.extend((pods.last() != Some(&pod.key())).then(|| pod.key()));
                 }
             }
         }
-        for volume in cx.list(VOLUME, None).filter(terminating) {
+        for volume in cx.list(VOLUME, None).filter(is_terminating) {
             let fields = cx.fields(volume);
-            let bound = matches!(fields["status"]["phase"].as_str(), None | Some("Bound"));
+            let is_bound = matches!(fields["status"]["phase"].as_str(), None | Some("Bound"));
             let claim = cx
                 .referenced_key(CLAIM, &fields["spec"]["claimRef"])
-                .filter(|_| bound);
+                .filter(|_| is_bound);
             users.insert((volume.key(), cx.name(VOLUME_FINALIZER)), Vec::from_iter(claim));
         }
     });

@@ -1,6 +1,6 @@
 //! Simulates a fix, and compares the result with a baseline run in which nothing is done.
 
-use super::{Edit, Fix, FixGoal, live};
+use super::{Edit, Fix, FixGoal, live_object};
 use crate::analyse::ForecastRun;
 use crate::analyse::object_id::ObjectId;
 use crate::job::Pace;
@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TrialResult {
-    /// The objects whose edits the API server refused.
+    /// The objects whose edits the API server rejected.
     pub refused: Set<ObjectKey>,
     /// Objects that are removed by the fix alone, in the first stage of [`trial`].
     pub removed: Map<ObjectKey, Arc<Object>>,
@@ -32,42 +32,52 @@ pub struct TrialResult {
 
 /// Simulates a fix. `baseline` is a finished run in which the user deleted nothing.
 ///
-/// The first stage applies the fix alone. The second applies `related`, the edits that resolve the other blockers of
+/// The first stage applies the fix alone. The second applies `related_edits`, which resolve the other blockers of
 /// the same objects, and lets operators and kubelets finish the deletions that have started. This reveals deletions
 /// that only a combination of fixes causes.
-pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &mut Pace) -> TrialResult {
+pub async fn trial(
+    baseline: &ForecastRun,
+    fix: &Fix,
+    related_edits: &[Edit],
+    pace: &mut Pace,
+) -> TrialResult {
     // If the fix should keep an object that the baseline deletes, apply the fix to the initial state instead.
-    let is_deleted =
-        |object: &Arc<Object>| live(baseline.world(), object).is_none_or(|now| now.meta.is_deleting());
-    let restarts = fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
-    let mut run = if restarts {
+    let is_deleted = |object: &Arc<Object>| {
+        live_object(baseline.world(), object).is_none_or(|stored| stored.meta.is_deleting())
+    };
+    let needs_restart =
+        fix.aim != FixGoal::Frees && fix.edits.iter().filter_map(Edit::object).any(is_deleted);
+    let mut run = if needs_restart {
         baseline.restarted(pace).await
     } else {
         baseline.clone()
     };
     let mut result = TrialResult {
-        refused: apply(&mut run, &fix.edits, pace).await,
+        refused: apply_edits(&mut run, &fix.edits, pace).await,
         ..TrialResult::default()
     };
     run.run_in_slices(pace).await;
-    compare(&mut result, baseline, &run, true, pace).await;
+    record_differences(&mut result, baseline, &run, true, pace).await;
 
-    apply(&mut run, related, pace).await;
+    apply_edits(&mut run, related_edits, pace).await;
     if baseline.world().config().is_snapshot() {
-        let stuck = baseline
+        let stuck_objects = baseline
             .world()
             .api()
             .objects()
             .filter(|object| object.meta.is_deleting());
         run.resume()
-            .start_operators(stuck.map(|object| object.meta.uid).collect());
+            .start_operators(stuck_objects.map(|object| object.meta.uid).collect());
     }
     loop {
         run.run_in_slices(pace).await;
-        compare(&mut result, baseline, &run, false, pace).await;
+        record_differences(&mut result, baseline, &run, false, pace).await;
         result.complete = run.view().quiescent;
-        let (stops, version) = (stop_pods(baseline, &run), run.world().api().last_version());
-        apply(&mut run, &stops, pace).await;
+        let (force_deletes, version) = (
+            force_delete_edits(baseline, &run),
+            run.world().api().last_version(),
+        );
+        apply_edits(&mut run, &force_deletes, pace).await;
         if run.world().api().last_version() == version {
             return result;
         }
@@ -75,22 +85,22 @@ pub async fn trial(baseline: &ForecastRun, fix: &Fix, related: &[Edit], pace: &m
 }
 
 /// Returns edits that force-delete the pods that are terminating in `run` but not in the baseline.
-fn stop_pods(baseline: &ForecastRun, run: &ForecastRun) -> Vec<Edit> {
+fn force_delete_edits(baseline: &ForecastRun, run: &ForecastRun) -> Vec<Edit> {
     let was_active = |object: &&Arc<Object>| {
-        live(baseline.world(), object).is_some_and(|stored| !stored.meta.is_deleting())
+        live_object(baseline.world(), object).is_some_and(|stored| !stored.meta.is_deleting())
     };
     let objects = run.world().api().objects();
     let pods = objects.filter(|object| object.meta.is_deleting() && !object.meta.grace_period_is_zero());
-    let stops = pods.filter(was_active).map(|pod| Edit::Delete {
+    let force_deletes = pods.filter(was_active).map(|pod| Edit::Delete {
         object: pod.clone(),
         policy: Policy::Background,
         force: true,
     });
-    stops.collect()
+    force_deletes.collect()
 }
 
 /// Adds the differences between `run` and the baseline to `result`.
-async fn compare(
+async fn record_differences(
     result: &mut TrialResult,
     baseline: &ForecastRun,
     run: &ForecastRun,
@@ -99,13 +109,14 @@ async fn compare(
 ) {
     result.destroyed.clear();
     let view = baseline.view();
-    for object in view.start {
+    for object in view.initial_objects {
         pace.spend(3).await;
         if view.assumed_uids.contains(&object.meta.uid) {
             continue;
         }
-        let terminating = |run: &ForecastRun| live(run.world(), object).map(|now| now.meta.is_deleting());
-        let list = match (terminating(baseline), terminating(run)) {
+        let is_terminating_in =
+            |run: &ForecastRun| live_object(run.world(), object).map(|stored| stored.meta.is_deleting());
+        let list = match (is_terminating_in(baseline), is_terminating_in(run)) {
             (None | Some(true), Some(false)) => {
                 result.saved.insert(object.key());
                 None
@@ -113,50 +124,50 @@ async fn compare(
             (Some(_), None) if first_stage => Some(&mut result.removed),
             (Some(false), Some(true)) if first_stage => Some(&mut result.terminating),
             (Some(_), None) | (Some(false), Some(true)) => {
-                let known = result.removed.contains_key(&object.key())
+                let is_recorded = result.removed.contains_key(&object.key())
                     || result.terminating.contains_key(&object.key());
-                (!known).then_some(&mut result.later)
+                (!is_recorded).then_some(&mut result.later)
             }
             _ => None,
         };
         if let Some(list) = list {
             list.insert(object.key(), object.clone());
         }
-        if destroys(run, object) && !destroys(baseline, object) {
+        if destroys_storage(run, object) && !destroys_storage(baseline, object) {
             result.destroyed.push(object.clone());
         }
     }
 }
 
 /// Whether the run deleted (CTL-15) or erased (CTL-16) the volume's storage.
-fn destroys(run: &ForecastRun, volume: &Object) -> bool {
-    let mut reasons = run
+fn destroys_storage(run: &ForecastRun, volume: &Object) -> bool {
+    let mut steps = run
         .view()
         .log
-        .get(ObjectId::of(volume))
+        .get(ObjectId::from_object(volume))
         .into_iter()
-        .flat_map(|entry| &entry.why);
-    reasons.any(|step| [Rule("CTL-15"), Rule("CTL-16")].contains(&step.rule))
+        .flat_map(|history| &history.explanation);
+    steps.any(|step| [Rule("CTL-15"), Rule("CTL-16")].contains(&step.rule))
 }
 
-/// Applies the edits, and returns the objects whose edits were refused.
-async fn apply(run: &mut ForecastRun, edits: &[Edit], pace: &mut Pace) -> Set<ObjectKey> {
-    let mut refused = Set::default();
+/// Applies the edits, and returns the objects whose edits were rejected.
+async fn apply_edits(run: &mut ForecastRun, edits: &[Edit], pace: &mut Pace) -> Set<ObjectKey> {
+    let mut rejected_keys = Set::default();
     while !edits.is_empty() && run.resume().unshare() {
         pace.end_slice().await;
     }
     for edit in edits {
         pace.spend(32).await;
         for action in edit.actions(run.world()) {
-            let failed =
+            let is_failed_call =
                 |effect: &Effect| matches!(effect, Effect::Call(call) if !call.response.is_success());
             if run
                 .apply(&action)
-                .is_none_or(|effects| effects.iter().any(failed))
+                .is_none_or(|effects| effects.iter().any(is_failed_call))
             {
-                refused.extend(edit.object().map(|object| object.key()));
+                rejected_keys.extend(edit.object().map(|object| object.key()));
             }
         }
     }
-    refused
+    rejected_keys
 }

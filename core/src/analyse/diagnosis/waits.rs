@@ -3,7 +3,7 @@
 
 use super::chain::{ChainContext, direct_links};
 use super::index::ObjectIndex;
-use super::remedy::{edit_for_link, find};
+use super::remedy::{edit_for_link, find_object};
 use super::{Blocker, Coverage, Edit, storage};
 use crate::Map;
 use crate::analyse::ForecastRun;
@@ -55,11 +55,11 @@ impl ForecastRun {
         let objects = world.api().objects().collect();
         let context = ChainContext {
             index: ObjectIndex::new(world.cluster(), objects, view.assumed_uids, Coverage::Dump, pace).await,
-            users: &storage::users(world),
+            users: &storage::storage_users(world),
             log: view.log,
             config: world.config(),
-            is_silent: &|node| world.is_silent(node),
-            now: view.started_at,
+            is_unresponsive: &|node| world.is_silent(node),
+            time_origin: view.started_at,
             pods_first: false,
         };
         let index = &context.index;
@@ -67,7 +67,10 @@ impl ForecastRun {
         let waits = terminating.flat_map(|&object| {
             direct_links(&context, object).into_iter().map(move |link| Wait {
                 object: object.clone(),
-                target: link.blocker.target().and_then(|target| find(index, target)),
+                target: link
+                    .blocker
+                    .target()
+                    .and_then(|target| find_object(index, target)),
                 edit: edit_for_link(index, &link),
                 blocker: link.blocker,
             })
@@ -78,12 +81,12 @@ impl ForecastRun {
     /// For each terminating Argo CD or Flux object, what its operator deletes before it removes the finalizer, and
     /// whether that list is complete.
     pub fn inventories(&self) -> Map<ObjectKey, (Vec<Edit>, bool)> {
-        self.world().clone().inspect(|cx| {
+        self.world().clone().with_reconcile_context(|cx| {
             let terminating = cx.objects().filter(|object| object.meta.is_deleting());
             let inventories = terminating.filter_map(|object| {
                 let inventory = operators::inventory(cx, object)?;
-                let deletions = inventory.objects.iter().map(|&managed| Edit::Delete {
-                    object: Arc::new(managed.clone()),
+                let deletions = inventory.objects.iter().map(|&managed_object| Edit::Delete {
+                    object: Arc::new(managed_object.clone()),
                     policy: inventory.policy,
                     force: false,
                 });

@@ -2,7 +2,8 @@
 
 use crate::Set;
 use crate::analyse::{
-    ExplanationStep, ForecastLimits, ForecastRun, Impact, Question, Verdict, assumed_owners,
+    ExplanationStep, ForecastLimits, ForecastQuery, ForecastRun, Impact, Observer, RejectedPatch, Verdict,
+    assumed_owners,
 };
 use crate::model::Cluster;
 use crate::object::{Name, Object};
@@ -22,10 +23,16 @@ pub fn owners_outside(cluster: &Cluster, objects: &[Arc<Object>]) -> Vec<Arc<Obj
 
 impl ForecastRun {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `with_query`")]
+    pub fn with_question(&self, query: ForecastQuery) -> Self {
+        self.with_query(query)
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `from_world`")]
     pub fn in_world(
         world: World,
-        question: Question,
+        question: ForecastQuery,
         assumed_uids: Set<Name>,
         limits: ForecastLimits,
     ) -> Self {
@@ -41,11 +48,37 @@ impl ForecastRun {
 
 impl Impact {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `relevant_verdicts`")]
+    pub fn caused(&self) -> impl Iterator<Item = &Verdict> {
+        self.relevant_verdicts()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `is_relevant`")]
     pub fn concerns(&self, verdict: &Verdict) -> bool {
         self.is_relevant(verdict)
     }
 }
+
+impl Observer {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `initial_objects`")]
+    pub fn start(&self) -> &[Arc<Object>] {
+        self.initial_objects()
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ObjectOutcome`")]
+pub use crate::analyse::ObjectOutcome as Fate;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `RejectedPatch`")]
+pub type Refusal = RejectedPatch;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ForecastQuery`")]
+pub type Question = ForecastQuery;
 
 pub(crate) mod diagnosis {
     use crate::analyse::diagnosis::{Finding, ReferenceChange};

@@ -1,12 +1,19 @@
 //! Former names of items in [`crate::apiserver`].
 
 use crate::apiserver::NameForm;
+use crate::object::Names;
 
 #[doc(hidden)]
-#[deprecated(note = "renamed to `HeldRequest`")]
-pub use crate::apiserver::HeldRequest as Held;
+#[deprecated(note = "renamed to `FailingRequest`")]
+pub use crate::apiserver::FailingRequest as Held;
 
 impl NameForm {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `for_kind`")]
+    pub fn of(names: &Names, kind: &crate::object::Kind) -> Self {
+        Self::for_kind(names, kind)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `has_valid_length`")]
     pub fn fits(self, name: &str) -> bool {

@@ -1,8 +1,8 @@
 //! Former names of items in [`crate::hash`].
 
 use crate::hash::{
-    Fnv1a, PodTemplateHash, Quantity, Value, ValueMap, hash_labels_differ, truncates_replica_set_names,
-    with_collision_count,
+    Fnv1a, PodTemplateHash, Prepared, Quantity, Value, ValueMap, hash_labels_differ,
+    truncates_replica_set_names, with_collision_count,
 };
 use alloc::boxed::Box;
 
@@ -45,6 +45,22 @@ impl Quantity {
     #[deprecated(note = "renamed to `cache_string`")]
     pub fn keep_text(&mut self) {
         self.cache_string()
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ExpectedType`")]
+pub use crate::hash::ExpectedType as Expected;
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `LocalTimeZone`")]
+pub use crate::hash::LocalTimeZone as Zone;
+
+impl Prepared {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `depends_on_time_zone`")]
+    pub fn depends_on_zone(&self) -> bool {
+        self.depends_on_time_zone()
     }
 }
 

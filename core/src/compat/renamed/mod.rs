@@ -8,6 +8,7 @@ pub(crate) mod apiserver;
 pub(crate) mod gc;
 pub(crate) mod hash;
 pub(crate) mod informer;
+pub(crate) mod job;
 pub(crate) mod model;
 pub(crate) mod namespace;
 pub(crate) mod nodes;

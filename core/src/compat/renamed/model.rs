@@ -1,6 +1,11 @@
 //! Former names of items in [`crate::model`].
 
-use crate::model::{Config, Rule, Watcher};
+use crate::model::{
+    Config, ControlleeExpectations, InjectedError, NodeFlags, Response, Rule, Watcher, ZoneState,
+};
+use crate::object::{ApiError, Cause, KindId, Name, Reason};
+use crate::versions::Switches;
+use alloc::vec::Vec;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `QueueReason`")]
@@ -11,6 +16,12 @@ pub use crate::model::QueueReason as Why;
 pub use crate::model::WorkloadEffectKind as WorkloadWhat;
 
 impl Config {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `manages_replica_sets`")]
+    pub fn makes_pods(&self) -> bool {
+        self.manages_replica_sets()
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `manages_revisions`")]
     pub fn keeps_histories(&self) -> bool {
@@ -33,3 +44,49 @@ impl Watcher {
         self.is_node_controller()
     }
 }
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `InjectedError`")]
+pub type Injected = InjectedError;
+
+impl Response {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `failure_with_causes`")]
+    pub fn refused_because(reason: Reason, causes: Vec<Cause>) -> Self {
+        Self::failure_with_causes(reason, causes)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `failure`")]
+    pub fn refused(reason: Reason) -> Self {
+        Self::failure(reason)
+    }
+}
+
+impl ApiError {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `from_response`")]
+    pub fn of(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
+        Self::from_response(response, kind, namespace, name)
+    }
+}
+
+impl NodeFlags {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `defaults_for`")]
+    pub fn of(switches: Switches) -> Self {
+        Self::defaults_for(switches)
+    }
+}
+
+impl ZoneState {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `from_counts`")]
+    pub fn of(ready: u32, not_ready: u32, flags: &NodeFlags) -> Self {
+        Self::from_counts(ready, not_ready, flags)
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ControlleeExpectations`")]
+pub type Expected = ControlleeExpectations;

@@ -1,11 +1,13 @@
 //! Former names of items in [`crate::nodes`].
 
-use crate::model::{Cluster, WatchEvent};
+use crate::model::{Cluster, NodeAction, NodeFault, PodId, WatchEvent, ZoneKey};
 use crate::nodes::{
-    NodeEnvironment, NodeLifecycle, NodeWrites, Nodes, RateLimitedQueue, TryOutcome, names_for_comparison,
+    Kubelets, NodeEnvironment, NodeLifecycle, NodeWrites, Nodes, RateLimitedQueue, TaintEviction, TryOutcome,
+    UniqueQueue, names_for_comparison,
 };
-use crate::object::{Names, Object, Time};
+use crate::object::{Name, Names, Object, Time};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 #[doc(hidden)]
 #[deprecated(note = "renamed to `TryOutcome`")]
@@ -27,6 +29,12 @@ pub fn comparing(cluster: &Cluster) -> Option<&Names> {
 
 impl NodeLifecycle {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `node_names`")]
+    pub fn listed(&self) -> &[Name] {
+        self.node_names()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `is_pass_in_progress`")]
     pub fn is_passing(&self) -> bool {
         self.is_pass_in_progress()
@@ -40,6 +48,24 @@ impl NodeLifecycle {
 }
 
 impl Nodes {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `next_ready_action`")]
+    pub fn next_now(&self, now: Time) -> Option<NodeAction> {
+        self.next_ready_action(now)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `apply_fault`")]
+    pub fn fault(&mut self, node_fault: NodeFault, env: &mut NodeEnvironment<'_>) -> Vec<Name> {
+        self.apply_fault(node_fault, env)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `node_if_down`")]
+    pub fn silent_kubelet(&self, pod: &Object) -> Option<Name> {
+        self.node_if_down(pod)
+    }
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `observe_write`")]
     pub fn follow(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, loaded: bool) {
@@ -58,5 +84,39 @@ impl RateLimitedQueue {
     #[deprecated(note = "renamed to `try_next`")]
     pub fn turn(&mut self, now: Time) -> TryOutcome {
         self.try_next(now)
+    }
+}
+
+impl Kubelets {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `apply_fault`")]
+    pub fn fault(
+        &mut self,
+        node_fault: NodeFault,
+        nodes_in_zone: impl Fn(ZoneKey) -> Vec<Name>,
+    ) -> Vec<Name> {
+        self.apply_fault(node_fault, nodes_in_zone)
+    }
+}
+
+impl UniqueQueue {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `processed_values`")]
+    pub fn set_only(&self) -> impl Iterator<Item = Name> {
+        self.processed_values()
+    }
+}
+
+impl TaintEviction {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `scheduled_deletions`")]
+    pub fn due(&self) -> impl Iterator<Item = (Time, PodId)> {
+        self.scheduled_deletions()
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `started_deletions`")]
+    pub fn started(&self) -> impl ExactSizeIterator<Item = PodId> {
+        self.started_deletions()
     }
 }

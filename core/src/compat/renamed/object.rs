@@ -1,8 +1,8 @@
 //! Former names of items in [`crate::object`].
 
 use crate::object::{
-    ConditionStatus, DiscoveryFailure, GroupFailure, KindId, Kinds, Name, Names, ObjectMeta, Operator,
-    RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus, TolerationOperator,
+    ConditionStatus, DiscoveryFailure, Expression, GroupFailure, KindId, Kinds, LabelSelector, Name, Names,
+    ObjectMeta, Operator, RevisionOwnerFacts, RevisionOwnerSpec, RevisionOwnerStatus, TolerationOperator,
 };
 
 #[doc(hidden)]
@@ -61,6 +61,12 @@ impl DiscoveryFailure {
 
 impl Kinds {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `declare_missing_from`")]
+    pub fn declare_later(&mut self, newer: &Kinds) {
+        self.declare_missing_from(newer)
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `find_by_group`")]
     pub fn of_group(&self, group: Name, kind: Name) -> Option<KindId> {
         self.find_by_group(group, kind)
@@ -72,5 +78,13 @@ impl ObjectMeta {
     #[deprecated(note = "renamed to `grace_period_is_zero`")]
     pub fn grace_is_over(&self) -> bool {
         self.grace_period_is_zero()
+    }
+}
+
+impl LabelSelector {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `invalid_expression`")]
+    pub fn invalid(&self) -> Option<&Expression> {
+        self.invalid_expression()
     }
 }

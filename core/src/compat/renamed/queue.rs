@@ -1,6 +1,7 @@
 //! Former names of items in [`crate::queue`].
 
-use crate::queue::{QueueKey, WorkQueue};
+use crate::object::{Duration, Time};
+use crate::queue::{QueueKey, TokenBucket, WorkQueue};
 
 impl<K: QueueKey> WorkQueue<K> {
     #[doc(hidden)]
@@ -15,5 +16,13 @@ impl<K: Copy> WorkQueue<K> {
     #[deprecated(note = "renamed to `queued`")]
     pub fn listed(&self) -> impl ExactSizeIterator<Item = K> {
         self.queued()
+    }
+}
+
+impl TokenBucket {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `time_until_full`")]
+    pub fn fills_in(&self, now: Time) -> Duration {
+        self.time_until_full(now)
     }
 }

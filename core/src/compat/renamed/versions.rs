@@ -1,6 +1,6 @@
 //! Former names of items in [`crate::versions`].
 
-use crate::versions::{COMPARED_MINORS, SUPPORTED_MINORS, SwitchChange, changes_between};
+use crate::versions::{COMPARED_MINORS, Evidence, SUPPORTED_MINORS, SwitchChange, changes_between};
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
 
@@ -17,3 +17,15 @@ pub const KNOWN: RangeInclusive<u32> = SUPPORTED_MINORS;
 pub fn what_changes(from: u32, to: u32) -> Vec<SwitchChange> {
     changes_between(from, to)
 }
+
+impl Evidence {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `for_minor`")]
+    pub fn of(minor: u32) -> Option<Self> {
+        Self::for_minor(minor)
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `GateError`")]
+pub use crate::versions::GateError as GateRefused;

@@ -8,6 +8,9 @@ use crate::workloads::{Collection, Pending, SyncContext, WorkloadCache, Workload
 use alloc::sync::Arc;
 
 pub(crate) mod root {
+    use crate::object::{KindId, Name, Stale, Time};
+    use crate::workloads::{ConsistencyStore, age_bucket};
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `WorkloadEffectKind`")]
     pub use crate::model::WorkloadEffectKind as WorkloadWhat;
@@ -27,9 +30,39 @@ pub(crate) mod root {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `WriteRecord`")]
     pub type Written = crate::workloads::WriteRecord;
+
+    impl ConsistencyStore {
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `ensure_ready`")]
+        pub fn ready(
+            &mut self,
+            owner: Name,
+            last_seen_version: impl Fn(KindId) -> Option<u64>,
+        ) -> Result<(), Stale> {
+            self.ensure_ready(owner, last_seen_version)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `record_write`")]
+        pub fn wrote(&mut self, owner: Name, uid: Name, kind: KindId, version: u64) {
+            self.record_write(owner, uid, kind, version)
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `age_bucket`")]
+    pub fn bucket(now: Time, timestamp: Time) -> i32 {
+        age_bucket(now, timestamp)
+    }
 }
 
 pub(crate) mod replica_set {
+    use crate::model::Cluster;
+    use crate::object::{Name, Object, SyncError, Time};
+    use crate::workloads::Payload;
+    use crate::workloads::replica_set::{ControllerEvent, ReplicaSetController};
+    use alloc::vec::Vec;
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ControllerEvent`")]
     pub use crate::workloads::replica_set::ControllerEvent as Told;
@@ -41,9 +74,53 @@ pub(crate) mod replica_set {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `SyncInput`")]
     pub type View = crate::workloads::replica_set::SyncInput;
+
+    impl ReplicaSetController {
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_deleted`")]
+        pub fn set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
+            self.replica_set_deleted(cluster, payload)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_updated`")]
+        pub fn set_updated(
+            &mut self,
+            cluster: &mut Cluster,
+            old: &Object,
+            new: &Object,
+        ) -> Vec<ControllerEvent> {
+            self.replica_set_updated(cluster, old, new)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_added`")]
+        pub fn set_added(&mut self, cluster: &mut Cluster, set: &Object) -> Vec<ControllerEvent> {
+            self.replica_set_added(cluster, set)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `finish_sync`")]
+        pub fn settle(
+            &mut self,
+            worker: u32,
+            key: Name,
+            error: Option<SyncError>,
+            now: Time,
+        ) -> Vec<ControllerEvent> {
+            self.finish_sync(worker, key, error, now)
+        }
+    }
 }
 
 pub(crate) mod deployment {
+    use crate::model::Cluster;
+    use crate::object::{Name, Object, SyncError, Time};
+    use crate::workloads::deployment::{ControllerEvent, DeploymentController};
+    use crate::workloads::{Payload, WorkloadCache};
+    use alloc::sync::Arc;
+    use alloc::vec::Vec;
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ControllerEvent`")]
     pub use crate::workloads::deployment::ControllerEvent as Told;
@@ -55,9 +132,63 @@ pub(crate) mod deployment {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `SyncInput`")]
     pub type View = crate::workloads::deployment::SyncInput;
+
+    impl DeploymentController {
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_deleted`")]
+        pub fn set_deleted(
+            &mut self,
+            cluster: &mut Cluster,
+            cache: &WorkloadCache,
+            payload: &Payload,
+        ) -> Vec<ControllerEvent> {
+            self.replica_set_deleted(cluster, cache, payload)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_updated`")]
+        pub fn set_updated(
+            &mut self,
+            cluster: &mut Cluster,
+            cache: &WorkloadCache,
+            old: &Arc<Object>,
+            new: &Arc<Object>,
+        ) -> Vec<ControllerEvent> {
+            self.replica_set_updated(cluster, cache, old, new)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `replica_set_added`")]
+        pub fn set_added(
+            &mut self,
+            cluster: &mut Cluster,
+            cache: &WorkloadCache,
+            set: &Arc<Object>,
+        ) -> Vec<ControllerEvent> {
+            self.replica_set_added(cluster, cache, set)
+        }
+
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `finish_sync`")]
+        pub fn settle(
+            &mut self,
+            worker: u32,
+            key: Name,
+            error: Option<SyncError>,
+            now: Time,
+        ) -> Vec<ControllerEvent> {
+            self.finish_sync(worker, key, error, now)
+        }
+    }
 }
 
 pub(crate) mod history {
+    use crate::object::{Name, SyncError, Time};
+    use crate::workloads::history::{
+        ControllerEvent, HistoryContext, HistoryController, HistoryError, Parent, Revision,
+        SelectedRevisions, completed_revision_names, select_revisions,
+    };
+
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ControllerEvent`")]
     pub use crate::workloads::history::ControllerEvent as Told;
@@ -81,6 +212,37 @@ pub(crate) mod history {
     #[doc(hidden)]
     #[deprecated(note = "renamed to `SelectedRevisions`")]
     pub type Chosen = crate::workloads::history::SelectedRevisions;
+
+    impl HistoryController {
+        #[doc(hidden)]
+        #[deprecated(note = "renamed to `finish_sync`")]
+        pub fn settle(
+            &mut self,
+            worker: u32,
+            key: Name,
+            error: Option<SyncError>,
+            now: Time,
+        ) -> ControllerEvent {
+            self.finish_sync(worker, key, error, now)
+        }
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `select_revisions`")]
+    pub fn choose(
+        set: &Parent,
+        revisions: &[Revision],
+        semantic_comparison: bool,
+        cx: &mut HistoryContext<'_>,
+    ) -> Result<SelectedRevisions, HistoryError> {
+        select_revisions(set, revisions, semantic_comparison, cx)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `completed_revision_names`")]
+    pub fn next_status(selection: &SelectedRevisions) -> (&str, &str) {
+        completed_revision_names(selection)
+    }
 }
 
 impl<'a, A> SyncContext<'a, A> {

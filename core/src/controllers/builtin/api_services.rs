@@ -25,9 +25,9 @@ pub(super) const CRD_REGISTRATION: Reconciler = Reconciler {
         keys.collect()
     },
     sync: |cx, key| {
-        let service = cx
-            .last_known(key)
-            .filter(|one| cx.label(one, "kube-aggregator.kubernetes.io/automanaged") == Some("true"))?;
+        let service = cx.last_known(key).filter(|service| {
+            cx.label(service, "kube-aggregator.kubernetes.io/automanaged") == Some("true")
+        })?;
         cx.related_including_deleted(key).next()?;
         match (cx.related(key).next(), cx.gone_since(key)) {
             (None, None) => cx.delete(Rule("CTL-22"), service),
@@ -51,18 +51,18 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
         if !cx.is(object.kind, API_SERVICE) {
             return Vec::new();
         }
-        let namespace = backend(cx, object).map(|service| ObjectKey {
+        let namespace_key = backend_service(cx, object).map(|service| ObjectKey {
             name: Name::EMPTY,
             ..service
         });
-        namespace.into_iter().chain([object.key()]).collect()
+        namespace_key.into_iter().chain([object.key()]).collect()
     },
     fan_out: |cx, object| {
-        let watched = cx.is(object.kind, POD) || cx.is(object.kind, SERVICE);
-        let namespace = cx
+        let is_watched = cx.is(object.kind, POD) || cx.is(object.kind, SERVICE);
+        let namespace_key = cx
             .key(SERVICE, object.meta.namespace, Name::EMPTY)
-            .filter(|_| watched);
-        namespace
+            .filter(|_| is_watched);
+        namespace_key
             .into_iter()
             .flat_map(|key| cx.related(key))
             .map(Object::key)
@@ -73,7 +73,7 @@ pub(super) const AVAILABILITY: Reconciler = Reconciler {
 };
 
 /// The key of the Service that serves an APIService.
-fn backend(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Option<ObjectKey> {
+fn backend_service(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Option<ObjectKey> {
     let fields = cx.fields(api_service);
     cx.referenced_key(SERVICE, &fields["spec"]["service"])
 }
@@ -81,47 +81,47 @@ fn backend(cx: &mut ReconcileContext<'_>, api_service: &Object) -> Option<Object
 fn sync_availability(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (version, group) = cx.text(key.name).split_once('.')?;
     let group_version = cx.name(&format!("{group}/{version}"));
-    let failing = cx
+    let is_failing = cx
         .cluster
         .discovery_failure
         .as_ref()
         .is_some_and(|failure| failure.affects(group_version));
     let Some(api_service) = cx.get(key) else {
-        cx.plan.discovery = failing.then_some((group_version, false));
+        cx.plan.discovery_change = is_failing.then_some((group_version, false));
         return None;
     };
-    let service = backend(cx, api_service)?;
-    let down = cx.gone_since(service).is_some()
+    let service = backend_service(cx, api_service)?;
+    let is_down = cx.gone_since(service).is_some()
         || cx
             .get(service)
             .map_or(cx.is_terminating(service.namespace), |service| {
-                lost_pods(cx, service)
+                has_lost_all_pods(cx, service)
             });
     // Make the APIService available again only if this controller marked it as down, as recorded in the simulation-only
     // field `status.lostBackend`. If the APIService was unavailable from the start, the cause is unknown.
-    if down != failing && (down || cx.fields(api_service)["status"]["lostBackend"] == true) {
-        cx.plan.discovery = Some((group_version, down));
-        let rule = if down { Rule("CTL-23") } else { Rule("CTL-24") };
+    if is_down != is_failing && (is_down || cx.fields(api_service)["status"]["lostBackend"] == true) {
+        cx.plan.discovery_change = Some((group_version, is_down));
+        let rule = if is_down { Rule("CTL-23") } else { Rule("CTL-24") };
         cx.update(
             Some(rule),
             api_service,
-            &json!({ "status": { "lostBackend": down } }),
+            &json!({ "status": { "lostBackend": is_down } }),
         );
     }
     Some(())
 }
 
 /// Whether a pod of the Service was deleted and no healthy one is left.
-fn lost_pods(cx: &mut ReconcileContext<'_>, service: &Object) -> bool {
+fn has_lost_all_pods(cx: &mut ReconcileContext<'_>, service: &Object) -> bool {
     let Some(selector) = placement::selector(cx, service) else {
         return false;
     };
-    let selected = || {
+    let selected_pods = || {
         cx.list_including_deleted(POD, Some(service.meta.namespace))
             .filter(|pod| selector.matches(&pod.meta.labels))
     };
-    !selected()
+    !selected_pods()
         .filter_map(|pod| cx.get(pod.key()))
         .any(pods::is_healthy)
-        && selected().any(|pod| cx.active(pod.key()).is_none())
+        && selected_pods().any(|pod| cx.active(pod.key()).is_none())
 }

@@ -59,16 +59,20 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
         return Vec::new();
     }
     let claims = volumes::claim_keys(cx, object);
-    let volume = |claim| {
+    let volume_key = |claim| {
         let fields = cx.fields(cx.last_known(claim)?);
         cx.key_named(VOLUME, Name::EMPTY, fields["spec"]["volumeName"].as_str()?)
     };
-    claims.into_iter().filter_map(volume).collect()
+    claims.into_iter().filter_map(volume_key).collect()
 }
 
 /// The scheduled pods that use the volume `key`, and so need it attached to their nodes. `spec` is the volume's spec.
 /// Returns `None` if the snapshot may omit some of those pods.
-fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Option<Vec<&'a Object>> {
+fn pods_using_volume<'a>(
+    cx: &mut ReconcileContext<'a>,
+    key: ObjectKey,
+    spec: &Value,
+) -> Option<Vec<&'a Object>> {
     let claim = cx.referenced_key(CLAIM, &spec["claimRef"])?;
     let pods_of = |cx: &ReconcileContext<'a>, claim| cx.pods_related_by(volumes::PVC_PROTECTION.name, claim);
     let fields = cx.fields(cx.last_known(claim)?);
@@ -89,18 +93,18 @@ fn users<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey, spec: &Value) -> Opt
     }
     let is_bound = fields["spec"]["volumeName"] == cx.text(key.name);
     let candidates = pods_of(cx, claim);
-    let uses = |pod: &&Object| {
+    let uses_volume = |pod: &&Object| {
         is_bound
             && pods::node(pod) != Name::EMPTY
             && !pods::has_stopped(pod)
             && volumes::mounts(cx, pod).iter().any(|mount| mount.claim == claim)
     };
-    Some(candidates.filter(uses).collect())
+    Some(candidates.filter(uses_volume).collect())
 }
 
 /// Whether the pod is on this node. In a run on a snapshot, the node that the real scheduler would choose for a new pod
 /// is unknown, so such a pod counts as being on every node that it can run on.
-fn is_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
+fn is_on_node(cx: &mut ReconcileContext<'_>, pod: &Object, node: Option<ObjectKey>) -> bool {
     node.is_some_and(|node| match cx.get(node) {
         Some(node) => placement::may_run_on(cx, pod, node),
         None => pods::node(pod) == node.name,
@@ -117,31 +121,34 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if !cx.is(key.kind, VOLUME) {
         return None;
     }
-    for attachment in cx.related(key).filter(|one| one.meta.is_deleting()) {
-        cx.remove_finalizers(Rule("CTL-32"), attachment, |one| {
-            one.starts_with(ATTACHER_FINALIZER)
+    for attachment in cx.related(key).filter(|attachment| attachment.meta.is_deleting()) {
+        cx.remove_finalizers(Rule("CTL-32"), attachment, |finalizer| {
+            finalizer.starts_with(ATTACHER_FINALIZER)
         });
     }
     let fields = cx.fields(cx.last_known(key)?);
     let spec = &fields["spec"];
     // A migrated in-tree volume has no `spec.csi.driver`, so first look for the driver in the volume's own
     // VolumeAttachments.
-    let same_driver = cx.related_including_deleted(key).next().or_else(|| {
+    let driver_attachment = cx.related_including_deleted(key).next().or_else(|| {
         let driver = driver_key(cx, &spec["csi"]["driver"])?;
         cx.related_including_deleted(driver).next()
     })?;
-    let users = users(cx, key, spec)?;
-    let mut waiting = users.clone();
+    let users = pods_using_volume(cx, key, spec)?;
+    let mut waiting_pods = users.clone();
     for attachment in cx.related(key) {
         let node = node_of(cx, attachment);
-        waiting.retain(|pod| !is_on(cx, pod, node));
-        if users.iter().any(|pod| is_on(cx, pod, node)) {
+        waiting_pods.retain(|pod| !is_on_node(cx, pod, node));
+        if users.iter().any(|pod| is_on_node(cx, pod, node)) {
             continue;
         }
-        let lost = node
+        let node_deleted_at = node
             .filter(|node| cx.last_known(*node).is_some())
             .and_then(|node| cx.gone_since(node));
-        if lost.is_none_or(|lost| cx.wait_until(lost + pod_gc::DELAY + UNMOUNT_TIMEOUT).is_some()) {
+        if node_deleted_at.is_none_or(|deleted_at| {
+            cx.wait_until(deleted_at + pod_gc::ORPHAN_DELETION_DELAY + UNMOUNT_TIMEOUT)
+                .is_some()
+        }) {
             cx.delete(Rule("CTL-32"), attachment);
         }
     }
@@ -155,24 +162,31 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     // detached during the run.
     let was_detached = cx
         .related_including_deleted(key)
-        .any(|one| cx.get(one.key()).is_none());
-    let pod = waiting
+        .any(|attachment| cx.get(attachment.key()).is_none());
+    let pod = waiting_pods
         .into_iter()
         .find(|pod| was_detached || !cx.is_from_snapshot(pod))?;
-    let driver = cx.fields(same_driver);
-    attach(cx, cx.get(key)?, pod, text(&driver["spec"]["attacher"]))
+    let attachment_fields = cx.fields(driver_attachment);
+    attach(
+        cx,
+        cx.get(key)?,
+        pod,
+        text(&attachment_fields["spec"]["attacher"]),
+    )
 }
 
 fn attach(cx: &mut ReconcileContext<'_>, volume: &Object, pod: &Object, driver: &str) -> Option<()> {
-    let assigned = cx.key(NODE, Name::EMPTY, pods::node(pod));
-    let mut nodes = assigned.into_iter().chain(cx.list(NODE, None).map(Object::key));
-    let node = nodes.find(|node| is_on(cx, pod, Some(*node)))?;
+    let assigned_node = cx.key(NODE, Name::EMPTY, pods::node(pod));
+    let mut nodes = assigned_node
+        .into_iter()
+        .chain(cx.list(NODE, None).map(Object::key));
+    let node = nodes.find(|node| is_on_node(cx, pod, Some(*node)))?;
     // The name of an attachment is a hash of its volume and node, so reuse the name of an earlier attachment of this
     // volume to this node.
-    let earlier = cx
+    let previous_attachment = cx
         .related_including_deleted(volume.key())
-        .find(|one| node_of(cx, one) == Some(node));
-    let key = earlier
+        .find(|attachment| node_of(cx, attachment) == Some(node));
+    let key = previous_attachment
         .map(Object::key)
         .or_else(|| cx.key_named(ATTACHMENT, Name::EMPTY, "csi-"))?;
     let finalizer = format!("{ATTACHER_FINALIZER}{}", driver.replace('.', "-"));

@@ -3,7 +3,7 @@
 //! `shouldDelete` in sig-storage-lib-external-provisioner).
 
 use super::attachments::ATTACHER_FINALIZER;
-use super::matching::{self, DEFAULT_CLASS, NO_PROVISIONER, STORAGE_CLASS};
+use super::matching::{self, DEFAULT_CLASS_ANNOTATION, NO_PROVISIONER, STORAGE_CLASS};
 use super::volumes::{VOLUME_FINALIZER, claim_keys};
 use crate::controllers::reconcile::{ReconcileContext, Reconciler, kinds::*, text};
 use crate::model::Rule;
@@ -48,7 +48,7 @@ pub(super) const BINDER: Reconciler =
             matching::READS[0],
             matching::READS[1],
         ],
-        annotations: &[DEFAULT_CLASS, PROVISIONED_BY],
+        annotations: &[DEFAULT_CLASS_ANNOTATION, PROVISIONED_BY],
         finalizers: FINALIZERS,
         keys: |cx, object| {
             // A pod matters here only because it triggers provisioning, which has already happened for the pods of a
@@ -88,30 +88,31 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         return None;
     }
     let (volumes, pods): (Vec<&Object>, Vec<&Object>) =
-        cx.related(key).partition(|one| cx.is(one.kind, VOLUME));
-    let mut bound = false;
+        cx.related(key).partition(|object| cx.is(object.kind, VOLUME));
+    let mut is_bound = false;
     for &volume in &volumes {
         let fields = cx.fields(volume);
         let (uid, phase) = (
             fields["spec"]["claimRef"]["uid"].as_str(),
             text(&fields["status"]["phase"]),
         );
-        let replaced = cx
+        let is_claim_replaced = cx
             .get(key)
             .zip(uid)
             .is_some_and(|(claim, uid)| cx.text(claim.meta.uid) != uid && !cx.is_from_snapshot(claim));
         // A `claimRef` without a UID is only a reservation, so its claim may not exist yet.
-        let gone = cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
+        let is_claim_deleted =
+            cx.gone_since(key).is_some() && (uid.is_some() || cx.last_known(key).is_some());
         if matches!(phase, "Released" | "Failed") {
             reclaim(cx, volume, &fields);
-        } else if gone || replaced {
+        } else if is_claim_deleted || is_claim_replaced {
             cx.update(
                 Some(Rule("CTL-14")),
                 volume,
                 &json!({ "status": { "phase": "Released" } }),
             );
         } else {
-            bound = true;
+            is_bound = true;
         }
     }
     let claim = cx.active(key)?;
@@ -119,15 +120,18 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let fields = cx.fields(claim);
     let is_new = !cx.is_from_snapshot(claim);
     if fields["status"]["phase"] == "Pending" || is_new && fields["status"]["phase"].is_null() {
-        let unreserved = cx.related(matching::unreserved_key(cx)?).filter(|_| !bound);
-        if let Some(volume) =
-            matching::best_volume(cx, claim, consumer, &mut volumes.into_iter().chain(unreserved))
-        {
+        let unreserved_volumes = cx.related(matching::unreserved_key(cx)?).filter(|_| !is_bound);
+        if let Some(volume) = matching::best_volume(
+            cx,
+            claim,
+            consumer,
+            &mut volumes.into_iter().chain(unreserved_volumes),
+        ) {
             bind(cx, claim, volume);
             return None;
         }
     }
-    if is_new && !bound {
+    if is_new && !is_bound {
         provision(cx, claim, consumer.is_some())
     } else {
         None
@@ -159,20 +163,24 @@ fn reclaim(cx: &mut ReconcileContext<'_>, volume: &Object, fields: &Value) {
     let spec = &fields["spec"];
     let policy = text(&spec["persistentVolumeReclaimPolicy"]);
     // These in-tree volume plugins cannot delete a volume.
-    let undeletable = fields["metadata"]["annotations"][PROVISIONED_BY].is_null()
+    let is_undeletable = fields["metadata"]["annotations"][PROVISIONED_BY].is_null()
         && ["fc", "iscsi", "local", "nfs"]
             .iter()
             .any(|source| spec[source].is_object());
     if volume.meta.is_deleting() {
-        let destroys = policy == "Delete"
+        let destroys_storage = policy == "Delete"
             && [PROVISIONER_FINALIZER, IN_TREE_FINALIZER]
                 .iter()
-                .any(|one| cx.has_finalizer(volume, one));
-        let rule = if destroys { Rule("CTL-15") } else { Rule("CTL-11") };
-        cx.remove_finalizers(rule, volume, |one| {
-            FINALIZERS.iter().any(|prefix| one.starts_with(prefix))
+                .any(|finalizer| cx.has_finalizer(volume, finalizer));
+        let rule = if destroys_storage {
+            Rule("CTL-15")
+        } else {
+            Rule("CTL-11")
+        };
+        cx.remove_finalizers(rule, volume, |finalizer| {
+            FINALIZERS.iter().any(|prefix| finalizer.starts_with(prefix))
         });
-    } else if policy == "Delete" && !undeletable {
+    } else if policy == "Delete" && !is_undeletable {
         cx.delete(Rule("CTL-15"), volume);
     } else if policy == "Recycle" {
         cx.update(

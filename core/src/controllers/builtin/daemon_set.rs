@@ -43,28 +43,28 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let (set, fields) = pods::workload_to_sync(cx, key)?;
     let revision = match &set.facts {
         Facts::RevisedSet(facts) => Some(cx.related(key).find(
-            |one| matches!(&one.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
+            |object| matches!(&object.facts, Facts::Revision(revision) if revision.data == facts.spec.data),
         )?),
         _ => newest_revision(cx, set),
     };
     let hash = revision
-        .and_then(|one| cx.label(one, pods::REVISION_LABEL))
+        .and_then(|revision| cx.label(revision, pods::REVISION_LABEL))
         .map(String::from);
-    let template = template(&fields["spec"]["template"], hash.as_deref());
+    let template = daemon_pod_template(&fields["spec"]["template"], hash.as_deref());
     let create = |cx: &mut ReconcileContext<'_>, node: Name| {
         let mut template = template.clone();
         merge_fields(&mut template, &json!({ "spec": { "nodeName": cx.text(node) } }));
         pods::create(cx, set, &template, "");
     };
 
-    let nodes = placements(cx, set, &template["spec"])?;
+    let nodes = pods_by_node(cx, set, &template["spec"])?;
     let strategy = &fields["spec"]["updateStrategy"];
     let is_rolling = hash.is_some() && strategy["type"] != "OnDelete";
-    let surge = scaled(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
+    let surge = scaled_int_or_percent(&strategy["rollingUpdate"]["maxSurge"], nodes.len(), 0);
     let limit = if surge > 0 {
         surge
     } else {
-        scaled(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
+        scaled_int_or_percent(&strategy["rollingUpdate"]["maxUnavailable"], nodes.len(), 1)
     };
     let unavailable = nodes
         .values()
@@ -100,7 +100,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 
 /// The nodes that should run a pod, each with the DaemonSet's pods on that node. Also deletes finished pods, and pods
 /// that may no longer run on their node.
-fn placements<'a>(
+fn pods_by_node<'a>(
     cx: &mut ReconcileContext<'a>,
     set: &Object,
     spec: &Value,
@@ -108,16 +108,16 @@ fn placements<'a>(
     // If the DaemonSet and a node both come from a snapshot, the node is a candidate only if it had one of the
     // DaemonSet's pods. That is more reliable than evaluating the scheduling constraints, which are only partly
     // simulated.
-    let had_pod = cx
+    let snapshot_pod_nodes = cx
         .related_including_deleted(set.key())
         .filter(|pod| cx.is(pod.kind, POD) && cx.is_from_snapshot(pod))
         .map(pods::node);
-    let unsynced = cx
+    let other_candidates = cx
         .list(NODE, None)
         .filter(|node| !cx.is_from_snapshot(node) || !cx.is_from_snapshot(set));
-    let candidates = had_pod
+    let candidates = snapshot_pod_nodes
         .filter(|node| *node != Name::EMPTY)
-        .chain(unsynced.map(|node| node.meta.name));
+        .chain(other_candidates.map(|node| node.meta.name));
     let mut nodes: Map<Name, Vec<&Object>> = candidates.map(|node| (node, Vec::new())).collect();
     for pod in pods::claim_pods(cx, set, |_, _| true)? {
         if pods::phase(pod).is_finished() {
@@ -143,7 +143,7 @@ fn placements<'a>(
 }
 
 /// The template with the revision label and the tolerations of `AddOrUpdateDaemonPodTolerations`.
-fn template(template: &Value, hash: Option<&str>) -> Value {
+fn daemon_pod_template(template: &Value, hash: Option<&str>) -> Value {
     let network = Some("network-unavailable").filter(|_| template["spec"]["hostNetwork"] == true);
     let no_schedule = [
         "disk-pressure",
@@ -156,8 +156,8 @@ fn template(template: &Value, hash: Option<&str>) -> Value {
     let taints = no_schedule
         .map(|key| (key, "NoSchedule"))
         .chain([("not-ready", "NoExecute"), ("unreachable", "NoExecute")]);
-    let added = taints.map(|(key, effect)| json!({ "key": format!("node.kubernetes.io/{key}"), "operator": "Exists", "effect": effect }));
-    let tolerations: Value = added
+    let default_tolerations = taints.map(|(key, effect)| json!({ "key": format!("node.kubernetes.io/{key}"), "operator": "Exists", "effect": effect }));
+    let tolerations: Value = default_tolerations
         .chain(items(&template["spec"]["tolerations"]).iter().cloned())
         .collect();
     let mut template = template.clone();
@@ -172,7 +172,7 @@ fn template(template: &Value, hash: Option<&str>) -> Value {
 }
 
 /// A count, or a percentage of `total` rounded up.
-fn scaled(value: &Value, total: usize, default: usize) -> usize {
+fn scaled_int_or_percent(value: &Value, total: usize, default: usize) -> usize {
     let percent = value
         .as_str()
         .and_then(|text| text.strip_suffix('%')?.parse::<u8>().ok());
@@ -185,11 +185,11 @@ fn scaled(value: &Value, total: usize, default: usize) -> usize {
 fn newest_revision<'a>(cx: &mut ReconcileContext<'a>, set: &Object) -> Option<&'a Object> {
     let revisions: Vec<&Object> = cx
         .related_including_deleted(set.key())
-        .filter(|one| cx.is(one.kind, REVISION) && pods::is_controlled(one, set))
+        .filter(|object| cx.is(object.kind, REVISION) && pods::is_controlled(object, set))
         .collect();
     let numbered = revisions
         .into_iter()
-        .filter_map(|one| Some((cx.fields(one)["revision"].as_i64()?, one)));
+        .filter_map(|revision| Some((cx.fields(revision)["revision"].as_i64()?, revision)));
     let (_, newest) = numbered.max_by_key(|(number, _)| *number)?;
     if cx.gone_since(newest.key()).is_some() {
         cx.restore(Rule("CTL-1"), newest);

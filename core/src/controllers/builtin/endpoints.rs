@@ -13,9 +13,9 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
     name: "endpoint",
     reads: &[(SERVICE, &["spec.selector", "spec.type"])],
     keys: |cx, object| {
-        let watched = cx.is(object.kind, SERVICE) || cx.is(object.kind, KIND);
+        let is_watched = cx.is(object.kind, SERVICE) || cx.is(object.kind, KIND);
         Vec::from_iter(
-            watched
+            is_watched
                 .then(|| cx.key(SERVICE, object.meta.namespace, object.meta.name))
                 .flatten(),
         )
@@ -37,8 +37,8 @@ pub(super) const ENDPOINTS: Reconciler = Reconciler {
 pub(super) const ENDPOINT_SLICES: Reconciler = Reconciler {
     name: "endpointslice",
     keys: |cx, object| {
-        let watched = cx.is(object.kind, ("discovery.k8s.io", "EndpointSlice"));
-        Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| watched))
+        let is_watched = cx.is(object.kind, ("discovery.k8s.io", "EndpointSlice"));
+        Vec::from_iter(cx.self_or_controller(object, SERVICE).filter(|_| is_watched))
     },
     sync: |cx, key| {
         let service = service_with_selector(cx, key).filter(|service| !service.meta.is_deleting())?;

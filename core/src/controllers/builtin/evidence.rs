@@ -3,7 +3,7 @@
 use crate::controllers::reconcile::kinds::{GroupKind, NODE, POD};
 
 /// The fields kept from a webhook configuration. The URL is omitted because it can contain credentials.
-const WEBHOOKS: &[&str] = &[
+const WEBHOOK_FIELDS: &[&str] = &[
     "webhooks.name",
     "webhooks.failurePolicy",
     "webhooks.clientConfig.service.name",
@@ -32,10 +32,10 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
     ),
     (
         ("admissionregistration.k8s.io", "MutatingWebhookConfiguration"),
-        WEBHOOKS,
+        WEBHOOK_FIELDS,
     ),
     (
         ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration"),
-        WEBHOOKS,
+        WEBHOOK_FIELDS,
     ),
 ];

@@ -43,16 +43,16 @@ pub(super) const JOBS: Reconciler = Reconciler {
     finalizers: &[TRACKING_FINALIZER],
     creates_pods: true,
     keys: |cx, object| {
-        let tracked = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
-        tracked
+        let tracked_pod_key = cx.has_finalizer(object, TRACKING_FINALIZER).then(|| object.key());
+        tracked_pod_key
             .into_iter()
             .chain(cx.self_or_controller(object, JOB))
             .collect()
     },
     fan_out: |cx, object| {
-        let is_over = cx.is(object.kind, JOB)
+        let is_job_done = cx.is(object.kind, JOB)
             && (cx.active(object.key()).is_none() || releases_pods(&cx.fields(object)));
-        if is_over {
+        if is_job_done {
             cx.related(object.key()).map(Object::key).collect()
         } else {
             Vec::new()
@@ -119,13 +119,14 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     if let Some(job) = cx.controller(pod) {
         let fields = cx.fields(job);
-        let running = !job.meta.is_deleting() && !releases_pods(&fields);
-        if is_external(&fields) || running && (!has_ended(pod, &fields) || awaits_index_replacement(cx, pod))
+        let is_job_running = !job.meta.is_deleting() && !releases_pods(&fields);
+        if is_external(&fields)
+            || is_job_running && (!has_ended(pod, &fields) || awaits_index_replacement(cx, pod))
         {
             return None;
         }
-        if running {
-            let status = job_policy::status_after(cx, pod, &fields);
+        if is_job_running {
+            let status = job_policy::status_patch_for_pod(cx, pod, &fields);
             cx.update(None, job, &json!({ "status": status }));
             if status["retries"].is_object() && pods::is_fully_known(cx, job, &fields) {
                 cx.update(None, pod, &json!({ "status": { "held": true } }));
@@ -133,7 +134,7 @@ fn sync_pod(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             }
         }
     }
-    cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
+    cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
     Some(())
 }
 
@@ -155,7 +156,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .iter()
             .any(|other| cx.label(other, INDEX_LABEL) == cx.label(pod, INDEX_LABEL))
         {
-            cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
+            cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         }
     }
     if let Some(rule) = job_policy::failure_rule(&fields) {
@@ -180,7 +181,7 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
             .min(parallelism),
     };
     for pod in active.iter().skip(desired) {
-        cx.remove_finalizers(Rule("CTL-7"), pod, |one| one == TRACKING_FINALIZER);
+        cx.remove_finalizers(Rule("CTL-7"), pod, |finalizer| finalizer == TRACKING_FINALIZER);
         cx.delete(Rule("CTL-4"), pod);
     }
     if active.len() >= desired {
@@ -196,18 +197,18 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         &mut template,
         &json!({ "metadata": { "finalizers": finalizers } }),
     );
-    let missing = (desired - active.len()).min(pods::BURST_REPLICAS);
+    let missing_count = (desired - active.len()).min(pods::BURST_REPLICAS);
     if !job_policy::has_index_limit(spec) {
         cx.wait_until(retry_time(status))?;
-        return (0..missing).try_for_each(|_| pods::create(cx, job, &template, ""));
+        return (0..missing_count).try_for_each(|_| pods::create(cx, job, &template, ""));
     }
     let mut next_retry = None;
-    for index in job_policy::pending_indexes(cx, &fields, &active, missing) {
+    for index in job_policy::pending_indexes(cx, &fields, &active, missing_count) {
         let index = index.to_string();
         let retry = &status["retries"][&index];
-        let due = retry_time(retry);
-        if due > cx.now {
-            next_retry = Some(due.min(next_retry.unwrap_or(due)));
+        let retry_at = retry_time(retry);
+        if retry_at > cx.now {
+            next_retry = Some(retry_at.min(next_retry.unwrap_or(retry_at)));
             continue;
         }
         let metadata =
@@ -219,14 +220,14 @@ fn sync_job(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
 }
 
 /// When the Job may create the next pod after a failure. `record` is the Job's status, or one entry of its `retries`;
-/// see [`job_policy::status_after`].
+/// see [`job_policy::status_patch_for_pod`].
 fn retry_time(record: &Value) -> Time {
     match (
         pods::count_or(&record["backoff"], 0).checked_sub(1),
         record["failedAt"].as_i64(),
     ) {
-        (Some(doublings), Some(failed)) => {
-            Time(failed) + Duration::from_secs((10 << doublings.min(6)).min(600))
+        (Some(doublings), Some(failed_at)) => {
+            Time(failed_at) + Duration::from_secs((10 << doublings.min(6)).min(600))
         }
         _ => Time::START,
     }

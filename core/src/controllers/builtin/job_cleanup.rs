@@ -16,7 +16,7 @@ pub(super) const TTL_AFTER_FINISHED: Reconciler = Reconciler {
     name: "ttl-after-finished",
     reads: &[(JOB, &["spec.ttlSecondsAfterFinished"])],
     fan_out: job_key,
-    sync: expire,
+    sync: delete_after_ttl,
     ..Reconciler::DEFAULT
 };
 
@@ -43,15 +43,16 @@ fn job_key(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
 fn finished_as_failed(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<bool> {
     let fields = cx.fields(object);
     let (spec, status) = (&fields["spec"], &fields["status"]);
-    let has = |kind: &str| {
+    let has_condition = |condition_type: &str| {
         items(&status["conditions"])
             .iter()
-            .any(|one| one["type"] == kind && one["status"] == "True")
+            .any(|condition| condition["type"] == condition_type && condition["status"] == "True")
     };
     // The simulated Job controller never writes `Complete`, and writes no `Failed` in a terminating namespace.
-    let failed = has("Failed") || !has("Complete") && job_policy::failure_rule(&fields).is_some();
+    let failed =
+        has_condition("Failed") || !has_condition("Complete") && job_policy::failure_rule(&fields).is_some();
     let succeeded = pods::count_or(&status["succeeded"], 0) >= pods::count_or(&spec["completions"], 1);
-    if !(failed || succeeded || has("Complete")) {
+    if !(failed || succeeded || has_condition("Complete")) {
         return None;
     }
     let mut owned = cx.pods_related_by(job::JOBS.name, object.key());
@@ -66,7 +67,7 @@ fn changed_job<'a>(cx: &mut ReconcileContext<'a>, key: ObjectKey) -> Option<&'a 
         .filter(|job| !cx.is_from_snapshot(job) || cx.fields(job)["status"]["backoff"].is_number())
 }
 
-fn expire(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+fn delete_after_ttl(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let job = changed_job(cx, key)?;
     let fields = cx.fields(job);
     let ttl = fields["spec"]["ttlSecondsAfterFinished"]
@@ -74,11 +75,11 @@ fn expire(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         .filter(|ttl| (0..=MAX_TTL_S).contains(ttl))?;
     finished_as_failed(cx, job)?;
     // `status.finishedAt` exists only in the simulation. It records when the TTL starts.
-    let Some(finished) = fields["status"]["finishedAt"].as_i64() else {
+    let Some(finished_at) = fields["status"]["finishedAt"].as_i64() else {
         cx.update(None, job, &json!({ "status": { "finishedAt": cx.now.0 } }));
         return None;
     };
-    cx.wait_until(Time(finished) + Duration::from_secs(ttl))?;
+    cx.wait_until(Time(finished_at) + Duration::from_secs(ttl))?;
     delete(cx, Rule("CTL-29"), job, Policy::Foreground);
     Some(())
 }
@@ -101,14 +102,14 @@ fn trim_history(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
         }
     }
     // Start times are in UTC, so they sort as text. A Job without a start time counts as the newest.
-    let order = |position: usize| {
+    let sort_key = |position: usize| {
         let (fields, job) = &history[position];
-        let started = text(&fields["status"]["startTime"]);
-        (started.is_empty(), started, cx.text(job.meta.name))
+        let start_time = text(&fields["status"]["startTime"]);
+        (start_time.is_empty(), start_time, cx.text(job.meta.name))
     };
-    let is_surplus = |one: &usize| {
+    let is_surplus = |position: &usize| {
         (0..history.len())
-            .filter(|other| order(*other) > order(*one))
+            .filter(|other| sort_key(*other) > sort_key(*position))
             .count()
             >= limit
     };

@@ -18,7 +18,7 @@ pub(super) const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-c
 const SIGKILL_EXIT_CODE: i64 = 137;
 
 /// The action of the first rule of `podFailurePolicy` that matches the failed pod, or an empty string.
-fn action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &'v Value) -> &'v str {
+fn failure_policy_action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &'v Value) -> &'v str {
     let rules = items(&spec["podFailurePolicy"]["rules"]);
     let (Facts::Pod(facts), false) = (&pod.facts, rules.is_empty()) else {
         return "";
@@ -38,15 +38,15 @@ fn action<'v>(cx: &mut ReconcileContext<'_>, pod: &Object, spec: &'v Value) -> &
         (orphaned || evicted) && pattern["type"] == "DisruptionTarget" && status == "True"
             || items(&fields["status"]["conditions"])
                 .iter()
-                .any(|one| one["type"] == pattern["type"] && one["status"] == status)
+                .any(|condition| condition["type"] == pattern["type"] && condition["status"] == status)
     };
     let matches = |rule: &&Value| match &rule["onExitCodes"] {
         Value::Null => items(&rule["onPodConditions"]).iter().any(has_condition),
         codes => {
-            let listed = items(&codes["values"])
+            let is_listed = items(&codes["values"])
                 .iter()
                 .any(|code| *code == SIGKILL_EXIT_CODE);
-            was_running && !orphaned && listed == (codes["operator"] == "In")
+            was_running && !orphaned && is_listed == (codes["operator"] == "In")
         }
     };
     rules
@@ -59,12 +59,12 @@ pub(super) fn has_index_limit(spec: &Value) -> bool {
     spec["backoffLimitPerIndex"].is_number()
 }
 
-fn index(cx: &ReconcileContext<'_>, pod: &Object) -> Option<usize> {
+fn completion_index(cx: &ReconcileContext<'_>, pod: &Object) -> Option<usize> {
     cx.label(pod, INDEX_LABEL)?.parse().ok()
 }
 
 /// Parses a list of indexes such as `1,3-5` into inclusive ranges.
-fn ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
+fn parse_index_ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
     text(list).split(',').filter_map(|range| {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
         Some((
@@ -79,39 +79,43 @@ fn ranges(list: &Value) -> impl Iterator<Item = (usize, usize)> {
 /// Some fields exist only in the simulation. `backoff` and `failedAt` are the number of failures since the last success
 /// and the time of the latest failure. Upstream keeps them in memory. `retries` has the same two values for each index.
 /// Upstream derives those from the failed pod. `failedByPolicy` means that a `FailJob` rule matched.
-pub(super) fn status_after(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
+pub(super) fn status_patch_for_pod(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Value) -> Value {
     let (spec, old) = (&job["spec"], &job["status"]);
-    let next = |counter: &Value| pods::count_or(counter, 0) + 1;
-    let index = index(cx, pod).filter(|_| has_index_limit(spec));
+    let increment = |counter: &Value| pods::count_or(counter, 0) + 1;
+    let index = completion_index(cx, pod).filter(|_| has_index_limit(spec));
     let append = |status: &mut Value, list: &str, index: usize| {
         status[list] = format!("{},{index}", text(&old[list]))
             .trim_start_matches(',')
             .into();
     };
     if pods::phase(pod) == PodPhase::Succeeded {
-        let mut status = json!({ "succeeded": next(&old["succeeded"]), "backoff": 0 });
+        let mut status = json!({ "succeeded": increment(&old["succeeded"]), "backoff": 0 });
         if let Some(index) = index {
             append(&mut status, "completedIndexes", index);
         }
         return status;
     }
-    let action = action(cx, pod, spec);
-    let counts = action != "Ignore";
-    let mut status = json!({ "backoff": next(&old["backoff"]), "failedAt": cx.now.0 });
-    if counts {
-        status["failed"] = next(&old["failed"]).into();
+    let action = failure_policy_action(cx, pod, spec);
+    let counts_as_failure = action != "Ignore";
+    let mut status = json!({ "backoff": increment(&old["backoff"]), "failedAt": cx.now.0 });
+    if counts_as_failure {
+        status["failed"] = increment(&old["failed"]).into();
     }
     if action == "FailJob" {
         status["failedByPolicy"] = true.into();
     }
     if let Some(index) = index {
-        let earlier = text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES]).parse::<u32>();
-        let (earlier, key) = (earlier.unwrap_or(0) as usize, index.to_string());
-        if action == "FailIndex" || counts && earlier >= pods::count_or(&spec["backoffLimitPerIndex"], 0) {
+        let prior_failures = text(&cx.fields(pod)["metadata"]["annotations"][INDEX_FAILURES]).parse::<u32>();
+        let (prior_failures, key) = (prior_failures.unwrap_or(0) as usize, index.to_string());
+        if action == "FailIndex"
+            || counts_as_failure && prior_failures >= pods::count_or(&spec["backoffLimitPerIndex"], 0)
+        {
             append(&mut status, "failedIndexes", index);
         } else {
-            let backoff = pods::count_or(&old["retries"][&key]["backoff"], earlier).saturating_add(1);
-            let failures = earlier.saturating_add(counts.into()).to_string();
+            let backoff = pods::count_or(&old["retries"][&key]["backoff"], prior_failures).saturating_add(1);
+            let failures = prior_failures
+                .saturating_add(counts_as_failure.into())
+                .to_string();
             status["retries"][&key] =
                 json!({ "failures": failures, "backoff": backoff, "failedAt": cx.now.0 });
         }
@@ -123,16 +127,16 @@ pub(super) fn status_after(cx: &mut ReconcileContext<'_>, pod: &Object, job: &Va
 pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     let (spec, status) = (&job["spec"], &job["status"]);
     let default_limit = if has_index_limit(spec) { usize::MAX } else { 6 };
-    let failed_indexes = ranges(&status["failedIndexes"]).fold(0, |sum: usize, (first, last)| {
+    let failed_indexes = parse_index_ranges(&status["failedIndexes"]).fold(0, |sum: usize, (first, last)| {
         sum.saturating_add(last.saturating_sub(first)).saturating_add(1)
     });
-    let ended = failed_indexes.saturating_add(pods::count_or(&status["succeeded"], 0));
+    let finished_indexes = failed_indexes.saturating_add(pods::count_or(&status["succeeded"], 0));
     if status["failedByPolicy"] == true {
         Some(Rule("CTL-27"))
     } else if pods::count_or(&status["failed"], 0) > pods::count_or(&spec["backoffLimit"], default_limit) {
         Some(Rule("CTL-8"))
     } else if failed_indexes > pods::count_or(&spec["maxFailedIndexes"], usize::MAX)
-        || failed_indexes > 0 && ended >= pods::count_or(&spec["completions"], 1)
+        || failed_indexes > 0 && finished_indexes >= pods::count_or(&spec["completions"], 1)
     {
         Some(Rule("CTL-28"))
     } else {
@@ -140,21 +144,21 @@ pub(super) fn failure_rule(job: &Value) -> Option<Rule> {
     }
 }
 
-/// The lowest indexes that have neither completed nor failed and have no active pod, up to `wanted` of them.
+/// The lowest indexes that have neither completed nor failed and have no active pod, up to `limit` of them.
 pub(super) fn pending_indexes(
     cx: &ReconcileContext<'_>,
     job: &Value,
     active: &[&Object],
-    wanted: usize,
+    limit: usize,
 ) -> Vec<usize> {
     let status = &job["status"];
-    let running = active.iter().filter_map(|pod| index(cx, pod));
+    let running = active.iter().filter_map(|pod| completion_index(cx, pod));
     let mut taken: Vec<(usize, usize)> = running.map(|index| (index, index)).collect();
     for list in ["completedIndexes", "failedIndexes"] {
-        taken.extend(ranges(&status[list]));
+        taken.extend(parse_index_ranges(&status[list]));
     }
     let (mut pending, mut index) = (Vec::new(), 0);
-    while index < pods::count_or(&job["spec"]["completions"], 1) && pending.len() < wanted {
+    while index < pods::count_or(&job["spec"]["completions"], 1) && pending.len() < limit {
         match taken
             .iter()
             .find(|(first, last)| (*first..=*last).contains(&index))

@@ -32,7 +32,7 @@ pub(super) const READS: [(GroupKind, &[&str]); 2] = [
 ];
 
 pub(super) const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
-pub(super) const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+pub(super) const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 pub(super) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// The key under which the binder indexes Available volumes that are not reserved for a claim.
@@ -45,11 +45,11 @@ pub(super) fn class_of<'a>(cx: &mut ReconcileContext<'a>, spec: &Value) -> Optio
     cx.list(STORAGE_CLASS, None)
         .find(|class| match spec["storageClassName"].as_str() {
             Some(name) => cx.text(class.meta.name) == name,
-            None => cx.fields(class)["metadata"]["annotations"][DEFAULT_CLASS] == "true",
+            None => cx.fields(class)["metadata"]["annotations"][DEFAULT_CLASS_ANNOTATION] == "true",
         })
 }
 
-fn bytes(quantity: &Value) -> Option<i64> {
+fn parse_bytes(quantity: &Value) -> Option<i64> {
     quantity
         .as_i64()
         .or_else(|| Some(Quantity::parse(quantity.as_str()?).ok()?.value()))
@@ -65,45 +65,57 @@ pub(super) fn best_volume<'a>(
     candidates: &mut dyn Iterator<Item = &'a Object>,
 ) -> Option<&'a Object> {
     let fields = cx.fields(claim);
-    let wanted = &fields["spec"];
-    let size = bytes(&wanted["resources"]["requests"]["storage"])?;
-    let class = class_of(cx, wanted);
-    let delayed = class.is_some_and(|class| cx.fields(class)["volumeBindingMode"] == "WaitForFirstConsumer");
+    let claim_spec = &fields["spec"];
+    let size = parse_bytes(&claim_spec["resources"]["requests"]["storage"])?;
+    let class = class_of(cx, claim_spec);
+    let delay_binding =
+        class.is_some_and(|class| cx.fields(class)["volumeBindingMode"] == "WaitForFirstConsumer");
     let class = class
-        .map_or(text(&wanted["storageClassName"]), |class| {
+        .map_or(text(&claim_spec["storageClassName"]), |class| {
             cx.text(class.meta.name)
         })
         .to_string();
-    let selector = placement::label_selector(cx, &wanted["selector"], &wanted["selector"]["matchLabels"]);
+    let selector = placement::label_selector(
+        cx,
+        &claim_spec["selector"],
+        &claim_spec["selector"]["matchLabels"],
+    );
     let mut best = None;
     for volume in candidates {
         let fields = cx.fields(volume);
-        let offered = &fields["spec"];
+        let volume_spec = &fields["spec"];
         let (modes, capacity) = (
-            items(&offered["accessModes"]),
-            bytes(&offered["capacity"]["storage"]),
+            items(&volume_spec["accessModes"]),
+            parse_bytes(&volume_spec["capacity"]["storage"]),
         );
-        let is_reserved = cx.referenced_key(CLAIM, &offered["claimRef"]) == Some(claim.key())
-            || wanted["volumeName"] == cx.text(volume.meta.name);
-        let rank = (!is_reserved, if delayed { 0 } else { modes.len() }, capacity);
+        let is_reserved = cx.referenced_key(CLAIM, &volume_spec["claimRef"]) == Some(claim.key())
+            || claim_spec["volumeName"] == cx.text(volume.meta.name);
+        let rank = (
+            !is_reserved,
+            if delay_binding { 0 } else { modes.len() },
+            capacity,
+        );
         let is_compatible = fields["status"]["phase"] == "Available"
             && !volume.meta.is_deleting()
             && capacity >= Some(size)
-            && items(&wanted["accessModes"])
+            && items(&claim_spec["accessModes"])
                 .iter()
                 .all(|mode| modes.contains(mode))
-            && (wanted["volumeMode"] == "Block") == (offered["volumeMode"] == "Block")
-            && text(&wanted["volumeAttributesClassName"]) == text(&offered["volumeAttributesClassName"]);
+            && (claim_spec["volumeMode"] == "Block") == (volume_spec["volumeMode"] == "Block")
+            && text(&claim_spec["volumeAttributesClassName"])
+                == text(&volume_spec["volumeAttributesClassName"]);
         if !is_compatible || best.is_some_and(|(best, _)| best <= rank) {
             continue;
         }
-        let is_selected = offered["claimRef"].is_null()
-            && text(&wanted["volumeName"]).is_empty()
-            && text(&offered["storageClassName"]) == class
+        let is_selected = volume_spec["claimRef"].is_null()
+            && text(&claim_spec["volumeName"]).is_empty()
+            && text(&volume_spec["storageClassName"]) == class
             && selector
                 .as_ref()
                 .is_none_or(|selector| selector.matches(&volume.meta.labels));
-        if is_reserved || is_selected && (!delayed || consumer.is_some_and(|pod| can_reach(cx, pod, offered)))
+        if is_reserved
+            || is_selected
+                && (!delay_binding || consumer.is_some_and(|pod| can_access_volume(cx, pod, volume_spec)))
         {
             best = Some((rank, volume));
         }
@@ -111,9 +123,9 @@ pub(super) fn best_volume<'a>(
     best.map(|(_, volume)| volume)
 }
 
-/// Whether some node can run the pod and also matches the volume's node affinity. `volume` is the volume's spec.
-fn can_reach(cx: &mut ReconcileContext<'_>, pod: &Object, volume: &Value) -> bool {
-    let required = &volume["nodeAffinity"]["required"];
+/// Whether some node can run the pod and also matches the volume's node affinity.
+fn can_access_volume(cx: &mut ReconcileContext<'_>, pod: &Object, volume_spec: &Value) -> bool {
+    let required = &volume_spec["nodeAffinity"]["required"];
     required.is_null()
         || cx.list_including_deleted(NODE, None).next().is_none()
         || cx

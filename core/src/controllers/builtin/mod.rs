@@ -48,15 +48,15 @@ pub(super) const RECONCILERS: &[Reconciler] = &[
 ];
 
 /// All reconcilers, including the one for operators, which cannot be selected by name.
-fn declarations() -> impl Iterator<Item = &'static Reconciler> {
+fn all_reconcilers() -> impl Iterator<Item = &'static Reconciler> {
     RECONCILERS.iter().chain([&operators::OPERATORS])
 }
 
 /// Returns `name` with a static lifetime, if a reconciler has that name.
 pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
-    declarations()
+    all_reconcilers()
         .map(|reconciler| reconciler.name)
-        .find(|known| *known == name)
+        .find(|known_name| *known_name == name)
 }
 
 /// The allow-list of fields outside `metadata` that controllers read, as dotted paths.
@@ -65,8 +65,8 @@ pub(crate) fn reconciler_named(name: &str) -> Option<&'static str> {
 /// selects only the presence of a value. The suffix `?` selects a field only if the array element has another selected
 /// field.
 pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
-    let reads = declarations()
-        .flat_map(|one| one.reads)
+    let reads = all_reconcilers()
+        .flat_map(|reconciler| reconciler.reads)
         .chain(pods::READS)
         .chain(evidence::READS)
         .chain(references::READS)
@@ -77,10 +77,10 @@ pub fn fields_read() -> impl Iterator<Item = (GroupKind, &'static str)> {
 
 /// The allow-list of annotations that controllers read.
 pub fn annotations_read() -> impl Iterator<Item = &'static str> {
-    declarations()
+    all_reconcilers()
         .flat_map(|one| one.annotations)
         .chain(pods::ANNOTATIONS)
-        .chain(&[super::limits::AUTO_UPDATE])
+        .chain(&[super::limits::AUTO_UPDATE_ANNOTATION])
         .copied()
 }
 
@@ -88,19 +88,22 @@ pub fn annotations_read() -> impl Iterator<Item = &'static str> {
 /// are an exception: their schemas make them too large to request in full, and only one check in `LIMITS` reads a field
 /// of theirs.
 pub fn needs_body(group: &str, kind: &str) -> bool {
-    (group, kind) != super::kinds::CRD && fields_read().any(|(read, _)| read == (group, kind))
+    (group, kind) != super::kinds::CRD && fields_read().any(|(group_kind, _)| group_kind == (group, kind))
 }
 
 /// Whether a selected reconciler is responsible for this finalizer.
-pub(crate) fn is_removed_by(config: &crate::model::Config, finalizer: &str) -> bool {
-    owner_of(finalizer)
+pub(crate) fn is_finalizer_handled(config: &crate::model::Config, finalizer: &str) -> bool {
+    finalizer_owner(finalizer)
         .zip(config.selected())
         .is_some_and(|(owner, selected)| selected.contains(owner.name))
 }
 
 /// The reconciler that removes this finalizer.
-fn owner_of(finalizer: &str) -> Option<&'static Reconciler> {
-    RECONCILERS
-        .iter()
-        .find(|one| one.finalizers.iter().any(|prefix| finalizer.starts_with(prefix)))
+fn finalizer_owner(finalizer: &str) -> Option<&'static Reconciler> {
+    RECONCILERS.iter().find(|reconciler| {
+        reconciler
+            .finalizers
+            .iter()
+            .any(|prefix| finalizer.starts_with(prefix))
+    })
 }

@@ -8,20 +8,20 @@ use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 use serde_json::Value;
 
-const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
-const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
+const ACCOUNT_NAME_ANNOTATION: &str = "kubernetes.io/service-account.name";
+const ACCOUNT_UID_ANNOTATION: &str = "kubernetes.io/service-account.uid";
 
 pub(super) const SERVICE_ACCOUNTS: Reconciler = Reconciler {
     name: "serviceaccount",
     keys: |cx, object| default_key(cx, object, SERVICE_ACCOUNT, "default"),
-    sync: ensure,
+    sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
 
 pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
     name: "root-ca-cert-publisher",
     keys: |cx, object| default_key(cx, object, ("", "ConfigMap"), "kube-root-ca.crt"),
-    sync: ensure,
+    sync: ensure_exists,
     ..Reconciler::DEFAULT
 };
 
@@ -29,20 +29,20 @@ pub(super) const ROOT_CA_PUBLISHER: Reconciler = Reconciler {
 /// so that the metadata of Secrets is enough.
 pub(super) const TOKENS: Reconciler = Reconciler {
     name: "serviceaccount-token",
-    annotations: &[ACCOUNT_NAME, ACCOUNT_UID],
+    annotations: &[ACCOUNT_NAME_ANNOTATION, ACCOUNT_UID_ANNOTATION],
     keys: |cx, object| {
         if !cx.is(object.kind, ("", "Secret")) {
             return Vec::from_iter(cx.is(object.kind, SERVICE_ACCOUNT).then(|| object.key()));
         }
         let fields = cx.fields(object);
-        let name = fields["metadata"]["annotations"][ACCOUNT_NAME].as_str();
+        let name = fields["metadata"]["annotations"][ACCOUNT_NAME_ANNOTATION].as_str();
         Vec::from_iter(name.and_then(|name| cx.key_named(SERVICE_ACCOUNT, object.meta.namespace, name)))
     },
     sync: |cx, key| {
         let account = cx.get(key).filter(|account| !cx.is_from_snapshot(account));
         for secret in cx.related(key) {
             let fields = cx.fields(secret);
-            let uid = fields["metadata"]["annotations"][ACCOUNT_UID].as_str();
+            let uid = fields["metadata"]["annotations"][ACCOUNT_UID_ANNOTATION].as_str();
             if cx.gone_since(key).is_some()
                 || account
                     .zip(uid)
@@ -71,7 +71,7 @@ fn default_key(
 }
 
 /// Creates the object if it is known not to exist.
-fn ensure(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+fn ensure_exists(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     cx.gone_since(key)?;
     let object = cx.new_object(key, &Value::Null);
     cx.create(Rule("CTL-20"), object, &Value::Null);

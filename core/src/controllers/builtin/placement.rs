@@ -32,33 +32,35 @@ pub(crate) fn label_selector(
     let labels = labels
         .map(|(key, value)| (cx.name(key), cx.name(text(value))))
         .collect();
-    let expressions = items(&value["matchExpressions"]).iter().map(|one| Expression {
-        key: cx.name(text(&one["key"])),
-        operator: Operator::parse(
-            alloc::sync::Arc::make_mut(&mut cx.cluster.names),
-            text(&one["operator"]),
-        ),
-        values: items(&one["values"])
-            .iter()
-            .map(|value| cx.name(text(value)))
-            .collect(),
-    });
+    let expressions = items(&value["matchExpressions"])
+        .iter()
+        .map(|expression| Expression {
+            key: cx.name(text(&expression["key"])),
+            operator: Operator::parse(
+                alloc::sync::Arc::make_mut(&mut cx.cluster.names),
+                text(&expression["operator"]),
+            ),
+            values: items(&expression["values"])
+                .iter()
+                .map(|value| cx.name(text(value)))
+                .collect(),
+        });
     Some(LabelSelector {
         labels,
         expressions: expressions.collect(),
     })
-    .filter(|selector| !selector.is_empty() && selector.invalid().is_none())
+    .filter(|selector| !selector.is_empty() && selector.invalid_expression().is_none())
 }
 
 pub(super) fn tolerations(cx: &mut ReconcileContext<'_>, spec: &Value) -> List<Toleration> {
-    let toleration = |one: &Value| Toleration {
-        key: cx.name(text(&one["key"])),
-        operator: TolerationOperator::parse(text(&one["operator"])),
-        value: cx.name(text(&one["value"])),
-        effect: cx.name(text(&one["effect"])),
-        seconds: one["tolerationSeconds"].as_i64(),
+    let parse_toleration = |entry: &Value| Toleration {
+        key: cx.name(text(&entry["key"])),
+        operator: TolerationOperator::parse(text(&entry["operator"])),
+        value: cx.name(text(&entry["value"])),
+        effect: cx.name(text(&entry["effect"])),
+        seconds: entry["tolerationSeconds"].as_i64(),
     };
-    items(&spec["tolerations"]).iter().map(toleration).collect()
+    items(&spec["tolerations"]).iter().map(parse_toleration).collect()
 }
 
 pub(super) fn taints(node: &Object) -> &[Taint] {
@@ -92,7 +94,7 @@ pub(super) fn fits(cx: &mut ReconcileContext<'_>, spec: &Value, node: &Object, e
         && taints.iter().all(|taint| {
             tolerations
                 .iter()
-                .any(|one| tolerates(one, taint, names_for_comparison(cx.cluster)))
+                .any(|toleration| tolerates(toleration, taint, names_for_comparison(cx.cluster)))
         })
 }
 
@@ -102,10 +104,10 @@ pub(crate) fn matches_terms(cx: &ReconcileContext<'_>, selector: &Value, node: &
     let term_matches = |term: &Value| {
         items(&term["matchExpressions"])
             .iter()
-            .all(|one| satisfies(cx.label(node, text(&one["key"])), one))
+            .all(|requirement| satisfies(cx.label(node, text(&requirement["key"])), requirement))
             && items(&term["matchFields"])
                 .iter()
-                .all(|one| satisfies(Some(cx.text(node.meta.name)), one))
+                .all(|requirement| satisfies(Some(cx.text(node.meta.name)), requirement))
     };
     terms.is_empty() || terms.iter().any(term_matches)
 }
@@ -121,14 +123,18 @@ pub(super) fn may_run_on(cx: &mut ReconcileContext<'_>, pod: &Object, node: &Obj
 
 /// Evaluates a `NodeSelectorRequirement`.
 fn satisfies(value: Option<&str>, requirement: &Value) -> bool {
-    let listed = value.is_some_and(|value| items(&requirement["values"]).iter().any(|one| one == value));
-    let number = |text: &str| text.parse::<i64>().ok();
+    let is_listed = value.is_some_and(|value| {
+        items(&requirement["values"])
+            .iter()
+            .any(|candidate| candidate == value)
+    });
+    let parse_number = |text: &str| text.parse::<i64>().ok();
     let numbers = value
-        .and_then(number)
-        .zip(number(text(&requirement["values"][0])));
+        .and_then(parse_number)
+        .zip(parse_number(text(&requirement["values"][0])));
     match text(&requirement["operator"]) {
-        "In" => listed,
-        "NotIn" => !listed,
+        "In" => is_listed,
+        "NotIn" => !is_listed,
         "Exists" => value.is_some(),
         "DoesNotExist" => value.is_none(),
         "Gt" => numbers.is_some_and(|(value, bound)| value > bound),

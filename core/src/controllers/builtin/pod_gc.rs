@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 /// The time from a node's removal until its pods are deleted: upstream's `quarantineTime` of 40 s plus its
 /// `gcCheckPeriod` of 20 s.
-pub(super) const DELAY: Duration = Duration::from_secs(60);
+pub(super) const ORPHAN_DELETION_DELAY: Duration = Duration::from_secs(60);
 
 pub(super) const POD_GC: Reconciler = Reconciler {
     name: "podgc",
@@ -37,23 +37,25 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     } else {
         // If a scenario has no Nodes at all, its pods are not treated as orphaned.
         cx.list_including_deleted(NODE, None).next()?;
-        cx.wait_until(cx.gone_since(key)? + DELAY)?;
+        cx.wait_until(cx.gone_since(key)? + ORPHAN_DELETION_DELAY)?;
     }
     // Skip a replacement pod whose template sets `nodeName` to the missing node. It would otherwise be deleted and
     // recreated forever.
-    let gone = cx.gone_since(key);
+    let node_removed_at = cx.gone_since(key);
     for pod in cx.related(key) {
-        let replacement = pod
-            .meta
-            .creation_timestamp
-            .zip(gone)
-            .is_some_and(|(created, gone)| created >= (gone + DELAY).as_stored());
-        let due = if pod.meta.is_deleting() {
+        let is_replacement =
+            pod.meta
+                .creation_timestamp
+                .zip(node_removed_at)
+                .is_some_and(|(created_at, removed_at)| {
+                    created_at >= (removed_at + ORPHAN_DELETION_DELAY).as_stored()
+                });
+        let should_delete = if pod.meta.is_deleting() {
             !pod.meta.grace_period_is_zero()
         } else {
-            node.is_none() && !replacement
+            node.is_none() && !is_replacement
         };
-        if due {
+        if should_delete {
             cx.delete_with(
                 Rule("CTL-9"),
                 pod,

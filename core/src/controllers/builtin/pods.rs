@@ -99,16 +99,16 @@ pub fn is_healthy(pod: &Object) -> bool {
 
 /// Whether two pods have controllers of the same kind and name, and the same revision.
 pub fn have_same_template(cluster: &Cluster, left: &Object, right: &Object) -> bool {
-    let template = |pod: &Object| {
+    let template_identity = |pod: &Object| {
         let revision = pod
             .meta
             .labels
             .iter()
-            .find(|(key, _)| cluster.names.is(*key, REVISION_LABEL));
+            .find(|(key, _)| cluster.names.text_equals(*key, REVISION_LABEL));
         let owner = controller_of(pod).map(|owner| (owner.kind, owner.name));
         (pod.meta.namespace, owner, revision.copied())
     };
-    template(left) == template(right)
+    template_identity(left) == template_identity(right)
 }
 
 /// Maps a workload to itself, a dependent to its controller, and an orphaned pod to a key with its namespace and an

@@ -8,11 +8,11 @@ use serde_json::Value;
 
 const CONFIG_MAP: GroupKind = ("", "ConfigMap");
 const SECRET: GroupKind = ("", "Secret");
-const CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
+const STORAGE_CLASS: GroupKind = ("storage.k8s.io", "StorageClass");
 pub(crate) const PRIORITY_CLASS: GroupKind = ("scheduling.k8s.io", "PriorityClass");
 
 /// The kinds that have a pod template.
-pub(crate) const WORKLOADS: [GroupKind; 7] = [
+pub(crate) const WORKLOAD_KINDS: [GroupKind; 7] = [
     DEPLOYMENT,
     REPLICA_SET,
     STATEFUL_SET,
@@ -46,17 +46,17 @@ pub(crate) enum Purpose {
 /// name.
 type Reference = (GroupKind, Purpose, &'static str, &'static str);
 
-/// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE`) and from a
-/// CronJob (`JOB_TEMPLATE`). Each row is a [`Reference`], and may end with the name of the field that marks the
+/// Declares the references in a pod spec, and the paths to read for them from a workload (`TEMPLATE_FIELDS`) and from a
+/// CronJob (`JOB_TEMPLATE_FIELDS`). Each row is a [`Reference`], and may end with the name of the field that marks the
 /// reference as optional.
 macro_rules! pod_references {
     ($($kind:expr, $purpose:ident, $path:literal, $name:literal $(, $optional:literal)?;)*) => {
         const POD_REFERENCES: &[Reference] = &[$(($kind, Purpose::$purpose, $path, $name)),*];
-        const TEMPLATE: &[&str] = &[$(
+        const TEMPLATE_FIELDS: &[&str] = &[$(
             concat!("spec.template.spec.", $path, $name),
             $(concat!("spec.template.spec.", $path, $optional),)?
         )*];
-        const JOB_TEMPLATE: &[&str] = &[$(
+        const JOB_TEMPLATE_FIELDS: &[&str] = &[$(
             concat!("spec.jobTemplate.spec.template.spec.", $path, $name),
             $(concat!("spec.jobTemplate.spec.template.spec.", $path, $optional),)?
         )*];
@@ -83,15 +83,15 @@ pod_references! {
     CONFIG_MAP, Startup, "initContainers.env.valueFrom.configMapKeyRef.", "name", "optional";
     SECRET, Startup, "initContainers.env.valueFrom.secretKeyRef.", "name", "optional";
     SECRET, ImagePull, "imagePullSecrets.", "name";
-    CLASS, Provisioning, "volumes.ephemeral.volumeClaimTemplate.spec.", "storageClassName";
+    STORAGE_CLASS, Provisioning, "volumes.ephemeral.volumeClaimTemplate.spec.", "storageClassName";
 }
 
 /// The references in the spec of a StatefulSet or a claim.
 const SPEC_REFERENCES: &[Reference] = &[
     (SERVICE, Purpose::Dns, "", "serviceName"),
-    (CLASS, Purpose::Provisioning, "", "storageClassName"),
+    (STORAGE_CLASS, Purpose::Provisioning, "", "storageClassName"),
     (
-        CLASS,
+        STORAGE_CLASS,
         Purpose::Provisioning,
         "volumeClaimTemplates.spec.",
         "storageClassName",
@@ -99,14 +99,14 @@ const SPEC_REFERENCES: &[Reference] = &[
 ];
 
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (DEPLOYMENT, TEMPLATE),
-    (REPLICA_SET, TEMPLATE),
-    (STATEFUL_SET, TEMPLATE),
+    (DEPLOYMENT, TEMPLATE_FIELDS),
+    (REPLICA_SET, TEMPLATE_FIELDS),
+    (STATEFUL_SET, TEMPLATE_FIELDS),
     (STATEFUL_SET, &["spec.serviceName"]),
-    (DAEMON_SET, TEMPLATE),
-    (REPLICATION_CONTROLLER, TEMPLATE),
-    (JOB, TEMPLATE),
-    (("batch", "CronJob"), JOB_TEMPLATE),
+    (DAEMON_SET, TEMPLATE_FIELDS),
+    (REPLICATION_CONTROLLER, TEMPLATE_FIELDS),
+    (JOB, TEMPLATE_FIELDS),
+    (("batch", "CronJob"), JOB_TEMPLATE_FIELDS),
 ];
 
 /// Whether a workload can refer to an object of this kind.
@@ -116,10 +116,10 @@ pub(crate) fn can_be_referenced(cx: &ReconcileContext<'_>, object: &Object) -> b
 }
 
 /// The objects that a workload, a new pod or a claim requires: all of them, or those for one purpose.
-pub(crate) fn required(
+pub(crate) fn required_objects(
     cx: &mut ReconcileContext<'_>,
     object: &Object,
-    only: Option<Purpose>,
+    purpose_filter: Option<Purpose>,
 ) -> Vec<(ObjectKey, Purpose)> {
     let fields = cx.fields(object);
     let spec = &fields["spec"];
@@ -131,14 +131,14 @@ pub(crate) fn required(
     let mut found = Vec::new();
     for (references, spec) in [(POD_REFERENCES, pod_spec), (SPEC_REFERENCES, spec)] {
         for &(kind, purpose, path, key) in references {
-            if only.is_some_and(|only| only != purpose) {
+            if purpose_filter.is_some_and(|selected| selected != purpose) {
                 continue;
             }
-            let holders = select(spec, path).into_iter();
-            for reference in holders.flat_map(|holder| {
-                holder
+            let parents = select(spec, path).into_iter();
+            for reference in parents.flat_map(|parent| {
+                parent
                     .as_array()
-                    .map_or(core::slice::from_ref(holder), Vec::as_slice)
+                    .map_or(core::slice::from_ref(parent), Vec::as_slice)
             }) {
                 // Skip the `default` ServiceAccount, because its controller recreates it at once.
                 let name = reference.get(key).and_then(Value::as_str).filter(|name| {
@@ -156,7 +156,7 @@ pub(crate) fn required(
 
 /// The missing objects that make admission reject the workload's new pods.
 pub(crate) fn missing_for_admission(cx: &mut ReconcileContext<'_>, workload: &Object) -> Vec<ObjectKey> {
-    let required = required(cx, workload, Some(Purpose::Admission)).into_iter();
+    let required = required_objects(cx, workload, Some(Purpose::Admission)).into_iter();
     let keys = required.map(|(key, _)| key);
     // Every cluster has the system PriorityClasses, and no other class may have their prefix.
     let is_built_in =

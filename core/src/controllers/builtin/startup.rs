@@ -1,6 +1,6 @@
 //! Decides whether a new pod becomes ready.
 
-use super::references::{Purpose, is_missing_config_map, required};
+use super::references::{Purpose, is_missing_config_map, required_objects};
 use super::{placement, pods, volumes};
 use crate::controllers::reconcile::{ReconcileContext, kinds::*};
 use crate::object::{Name, Object};
@@ -53,7 +53,7 @@ pub(crate) fn startup_blocker(cx: &mut ReconcileContext<'_>, pod: &Object) -> Op
     if let Some(blocker) = storage_blocker(cx, pod, &claims) {
         return Some(blocker);
     }
-    for (key, _) in required(cx, pod, Some(Purpose::Startup)) {
+    for (key, _) in required_objects(cx, pod, Some(Purpose::Startup)) {
         if cx.gone_since(key).is_some() || is_missing_config_map(cx, key) {
             return Some(StartupBlocker::ConfigurationMissing);
         }
@@ -86,26 +86,28 @@ fn storage_blocker(
     pod: &Object,
     claims: &[&Object],
 ) -> Option<StartupBlocker> {
-    let mut with_affinity: Vec<Arc<Value>> = Vec::new();
+    let mut volumes_with_affinity: Vec<Arc<Value>> = Vec::new();
     for claim in claims {
         if let Some(volume) = volume_of(cx, claim) {
-            with_affinity.extend(Some(cx.fields(volume)).filter(|fields| node_affinity(fields).is_object()));
+            volumes_with_affinity
+                .extend(Some(cx.fields(volume)).filter(|fields| node_affinity(fields).is_object()));
         }
     }
-    with_affinity.first()?;
+    volumes_with_affinity.first()?;
     cx.list_including_deleted(NODE, None).next()?;
     let fields = cx.fields(pod);
     let is_reachable = cx.list(NODE, None).any(|node| {
-        with_affinity
+        volumes_with_affinity
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
             && placement::fits(cx, &fields["spec"], node, &[Name::NO_SCHEDULE, Name::NO_EXECUTE])
     });
     // If no known node matches the volumes' node affinity, the snapshot may just omit the node that does.
-    let is_known = cx.list_including_deleted(NODE, None).any(|node| {
-        with_affinity
+    let has_matching_node = cx.list_including_deleted(NODE, None).any(|node| {
+        volumes_with_affinity
             .iter()
             .all(|volume| placement::matches_terms(cx, node_affinity(volume), node))
     });
-    (is_known && !is_reachable && pods::node(pod) == Name::EMPTY).then_some(StartupBlocker::VolumeUnreachable)
+    (has_matching_node && !is_reachable && pods::node(pod) == Name::EMPTY)
+        .then_some(StartupBlocker::VolumeUnreachable)
 }

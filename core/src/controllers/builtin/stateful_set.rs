@@ -54,17 +54,20 @@ fn fan_out(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     if !cx.is(object.kind, CLAIM) || cx.gone_since(object.key()).is_none() {
         return pods::adopters(cx, object, STATEFUL_SET);
     }
-    let claim = cx.text(object.meta.name);
+    let claim_name = cx.text(object.meta.name);
     // A claim is named TEMPLATE-POD, and a pod is named SET-ORDINAL.
-    let key = |kind, name| cx.key(kind, object.meta.namespace, cx.cluster.names.find(name)?);
-    let pods = claim.match_indices('-').map(|(at, _)| &claim[at + 1..]);
-    pods.filter(|pod| {
-        key(POD, pod)
-            .and_then(|pod| cx.get(pod))
-            .is_none_or(|pod| !cx.is_from_snapshot(pod))
-    })
-    .filter_map(|pod| key(STATEFUL_SET, pod.rsplit_once('-')?.0))
-    .collect()
+    let key_for = |kind, name| cx.key(kind, object.meta.namespace, cx.cluster.names.find(name)?);
+    let pod_names = claim_name
+        .match_indices('-')
+        .map(|(index, _)| &claim_name[index + 1..]);
+    pod_names
+        .filter(|pod| {
+            key_for(POD, pod)
+                .and_then(|pod| cx.get(pod))
+                .is_none_or(|pod| !cx.is_from_snapshot(pod))
+        })
+        .filter_map(|pod| key_for(STATEFUL_SET, pod.rsplit_once('-')?.0))
+        .collect()
 }
 
 fn ordinal(cx: &ReconcileContext<'_>, set: &Object, pod: &Object) -> Option<usize> {
@@ -104,8 +107,8 @@ fn restore_revision(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()>
         key.namespace,
         fields["status"]["updateRevision"].as_str()?,
     )?;
-    let missing = !set.meta.is_deleting() && cx.has_seen(key.kind) && cx.get(key).is_none();
-    if missing || cx.gone_since(key).is_some() {
+    let is_missing = !set.meta.is_deleting() && cx.has_seen(key.kind) && cx.get(key).is_none();
+    if is_missing || cx.gone_since(key).is_some() {
         let mut revision = cx.new_object(key, &Value::Null);
         revision.meta.owner_references = [controller_reference(cx.cluster, set)].into_iter().collect();
         cx.create(Rule("CTL-1"), revision, &Value::Null);
@@ -117,21 +120,21 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     restore_revision(cx, key);
     let (set, fields) = pods::workload_to_sync(cx, key)?;
     let spec = &fields["spec"];
-    let [current, update] = revisions(cx, set, &fields["status"])?;
+    let [current_revision, update_revision] = revisions(cx, set, &fields["status"])?;
     let owned = pods::claim_pods(cx, set, |cx, pod| ordinal(cx, set, pod).is_some())?;
     let owned: SortedMap<usize, &Object> = owned
         .into_iter()
         .filter_map(|pod| Some((ordinal(cx, set, pod)?, pod)))
         .collect();
     let start = pods::count_or(&spec["ordinals"]["start"], 0);
-    let desired = start..start + pods::count_or(&spec["replicas"], 1);
+    let desired_ordinals = start..start + pods::count_or(&spec["replicas"], 1);
     let partition = start + pods::count_or(&spec["updateStrategy"]["rollingUpdate"]["partition"], 0);
     let ordered = spec["podManagementPolicy"] != "Parallel";
     let delete_surplus = |cx: &mut ReconcileContext<'_>| {
         let surplus = owned
             .iter()
             .rev()
-            .filter(|(ordinal, _)| !desired.contains(ordinal));
+            .filter(|(ordinal, _)| !desired_ordinals.contains(ordinal));
         for (&ordinal, pod) in surplus {
             update_claim_owners(cx, set, spec, ordinal, pod, true);
             cx.delete(Rule("CTL-4"), pod);
@@ -146,7 +149,7 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if deletes_first {
         delete_surplus(cx)?;
     }
-    for ordinal in desired.clone().take(owned.len() + pods::BURST_REPLICAS) {
+    for ordinal in desired_ordinals.clone().take(owned.len() + pods::BURST_REPLICAS) {
         let pod = owned.get(&ordinal).copied();
         match pod {
             None => {
@@ -155,7 +158,11 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
                     set,
                     spec,
                     ordinal,
-                    if ordinal < partition { &current } else { &update },
+                    if ordinal < partition {
+                        &current_revision
+                    } else {
+                        &update_revision
+                    },
                 );
             }
             Some(pod) if pods::phase(pod).is_finished() => cx.delete(Rule("CTL-5"), pod),
@@ -172,12 +179,12 @@ fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     if !deletes_first {
         delete_surplus(cx)?;
     }
-    if spec["updateStrategy"]["type"] == "OnDelete" || update.is_empty() {
+    if spec["updateStrategy"]["type"] == "OnDelete" || update_revision.is_empty() {
         return None;
     }
-    for ordinal in (partition..desired.end).rev() {
+    for ordinal in (partition..desired_ordinals.end).rev() {
         let pod = owned.get(&ordinal)?;
-        if cx.label(pod, pods::REVISION_LABEL) != Some(&update) {
+        if cx.label(pod, pods::REVISION_LABEL) != Some(&update_revision) {
             cx.delete(Rule("CTL-5"), pod);
             break;
         }
@@ -195,7 +202,7 @@ fn claims<'v>(
     spec: &'v Value,
     ordinal: usize,
 ) -> Vec<(ObjectKey, &'v Value)> {
-    let claim = |template: &'v Value| {
+    let claim_for_template = |template: &'v Value| {
         let name = format!(
             "{}-{}-{ordinal}",
             text(&template["metadata"]["name"]),
@@ -205,7 +212,7 @@ fn claims<'v>(
     };
     items(&spec["volumeClaimTemplates"])
         .iter()
-        .filter_map(claim)
+        .filter_map(claim_for_template)
         .collect()
 }
 
@@ -268,15 +275,18 @@ fn update_claim_owners(
     for (key, _) in claims(cx, set, spec, ordinal) {
         let Some(claim) = cx.active(key) else { continue };
         let mut references = claim.meta.owner_references.to_vec();
-        references.retain(|one| one.uid != set.meta.uid && one.uid != pod.meta.uid);
-        if references.iter().all(|one| one.controller != Some(true)) {
+        references.retain(|reference| reference.uid != set.meta.uid && reference.uid != pod.meta.uid);
+        if references
+            .iter()
+            .all(|reference| reference.controller != Some(true))
+        {
             references.extend(owner.map(|owner| controller_reference(cx.cluster, owner)));
         }
         let before = &claim.meta.owner_references;
         if references.len() != before.len()
             || references
                 .iter()
-                .any(|one| before.iter().all(|old| old.uid != one.uid))
+                .any(|reference| before.iter().all(|old| old.uid != reference.uid))
         {
             let owner_references = Some(OwnerPatch::Replace(references.into()));
             cx.patch(

@@ -33,7 +33,7 @@ pub(super) const PVC_PROTECTION: Reconciler = Reconciler {
             claim_keys(cx, object)
         }
     },
-    sync: protect_claim,
+    sync: sync_claim_protection,
     ..Reconciler::DEFAULT
 };
 
@@ -45,11 +45,12 @@ pub(super) const PV_PROTECTION: Reconciler = Reconciler {
     sync: |cx, key| {
         let volume = protect_or_get_terminating(cx, key, VOLUME_FINALIZER)?;
         let fields = cx.fields(volume);
-        let bound = match fields["status"]["phase"].as_str() {
+        let is_bound = match fields["status"]["phase"].as_str() {
             Some(phase) => phase == "Bound",
             None => fields["spec"]["claimRef"].is_object() || fields["spec"].is_null() && cx.gaps.is_some(),
         };
-        (!bound).then(|| cx.remove_finalizers(Rule("CTL-11"), volume, |one| one == VOLUME_FINALIZER))
+        (!is_bound)
+            .then(|| cx.remove_finalizers(Rule("CTL-11"), volume, |finalizer| finalizer == VOLUME_FINALIZER))
     },
     ..Reconciler::DEFAULT
 };
@@ -60,9 +61,9 @@ pub(super) const EPHEMERAL_VOLUMES: Reconciler = Reconciler {
     sync: |cx, key| {
         let pod = cx.active(key)?;
         for Mount { claim, template } in mounts(cx, pod) {
-            let missing =
+            let is_missing =
                 cx.gone_since(claim).is_some() || cx.get(claim).is_none() && !cx.is_from_snapshot(pod);
-            if let Some(template) = template.filter(|_| missing) {
+            if let Some(template) = template.filter(|_| is_missing) {
                 create_claim(cx, claim, &template, Some(pod));
             }
         }
@@ -84,7 +85,7 @@ pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> 
         return Vec::new();
     }
     let fields = cx.fields(pod);
-    let mount = |volume: &Value| {
+    let to_mount = |volume: &Value| {
         let template = volume["ephemeral"].get("volumeClaimTemplate").cloned();
         let name = match template {
             Some(_) => &format!("{}-{}", cx.text(pod.meta.name), text(&volume["name"])),
@@ -97,17 +98,17 @@ pub(crate) fn mounts(cx: &mut ReconcileContext<'_>, pod: &Object) -> Vec<Mount> 
     };
     items(&fields["spec"]["volumes"])
         .iter()
-        .filter_map(mount)
+        .filter_map(to_mount)
         .collect()
 }
 
 /// Maps a claim to itself and a pod to its claims.
 pub(super) fn claim_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
-    let own = cx.is(object.kind, CLAIM).then(|| object.key());
+    let own_key = cx.is(object.kind, CLAIM).then(|| object.key());
     mounts(cx, object)
         .iter()
         .map(|mount| mount.claim)
-        .chain(own)
+        .chain(own_key)
         .collect()
 }
 
@@ -146,11 +147,11 @@ fn protect_or_get_terminating<'a>(
 /// Removes the protection finalizer from a terminating claim that no pod uses.
 ///
 /// Pods with unknown volumes are indexed under a key with an empty name. They protect every claim in their namespace.
-fn protect_claim(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
-    let missing = cx
+fn sync_claim_protection(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
+    let may_omit_pods = cx
         .gaps
         .is_some_and(|gaps| gaps.missing_pods.contains(&key.namespace));
-    if missing
+    if may_omit_pods
         || cx
             .related(ObjectKey {
                 name: Name::EMPTY,
@@ -163,21 +164,21 @@ fn protect_claim(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     }
     if key.name == Name::EMPTY {
         for claim in cx.list(CLAIM, Some(key.namespace)) {
-            protect_claim(cx, claim.key());
+            sync_claim_protection(cx, claim.key());
         }
         return None;
     }
     let claim = protect_or_get_terminating(cx, key, CLAIM_FINALIZER)?;
-    let used = cx.related(key).any(|pod| uses(cx, pod, claim));
-    (!used).then(|| cx.remove_finalizers(Rule("CTL-10"), claim, |one| one == CLAIM_FINALIZER))
+    let is_used = cx.related(key).any(|pod| pod_uses_claim(cx, pod, claim));
+    (!is_used).then(|| cx.remove_finalizers(Rule("CTL-10"), claim, |finalizer| finalizer == CLAIM_FINALIZER))
 }
 
 /// Whether the pod keeps the claim from being deleted.
-pub(crate) fn uses(cx: &mut ReconcileContext<'_>, pod: &Object, claim: &Object) -> bool {
-    let shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
+pub(crate) fn pod_uses_claim(cx: &mut ReconcileContext<'_>, pod: &Object, claim: &Object) -> bool {
+    let is_shut_down = pod.meta.is_deleting() && pod.meta.deletion_grace_period_s == Some(0);
     let is_in_use = |mount: &Mount| {
         mount.claim == claim.key()
-            && (mount.template.is_none() || !shut_down && pods::is_controlled(claim, pod))
+            && (mount.template.is_none() || !is_shut_down && pods::is_controlled(claim, pod))
     };
     pods::node(pod) != Name::EMPTY && mounts(cx, pod).iter().any(is_in_use)
 }

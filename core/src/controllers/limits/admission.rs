@@ -1,4 +1,4 @@
-//! Checks for admission control that may refuse a deletion or a replacement pod.
+//! Checks for admission control that may reject a deletion or a replacement pod.
 
 use super::{Changes, Disruption};
 use crate::controllers::reconcile::{ReconcileContext, items, kinds::*, select, text};
@@ -21,16 +21,16 @@ pub(super) const QUOTA: GroupKind = ("", "ResourceQuota");
 #[doc(hidden)]
 pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: KindId) -> bool {
     let (names, kind) = (&cluster.names, cluster.kinds.get(kind));
-    let has = |list: &str, expected: &str| {
+    let rule_includes = |list: &str, expected: &str| {
         let mut values = items(&rule[list]).iter();
         values.any(|value| ["*", "*/*", expected].contains(&text(value)))
     };
     let versions = kind.versions.iter();
     let mut versions = versions.filter_map(|version| names.text(version.api_version).rsplit('/').next());
-    has("operations", operation)
-        && has("apiGroups", names.text(kind.group))
-        && has("resources", names.text(kind.resource))
-        && versions.any(|version| has("apiVersions", version))
+    rule_includes("operations", operation)
+        && rule_includes("apiGroups", names.text(kind.group))
+        && rule_includes("resources", names.text(kind.resource))
+        && versions.any(|version| rule_includes("apiVersions", version))
         && rule["scope"]
             != if kind.is_namespaced() {
                 "Cluster"
@@ -41,32 +41,33 @@ pub fn rule_matches(cluster: &Cluster, rule: &Value, operation: &str, kind: Kind
 }
 
 /// Whether a webhook intercepts a deletion, is down when a finalizer must be removed, or may reject a new pod.
-pub(super) fn webhook_may_refuse(
+pub(super) fn webhook_may_reject(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     configuration: &Object,
 ) -> bool {
     let fields = cx.fields(configuration);
-    let validates = cx.is(configuration.kind, VALIDATING);
+    let is_validating = cx.is(configuration.kind, VALIDATING);
     items(&fields["webhooks"]).iter().any(|webhook| {
         let rules = &webhook["rules"];
         let intercepts = |cx: &mut ReconcileContext<'_>, operation, object: &Object| {
-            any_rule_matches(cx, rules, operation, object) && selects(cx, webhook, object)
+            any_rule_matches(cx, rules, operation, object) && selectors_match(cx, webhook, object)
         };
         // Match the webhook's rules first. Checking whether the webhook is down is slower, because it lists all pods in
         // the namespace of the webhook's Service.
-        let mut failure = None;
-        let mut fails = |cx: &mut ReconcileContext<'_>| {
-            *failure.get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_down(cx, webhook))
+        let mut cached_result = None;
+        let mut fails_closed = |cx: &mut ReconcileContext<'_>| {
+            *cached_result
+                .get_or_insert_with(|| webhook["failurePolicy"] != "Ignore" && is_webhook_down(cx, webhook))
         };
         changes.deleted.iter().any(|object| {
             intercepts(cx, "DELETE", object)
-                || !object.meta.finalizers.is_empty() && intercepts(cx, "UPDATE", object) && fails(cx)
+                || !object.meta.finalizers.is_empty() && intercepts(cx, "UPDATE", object) && fails_closed(cx)
         }) || changes.disrupted.values().any(|workload| {
             workload
                 .replacement
                 .is_some_and(|pod| intercepts(cx, "CREATE", pod))
-                && (validates && workload.predates(configuration) || fails(cx))
+                && (is_validating && workload.predates(configuration) || fails_closed(cx))
         })
     })
 }
@@ -83,7 +84,7 @@ pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>
             return false;
         };
         let selector = placement::selector(cx, service);
-        let serves = |object: &&Object| {
+        let is_backend = |object: &&Object| {
             object.key() == service.key()
                 || object.meta.namespace == service.meta.namespace
                     && pods::is_healthy(object)
@@ -91,13 +92,15 @@ pub(super) fn loses_backend(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>
                         .as_ref()
                         .is_some_and(|selector| selector.matches(&object.meta.labels))
         };
-        webhook["failurePolicy"] != "Ignore" && changes.deleted.iter().any(serves) && is_down(cx, webhook)
+        webhook["failurePolicy"] != "Ignore"
+            && changes.deleted.iter().any(is_backend)
+            && is_webhook_down(cx, webhook)
     })
 }
 
 /// Whether a ValidatingAdmissionPolicyBinding with the `Deny` action matches a deletion, or matches a replacement pod
 /// and is newer than the deleted pod.
-pub(super) fn policy_may_refuse(
+pub(super) fn policy_may_reject(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
     binding: &Object,
@@ -119,7 +122,7 @@ pub(super) fn policy_may_refuse(
             let rules = &matcher["resourceRules"];
             (items(rules).is_empty() || any_rule_matches(cx, rules, operation, object))
                 && !any_rule_matches(cx, &matcher["excludeResourceRules"], operation, object)
-                && selects(cx, matcher, object)
+                && selectors_match(cx, matcher, object)
         })
     };
     changes.deleted.iter().any(|object| matches("DELETE", object))
@@ -129,34 +132,36 @@ pub(super) fn policy_may_refuse(
 }
 
 /// Whether a quota on pods or claims is used up, or was created after a pod that is now replaced.
-pub(super) fn quota_may_refuse(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
-    changes.replacing_in(quota.meta.namespace).any(|workload| {
-        let status = &cx.fields(quota)["status"];
-        let quantity = |value: &Value| Quantity::parse(text(value)).ok();
-        let mut limits = status["hard"].as_object().into_iter().flatten();
-        limits.any(|(resource, hard)| {
-            let parts = [
-                "pods",
-                "cpu",
-                "memory",
-                "storage",
-                "requests.",
-                "persistentvolumeclaims",
-            ];
-            let amounts = quantity(&status["used"][resource]).zip(quantity(hard));
-            parts.iter().any(|part| resource.contains(part))
-                && (workload.predates(quota)
-                    || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
+pub(super) fn quota_may_reject(cx: &mut ReconcileContext<'_>, changes: &Changes<'_>, quota: &Object) -> bool {
+    changes
+        .workloads_replacing_pods(quota.meta.namespace)
+        .any(|workload| {
+            let status = &cx.fields(quota)["status"];
+            let quantity = |value: &Value| Quantity::parse(text(value)).ok();
+            let mut limits = status["hard"].as_object().into_iter().flatten();
+            limits.any(|(resource, hard)| {
+                let resource_patterns = [
+                    "pods",
+                    "cpu",
+                    "memory",
+                    "storage",
+                    "requests.",
+                    "persistentvolumeclaims",
+                ];
+                let amounts = quantity(&status["used"][resource]).zip(quantity(hard));
+                resource_patterns.iter().any(|pattern| resource.contains(pattern))
+                    && (workload.predates(quota)
+                        || amounts.is_some_and(|(used, hard)| !used.is_zero() && used.compare(&hard).is_ge()))
+            })
         })
-    })
 }
 
 /// Whether the workload's template shows a common violation of the Pod Security Standard that its namespace enforces.
 /// Such a workload can have running pods, if they were created before the namespace's `enforce` label was set.
 pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: &Disruption<'_>) -> bool {
     let spec = &cx.fields(workload.object)["spec"]["template"]["spec"];
-    let has = |path| select(spec, path).into_iter().any(|value| value != false);
-    let privileges = [
+    let is_set = |path| select(spec, path).into_iter().any(|value| value != false);
+    let privileged_fields = [
         "hostIPC",
         "hostNetwork",
         "hostPID",
@@ -166,8 +171,8 @@ pub(super) fn may_violate_pod_security(cx: &mut ReconcileContext<'_>, workload: 
     ];
     let namespace = namespace_of(cx, workload.object);
     match namespace.and_then(|namespace| cx.label(namespace, "pod-security.kubernetes.io/enforce")) {
-        Some("restricted") if !has("securityContext.runAsNonRoot") => true,
-        Some("restricted" | "baseline") => privileges.into_iter().any(has),
+        Some("restricted") if !is_set("securityContext.runAsNonRoot") => true,
+        Some("restricted" | "baseline") => privileged_fields.into_iter().any(is_set),
         _ => false,
     }
 }
@@ -182,7 +187,7 @@ fn any_rule_matches(cx: &ReconcileContext<'_>, rules: &Value, operation: &str, o
 
 /// Whether `object` matches the `namespaceSelector` and `objectSelector` of `matcher`. If the object's Namespace is not
 /// in the snapshot, the `namespaceSelector` is assumed to match.
-fn selects(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
+fn selectors_match(cx: &mut ReconcileContext<'_>, matcher: &Value, object: &Object) -> bool {
     let subjects = [
         ("namespaceSelector", namespace_of(cx, object)),
         ("objectSelector", Some(object)),
@@ -207,7 +212,7 @@ fn namespace_of<'a>(cx: &ReconcileContext<'a>, object: &Object) -> Option<&'a Ob
 }
 
 /// Whether the snapshot shows that a webhook's Service is gone or has no ready pod.
-fn is_down(cx: &mut ReconcileContext<'_>, webhook: &Value) -> bool {
+fn is_webhook_down(cx: &mut ReconcileContext<'_>, webhook: &Value) -> bool {
     let Some(key) = cx.referenced_key(SERVICE, &webhook["clientConfig"]["service"]) else {
         return false;
     };

@@ -13,7 +13,7 @@ pub(crate) struct Changes<'a> {
     pub(crate) targets: &'a [ObjectKey],
     /// The initial state of each object that is deleted or terminating.
     pub(crate) deleted: Vec<&'a Object>,
-    /// Those of `deleted` that are not re-created under the same name.
+    /// The objects in `deleted` that are not re-created under the same name.
     pub(crate) removed: Vec<&'a Object>,
     /// The workloads that remain, although one of their pods is deleted.
     pub(crate) disrupted: Map<ObjectKey, Disruption<'a>>,
@@ -23,7 +23,7 @@ pub(crate) struct Changes<'a> {
 pub(crate) struct Disruption<'a> {
     pub(crate) object: &'a Object,
     /// The oldest of the deleted pods.
-    pub(crate) oldest: &'a Object,
+    pub(crate) oldest_pod: &'a Object,
     /// One of the deleted pods whose Node was removed too.
     pub(crate) pod_on_removed_node: Option<&'a Object>,
     /// One of the new pods.
@@ -62,7 +62,7 @@ impl<'a> Changes<'a> {
     }
 
     /// The workloads of a namespace that get a new pod, or would if they were simulated.
-    pub(super) fn replacing_in(&self, namespace: Name) -> impl Iterator<Item = &Disruption<'a>> {
+    pub(super) fn workloads_replacing_pods(&self, namespace: Name) -> impl Iterator<Item = &Disruption<'a>> {
         self.disrupted.values().filter(move |workload| {
             workload.object.meta.namespace == namespace
                 && (workload.replacement.is_some() || workload.is_incomplete)
@@ -80,7 +80,7 @@ impl<'a> Changes<'a> {
         let object = object.filter(|_| !cx.is_terminating(key.namespace))?;
         let workload = self.disrupted.entry(key).or_insert(Disruption {
             object,
-            oldest: pod,
+            oldest_pod: pod,
             pod_on_removed_node: None,
             replacement: None,
             loses_ready_pod: false,
@@ -88,8 +88,8 @@ impl<'a> Changes<'a> {
                 && cx.get(key).is_some()
                 && cx.gaps?.incomplete.contains(&object.meta.uid),
         });
-        if pod.meta.creation_timestamp < workload.oldest.meta.creation_timestamp {
-            workload.oldest = pod;
+        if pod.meta.creation_timestamp < workload.oldest_pod.meta.creation_timestamp {
+            workload.oldest_pod = pod;
         }
         workload.loses_ready_pod |= pods::is_healthy(pod);
         cx.gone_since(cx.key(NODE, Name::EMPTY, pods::node(pod))?)?;
@@ -101,8 +101,8 @@ impl<'a> Changes<'a> {
 impl Disruption<'_> {
     /// Whether a deleted pod was created before `policy`, and so was never checked against it.
     pub(super) fn predates(&self, policy: &Object) -> bool {
-        let created = self.oldest.meta.creation_timestamp;
-        created.is_some() && created < policy.meta.creation_timestamp
+        let created_at = self.oldest_pod.meta.creation_timestamp;
+        created_at.is_some() && created_at < policy.meta.creation_timestamp
     }
 }
 

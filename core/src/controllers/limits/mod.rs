@@ -16,8 +16,8 @@ use crate::object::{Object, ObjectKey};
 use alloc::vec::Vec;
 
 /// The annotation that marks a flow control object as maintained by the API server.
-pub(super) const AUTO_UPDATE: &str = "apf.kubernetes.io/autoupdate-spec";
-const RBAC: &str = "rbac.authorization.k8s.io";
+pub(super) const AUTO_UPDATE_ANNOTATION: &str = "apf.kubernetes.io/autoupdate-spec";
+const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
 
 /// Something that can change the outcome of a deletion but is not simulated.
 #[doc(hidden)]
@@ -66,7 +66,7 @@ pub static LIMITS: &[Limit] = &[
         "admission-webhook",
         "ValidatingWebhookConfiguration, MutatingWebhookConfiguration",
         "k8s.io/apiserver/pkg/admission/plugin/webhook",
-        Check::Remaining(admission::WEBHOOK_KINDS, admission::webhook_may_refuse),
+        Check::Remaining(admission::WEBHOOK_KINDS, admission::webhook_may_reject),
     ),
     limit(
         "webhook-backend",
@@ -78,13 +78,13 @@ pub static LIMITS: &[Limit] = &[
         "admission-policy",
         "ValidatingAdmissionPolicyBinding",
         "k8s.io/apiserver/pkg/admission/plugin/policy",
-        Check::Remaining(&[admission::BINDING], admission::policy_may_refuse),
+        Check::Remaining(&[admission::BINDING], admission::policy_may_reject),
     ),
     limit(
         "resource-quota",
         "ResourceQuota",
         "k8s.io/apiserver/pkg/admission/plugin/resourcequota",
-        Check::Remaining(&[admission::QUOTA], admission::quota_may_refuse),
+        Check::Remaining(&[admission::QUOTA], admission::quota_may_reject),
     ),
     limit(
         "limit-range",
@@ -92,7 +92,7 @@ pub static LIMITS: &[Limit] = &[
         "plugin/pkg/admission/limitranger",
         Check::Remaining(&[("", "LimitRange")], |_, changes, range| {
             changes
-                .replacing_in(range.meta.namespace)
+                .workloads_replacing_pods(range.meta.namespace)
                 .any(|workload| workload.predates(range))
         }),
     ),
@@ -116,8 +116,9 @@ pub static LIMITS: &[Limit] = &[
         "A pod's `status.qosClass`",
         "pkg/scheduler/framework/plugins/noderesources",
         Check::Replaced(|cx, workload| {
-            let class = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
-            class.is_some_and(|pod| matches!(text(&pod["status"]["qosClass"]), "Burstable" | "Guaranteed"))
+            let pod_fields = workload.pod_on_removed_node.map(|pod| cx.initial_fields(pod));
+            pod_fields
+                .is_some_and(|pod| matches!(text(&pod["status"]["qosClass"]), "Burstable" | "Guaranteed"))
         }),
     ),
     limit(
@@ -131,10 +132,10 @@ pub static LIMITS: &[Limit] = &[
                 "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
                 "containers.ports.hostPort",
             ];
-            let mut spread = select(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
+            let mut spread_actions = select(spec, "topologySpreadConstraints.whenUnsatisfiable").into_iter();
             workload.pod_on_removed_node.is_some()
                 && (paths.iter().any(|path| !select(spec, path).is_empty())
-                    || spread.any(|action| action == "DoNotSchedule"))
+                    || spread_actions.any(|action| action == "DoNotSchedule"))
         }),
     ),
     limit(
@@ -270,7 +271,7 @@ pub static LIMITS: &[Limit] = &[
         Check::Search(|cx, changes| {
             // If the deletion also removes a ServiceAccount, Pod or Namespace, assume that only that object used the
             // deleted RBAC objects, and do not report them.
-            let has_subject = |object: &&Object| {
+            let is_subject = |object: &&Object| {
                 [SERVICE_ACCOUNT, POD, NAMESPACE]
                     .iter()
                     .any(|kind| cx.is(object.kind, *kind))
@@ -278,9 +279,9 @@ pub static LIMITS: &[Limit] = &[
             let roles = changes
                 .removed
                 .iter()
-                .filter(|object| cx.text(cx.cluster.kinds.get(object.kind).group) == RBAC);
+                .filter(|object| cx.text(cx.cluster.kinds.get(object.kind).group) == RBAC_GROUP);
             let roles: Vec<ObjectKey> = roles.map(|object| object.key()).collect();
-            if roles.is_empty() || changes.removed.iter().any(has_subject) {
+            if roles.is_empty() || changes.removed.iter().any(is_subject) {
                 Vec::new()
             } else {
                 roles
@@ -290,7 +291,7 @@ pub static LIMITS: &[Limit] = &[
 ];
 
 /// The fields of a pod template that the checks read.
-const TEMPLATE: &[&str] = &[
+const TEMPLATE_FIELDS: &[&str] = &[
     "spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
     "spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution!",
     "spec.template.spec.containers.ports.hostPort",
@@ -306,12 +307,12 @@ const TEMPLATE: &[&str] = &[
 ];
 
 pub(super) const READS: &[(GroupKind, &[&str])] = &[
-    (DEPLOYMENT, TEMPLATE),
-    (REPLICA_SET, TEMPLATE),
-    (STATEFUL_SET, TEMPLATE),
-    (DAEMON_SET, TEMPLATE),
-    (REPLICATION_CONTROLLER, TEMPLATE),
-    (JOB, TEMPLATE),
+    (DEPLOYMENT, TEMPLATE_FIELDS),
+    (REPLICA_SET, TEMPLATE_FIELDS),
+    (STATEFUL_SET, TEMPLATE_FIELDS),
+    (DAEMON_SET, TEMPLATE_FIELDS),
+    (REPLICATION_CONTROLLER, TEMPLATE_FIELDS),
+    (JOB, TEMPLATE_FIELDS),
     (JOB, &["spec.activeDeadlineSeconds"]),
     (POD, &["status.qosClass"]),
     (("batch", "CronJob"), &["spec.concurrencyPolicy"]),
@@ -332,7 +333,7 @@ pub(super) const READS: &[(GroupKind, &[&str])] = &[
 ];
 
 /// The id of each limit that affects the deletion, with the objects that its check found.
-pub(crate) fn affecting(
+pub(crate) fn relevant_limits(
     cx: &mut ReconcileContext<'_>,
     changes: &Changes<'_>,
 ) -> Vec<(&'static str, Vec<ObjectKey>)> {

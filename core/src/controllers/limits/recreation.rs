@@ -68,7 +68,7 @@ pub(super) fn belongs_to_api_server(cx: &mut ReconcileContext<'_>, object: &Obje
         || cx.label(object, "kubernetes.io/bootstrapping") == Some("rbac-defaults")
         || cx.label(object, "kube-aggregator.kubernetes.io/automanaged") == Some("onstart")
         || cx.text(kind.group) == "flowcontrol.apiserver.k8s.io"
-            && cx.fields(object)["metadata"]["annotations"][super::AUTO_UPDATE].is_string()
+            && cx.fields(object)["metadata"]["annotations"][super::AUTO_UPDATE_ANNOTATION].is_string()
 }
 
 /// The targets of the deletion that a Flux Kustomization or a self-healing Argo CD Application applies again.
@@ -86,11 +86,11 @@ pub(super) fn reapplied_targets(cx: &mut ReconcileContext<'_>, changes: &Changes
             }
         }
     }
-    let is_synced = |key: &ObjectKey| {
+    let is_reapplied = |key: &ObjectKey| {
         cx.active(*key).is_none()
             && (self_healing.contains(key) || is_applied_by_flux(cx, *key) == Some(true))
     };
-    changes.targets.iter().copied().filter(is_synced).collect()
+    changes.targets.iter().copied().filter(is_reapplied).collect()
 }
 
 fn is_applied_by_flux(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<bool> {

@@ -27,8 +27,8 @@ pub struct Gaps {
 /// One unit of work: the index of a running reconciler, and the key that it syncs.
 pub(super) type Task = (usize, ObjectKey);
 
-/// The last known state of every object, shared by all reconcilers. Deleted objects stay in it, with [`Entry::deleted`]
-/// set.
+/// The last known state of every object, shared by all reconcilers. Deleted objects stay in it, with
+/// [`Entry::deleted_at`] set.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cache {
     pub(super) entries: Map<ObjectKey, Entry>,
@@ -45,9 +45,9 @@ pub(super) struct Entry {
     /// The interned JSON of the fields that [`fields_read`](crate::controllers::fields_read) lists.
     pub(super) fields: Name,
     /// Whether the object is part of the initial state.
-    pub(super) loaded: bool,
+    pub(super) is_initial: bool,
     /// When the object was removed, if it was.
-    pub(super) deleted: Option<Time>,
+    pub(super) deleted_at: Option<Time>,
     /// The keys under which [`Cache::related`] indexes the object.
     pub(super) tasks: List<Task>,
 }

@@ -28,13 +28,13 @@ pub(crate) struct Reconcilers {
     pub(crate) gaps: Option<Arc<Gaps>>,
     /// The UIDs of the objects whose finalizers no operator will remove.
     abandoned: Set<Name>,
-    /// See [`ReconcileContext::tracked`].
-    tracked: Option<Map<Name, Vec<ObjectKey>>>,
+    /// See [`ReconcileContext::argo_tracked_objects`].
+    argo_tracked_objects: Option<Map<Name, Vec<ObjectKey>>>,
     /// The ids of the kinds that are looked up for every write of a pod.
     frequent_kinds: Vec<(GroupKind, KindId)>,
     cache: Arc<Cache>,
     /// The parsed form of each interned JSON string that was read.
-    parsed: Map<Name, Arc<Value>>,
+    parsed_fields: Map<Name, Arc<Value>>,
     /// The tasks that the writes of the current step affect. [`Reconcilers::schedule`] decides whether to queue them.
     dirty: Set<Task>,
     /// The queued tasks, ordered by due time and then by sequence number.
@@ -43,7 +43,7 @@ pub(crate) struct Reconcilers {
     queued: Map<Task, (Time, u64)>,
     sequence: u64,
     /// The workloads that had a new pod rejected by admission control.
-    refused: Set<ObjectKey>,
+    rejected_workloads: Set<ObjectKey>,
     /// For the UID of each object that a reconciler wrote, the object whose sync caused that write.
     pub(crate) causes: Map<Name, Arc<Object>>,
 }
@@ -70,14 +70,17 @@ impl Reconcilers {
             ..Self::default()
         };
         let selected = config.selected().unwrap_or_default();
-        for reconciler in RECONCILERS.iter().filter(|one| selected.contains(one.name)) {
+        for reconciler in RECONCILERS
+            .iter()
+            .filter(|reconciler| selected.contains(reconciler.name))
+        {
             reconcilers.start(reconciler, cluster);
         }
         reconcilers
     }
 
     /// Whether the cache is maintained: a reconciler runs, or the world started from a snapshot.
-    pub(crate) fn is_on(&self) -> bool {
+    pub(crate) fn is_enabled(&self) -> bool {
         !self.running.is_empty() || self.gaps.is_some()
     }
 
@@ -99,7 +102,7 @@ impl Reconcilers {
             .cache
             .entries
             .values()
-            .filter(|entry| entry.deleted.is_none() && entry.object.meta.is_deleting());
+            .filter(|entry| entry.deleted_at.is_none() && entry.object.meta.is_deleting());
         for entry in deleting.cloned().collect::<Vec<Entry>>() {
             self.store(entry, true, cx);
         }
@@ -113,11 +116,11 @@ impl Reconcilers {
             now: cx.now,
             gaps: self.gaps.as_deref(),
             abandoned: &self.abandoned,
-            tracked: &mut self.tracked,
+            argo_tracked_objects: &mut self.argo_tracked_objects,
             plan: Plan::default(),
             cache: &self.cache,
             frequent_kinds: &self.frequent_kinds,
-            parsed: &mut self.parsed,
+            parsed_fields: &mut self.parsed_fields,
             running: &self.running,
             reconciler,
         }
@@ -125,17 +128,17 @@ impl Reconcilers {
 
     /// Returns the tasks that `object` maps to, using each reconciler's `fan_out` function if `fan_out` is set, and its
     /// `keys` function otherwise.
-    fn tasks(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
+    fn tasks_for(&mut self, object: &Object, fan_out: bool, cx: &mut Context<'_>) -> Vec<Task> {
         let mut tasks = Vec::new();
         let mut view = self.view(0, cx);
         for (position, (reconciler, _)) in view.running.iter().enumerate() {
-            let map = if fan_out {
+            let keys_for = if fan_out {
                 reconciler.fan_out
             } else {
                 reconciler.keys
             };
             view.reconciler = position;
-            for key in map(&mut view, object) {
+            for key in keys_for(&mut view, object) {
                 tasks.push((position, key));
             }
         }
@@ -146,34 +149,38 @@ impl Reconcilers {
     /// affects to `dirty`.
     fn store(&mut self, entry: Entry, notify: bool, cx: &mut Context<'_>) {
         let (object, key) = (entry.object.clone(), entry.object.key());
-        let to = usize::from(entry.deleted.is_some());
+        let new_index = usize::from(entry.deleted_at.is_some());
         let previous = Arc::make_mut(&mut self.cache).insert(entry);
-        let from = previous
+        let old_index = previous
             .as_ref()
-            .map_or(to, |one| usize::from(one.deleted.is_some()));
-        let before = previous.map(|previous| previous.tasks).unwrap_or_default();
-        let after = self.tasks(&object, false, cx);
-        let is_same = *before == *after;
+            .map_or(new_index, |previous| usize::from(previous.deleted_at.is_some()));
+        let old_tasks = previous.map(|previous| previous.tasks).unwrap_or_default();
+        let new_tasks = self.tasks_for(&object, false, cx);
+        let tasks_unchanged = *old_tasks == *new_tasks;
         if notify {
-            let further = self.tasks(&object, true, cx);
-            let added = if is_same { &[][..] } else { &after };
-            for task in before.iter().chain(added).chain(&further) {
+            let fan_out_tasks = self.tasks_for(&object, true, cx);
+            let added = if tasks_unchanged { &[][..] } else { &new_tasks };
+            for task in old_tasks.iter().chain(added).chain(&fan_out_tasks) {
                 self.dirty.insert(*task);
             }
         }
         let Cache { related, entries, .. } = Arc::make_mut(&mut self.cache);
-        if !is_same || from != to {
-            for task in &before {
-                if let Some(keys) = related[from].get_mut(task) {
+        if !tasks_unchanged || old_index != new_index {
+            for task in &old_tasks {
+                if let Some(keys) = related[old_index].get_mut(task) {
                     keys.remove(&key);
                 }
             }
-            for task in after.iter().filter(|task| task.1 != key) {
-                related[to].entry(*task).or_default().insert(key);
+            for task in new_tasks.iter().filter(|task| task.1 != key) {
+                related[new_index].entry(*task).or_default().insert(key);
             }
         }
         if let Some(entry) = entries.get_mut(&key) {
-            entry.tasks = if is_same { before } else { after.into() };
+            entry.tasks = if tasks_unchanged {
+                old_tasks
+            } else {
+                new_tasks.into()
+            };
         }
     }
 
@@ -217,16 +224,28 @@ impl Reconcilers {
         if self.dirty.is_empty() {
             return;
         }
-        let arrives = cx.now + cx.config.watch_latency;
+        let delivery_time = cx.now + cx.config.watch_latency;
         let mut dirty = core::mem::take(&mut self.dirty);
         let is_small = dirty.len() <= 64;
         for task in dirty.drain() {
-            if self.queued.get(&task).is_some_and(|(due, _)| *due <= arrives) {
+            if self
+                .queued
+                .get(&task)
+                .is_some_and(|(due, _)| *due <= delivery_time)
+            {
                 continue;
             }
             let plan = self.plan(task, cx);
-            let idle = plan.writes.is_empty() && plan.statuses.is_empty() && plan.discovery.is_none();
-            self.requeue(task, if idle { plan.requeue } else { Some(arrives) });
+            let is_idle =
+                plan.writes.is_empty() && plan.field_updates.is_empty() && plan.discovery_change.is_none();
+            self.requeue(
+                task,
+                if is_idle {
+                    plan.requeue_at
+                } else {
+                    Some(delivery_time)
+                },
+            );
         }
         // Reuse the set only if it is small. Reuse saves allocations, but clearing a set costs time proportional to its
         // peak size.
@@ -248,7 +267,7 @@ impl Reconcilers {
 
     /// Plans the sync of `key` by `controller`, if that sync is due. Also returns the last known state of the synced
     /// object.
-    pub(crate) fn take(
+    pub(crate) fn take_due_sync(
         &mut self,
         controller: &str,
         key: ObjectKey,
@@ -262,7 +281,7 @@ impl Reconcilers {
         );
         self.queued.get(&task).filter(|(due, _)| *due <= cx.now)?;
         let plan = self.plan(task, cx);
-        self.requeue(task, plan.requeue);
+        self.requeue(task, plan.requeue_at);
         let subject = self.cache.entries.get(&key).map(|entry| entry.object.clone());
         Some((self.running[task.0].0.actor, plan, subject))
     }
@@ -278,22 +297,22 @@ impl Reconcilers {
         startup::startup_blocker(&mut view, pod)
     }
 
-    /// The message with which admission refuses a workload's new pod. Returns `None` in a terminating namespace,
-    /// because the NamespaceLifecycle plugin refuses the pod first (NS-4).
-    pub(crate) fn refusal(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
+    /// The message with which admission rejects a workload's new pod. Returns `None` in a terminating namespace,
+    /// because the NamespaceLifecycle plugin rejects the pod first (NS-4).
+    pub(crate) fn admission_rejection(&mut self, pod: &Object, cx: &mut Context<'_>) -> Option<Name> {
         let mut view = self.view(0, cx);
         let owner = view
             .controller(pod)
             .filter(|_| !view.is_terminating(pod.meta.namespace))?;
         let missing = *references::missing_for_admission(&mut view, owner).first()?;
         let (message, owner) = (references::admission_message(&mut view, missing), owner.key());
-        self.refused.insert(owner);
+        self.rejected_workloads.insert(owner);
         Some(message)
     }
 
     /// Requeues the workloads that had a new pod rejected by admission control.
-    pub(crate) fn retry_refused(&mut self, cx: &mut Context<'_>) {
-        for key in core::mem::take(&mut self.refused).iter() {
+    pub(crate) fn requeue_rejected_workloads(&mut self, cx: &mut Context<'_>) {
+        for key in core::mem::take(&mut self.rejected_workloads).iter() {
             if let Some(entry) = self.cache.entries.get(key).cloned() {
                 self.store(entry, true, cx);
             }
@@ -324,24 +343,24 @@ impl Reconcilers {
 }
 
 impl Controller for Reconcilers {
-    fn on_write(&mut self, event: &WatchEvent, loaded: bool, cx: &mut Context<'_>) {
-        if !self.is_on() {
+    fn on_write(&mut self, event: &WatchEvent, is_initial: bool, cx: &mut Context<'_>) {
+        if !self.is_enabled() {
             return;
         }
         let object = event.object.clone();
-        let notify = !loaded || self.gaps.is_none() || object.meta.is_deleting();
-        let (fields, loaded) = match self.cache.entries.get(&object.key()) {
-            Some(known) if event.change != Change::Added => (Some(known.fields), known.loaded),
-            _ if loaded => (cx.cluster.names.fields_name(object.meta.uid), true),
+        let notify = !is_initial || self.gaps.is_none() || object.meta.is_deleting();
+        let (fields, is_initial) = match self.cache.entries.get(&object.key()) {
+            Some(entry) if event.change != Change::Added => (Some(entry.fields), entry.is_initial),
+            _ if is_initial => (cx.cluster.names.fields_name(object.meta.uid), true),
             _ => (self.inherited_fields(&object, cx), false),
         };
-        let deleted = (event.change == Change::Deleted).then_some(cx.now);
+        let deleted_at = (event.change == Change::Deleted).then_some(cx.now);
         self.store(
             Entry {
                 object,
                 fields: fields.unwrap_or_default(),
-                loaded,
-                deleted,
+                is_initial,
+                deleted_at,
                 tasks: List::EMPTY,
             },
             notify,
@@ -350,12 +369,13 @@ impl Controller for Reconcilers {
     }
 
     fn actions(&self, now: Time, limit: usize) -> Vec<Action> {
-        let due = self
+        let due_tasks = self
             .queue
             .iter()
             .take(limit)
             .take_while(|((due, _), _)| *due <= now);
-        due.map(|(_, &(position, key))| Action::sync(self.running[position].1, key))
+        due_tasks
+            .map(|(_, &(position, key))| Action::sync(self.running[position].1, key))
             .collect()
     }
 

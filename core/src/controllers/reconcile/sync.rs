@@ -22,12 +22,12 @@ pub(crate) struct ReconcileContext<'a> {
     /// The UIDs of the objects whose finalizers no operator will remove.
     pub(crate) abandoned: &'a Set<Name>,
     /// For each Argo CD Application, the objects whose `tracking-id` annotation names it. Built on first use.
-    pub(crate) tracked: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
+    pub(crate) argo_tracked_objects: &'a mut Option<Map<Name, Vec<ObjectKey>>>,
     pub(crate) plan: Plan,
     pub(super) cache: &'a Cache,
     pub(super) frequent_kinds: &'a [(GroupKind, KindId)],
     /// The parsed form of each interned JSON string that was read.
-    pub(super) parsed: &'a mut Map<Name, Arc<Value>>,
+    pub(super) parsed_fields: &'a mut Map<Name, Arc<Value>>,
     pub(super) running: &'a [(&'static Reconciler, Name)],
     /// The index of the reconciler among the running ones.
     pub(super) reconciler: usize,
@@ -38,11 +38,11 @@ pub(crate) struct ReconcileContext<'a> {
 pub(crate) struct Plan {
     pub(crate) writes: Vec<Write>,
     /// The new fields of objects, as interned JSON. Only reconcilers read these fields, such as a Job's failure count.
-    pub(crate) statuses: Vec<(ObjectKey, Name)>,
+    pub(crate) field_updates: Vec<(ObjectKey, Name)>,
     /// A group version, and whether its discovery fails from now on.
-    pub(crate) discovery: Option<(Name, bool)>,
+    pub(crate) discovery_change: Option<(Name, bool)>,
     /// When to sync the key again.
-    pub(super) requeue: Option<Time>,
+    pub(super) requeue_at: Option<Time>,
 }
 
 /// One request of a plan.
@@ -100,7 +100,7 @@ impl<'a> ReconcileContext<'a> {
 
     fn kind_named(&self, kind: (&str, &str)) -> Option<KindId> {
         let mut frequent = self.frequent_kinds.iter();
-        match frequent.find(|(known, _)| known.1 == kind.1 && known.0 == kind.0) {
+        match frequent.find(|(candidate, _)| candidate.1 == kind.1 && candidate.0 == kind.0) {
             Some((_, id)) => Some(*id),
             None => self.cluster.kind_named(kind),
         }
@@ -138,7 +138,8 @@ impl<'a> ReconcileContext<'a> {
         if self.is(object.kind, kind) {
             return Some(object.key());
         }
-        let owner = controller_of(object).filter(|owner| self.cluster.names.is(owner.kind, kind.1))?;
+        let owner =
+            controller_of(object).filter(|owner| self.cluster.names.text_equals(owner.kind, kind.1))?;
         let key = self.key(kind, object.meta.namespace, owner.name)?;
         (self.cluster.kinds.known(owner.api_version, owner.kind) == Some(key.kind)).then_some(key)
     }
@@ -147,7 +148,7 @@ impl<'a> ReconcileContext<'a> {
         self.cache
             .entries
             .get(&key)
-            .filter(|entry| entry.deleted.is_none())
+            .filter(|entry| entry.deleted_at.is_none())
             .map(|entry| &*entry.object)
     }
 
@@ -177,7 +178,7 @@ impl<'a> ReconcileContext<'a> {
     /// from a snapshot and so may exist in the real cluster.
     pub(crate) fn gone_since(&self, key: ObjectKey) -> Option<Time> {
         match self.cache.entries.get(&key) {
-            Some(entry) => entry.deleted,
+            Some(entry) => entry.deleted_at,
             None => self.gaps.is_none().then_some(Time::START),
         }
     }
@@ -185,7 +186,7 @@ impl<'a> ReconcileContext<'a> {
     /// Whether the object was deleted, or is missing from a snapshot that has other objects of its kind in
     /// that namespace.
     pub(crate) fn is_absent(&self, key: ObjectKey) -> bool {
-        let is_covered = |gaps: &Gaps| {
+        let has_sibling_in_snapshot = |gaps: &Gaps| {
             let lists = self.cache.lists.get(&key.kind);
             let mut keys = lists
                 .and_then(|lists| lists.get(&key.namespace))
@@ -193,10 +194,11 @@ impl<'a> ReconcileContext<'a> {
                 .flatten();
             keys.any(|key| {
                 let entry = &self.cache.entries[key];
-                entry.loaded && !gaps.assumed.contains(&entry.object.meta.uid)
+                entry.is_initial && !gaps.assumed.contains(&entry.object.meta.uid)
             })
         };
-        self.gone_since(key).is_some() || self.get(key).is_none() && self.gaps.is_some_and(is_covered)
+        self.gone_since(key).is_some()
+            || self.get(key).is_none() && self.gaps.is_some_and(has_sibling_in_snapshot)
     }
 
     /// Whether the object comes from a snapshot, which means that the real controllers have already synced it.
@@ -206,7 +208,7 @@ impl<'a> ReconcileContext<'a> {
                 .cache
                 .entries
                 .get(&object.key())
-                .is_some_and(|entry| entry.loaded)
+                .is_some_and(|entry| entry.is_initial)
     }
 
     /// Whether an object of this kind exists or has existed, not counting those in [`Gaps::assumed`].
@@ -229,7 +231,7 @@ impl<'a> ReconcileContext<'a> {
         self.cache
             .entries
             .values()
-            .filter(|entry| entry.deleted.is_none())
+            .filter(|entry| entry.deleted_at.is_none())
             .map(|entry| &*entry.object)
     }
 
@@ -241,7 +243,7 @@ impl<'a> ReconcileContext<'a> {
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
         self.list_including_deleted(kind, namespace)
-            .filter(|object| cache.entries[&object.key()].deleted.is_none())
+            .filter(|object| cache.entries[&object.key()].deleted_at.is_none())
     }
 
     /// Like [`ReconcileContext::list`], including deleted objects.
@@ -252,17 +254,20 @@ impl<'a> ReconcileContext<'a> {
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
         let lists = self.kind_named(kind).and_then(|kind| cache.lists.get(&kind));
-        let one = namespace.and_then(|namespace| lists?.get(&namespace));
-        let all = lists
+        let in_namespace = namespace.and_then(|namespace| lists?.get(&namespace));
+        let in_all_namespaces = lists
             .filter(|_| namespace.is_none())
             .into_iter()
             .flat_map(Map::values);
-        all.chain(one).flatten().map(|key| &*cache.entries[key].object)
+        in_all_namespaces
+            .chain(in_namespace)
+            .flatten()
+            .map(|key| &*cache.entries[key].object)
     }
 
     /// The existing objects that this reconciler's [`Reconciler::keys`] function maps to `key`.
     pub(crate) fn related(&self, key: ObjectKey) -> impl Iterator<Item = &'a Object> + use<'a> {
-        self.indexed((self.reconciler, key), false)
+        self.objects_for_task((self.reconciler, key), false)
     }
 
     /// Like [`ReconcileContext::related`], including deleted objects.
@@ -271,7 +276,7 @@ impl<'a> ReconcileContext<'a> {
         key: ObjectKey,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
         self.related(key)
-            .chain(self.indexed((self.reconciler, key), true))
+            .chain(self.objects_for_task((self.reconciler, key), true))
     }
 
     /// The pods that another reconciler maps to `key`, which saves indexing them twice. If that reconciler does not
@@ -281,16 +286,20 @@ impl<'a> ReconcileContext<'a> {
         reconciler: &str,
         key: ObjectKey,
     ) -> Box<dyn Iterator<Item = &'a Object> + 'a> {
-        match self.running.iter().position(|(one, _)| one.name == reconciler) {
+        match self
+            .running
+            .iter()
+            .position(|(candidate, _)| candidate.name == reconciler)
+        {
             Some(position) => Box::new(
-                self.indexed((position, key), false)
-                    .filter(|one| matches!(one.facts, Facts::Pod(_))),
+                self.objects_for_task((position, key), false)
+                    .filter(|object| matches!(object.facts, Facts::Pod(_))),
             ),
             None => Box::new(self.list(POD, Some(key.namespace))),
         }
     }
 
-    fn indexed(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
+    fn objects_for_task(&self, task: Task, deleted: bool) -> impl Iterator<Item = &'a Object> + use<'a> {
         let cache = self.cache;
         let keys = cache.related[usize::from(deleted)].get(&task);
         keys.into_iter()
@@ -327,7 +336,7 @@ impl<'a> ReconcileContext<'a> {
     fn parse(&mut self, json: Name) -> Arc<Value> {
         let names = &self.cluster.names;
         let parse = || Arc::new(serde_json::from_str(names.text(json)).unwrap_or_default());
-        self.parsed.entry(json).or_insert_with(parse).clone()
+        self.parsed_fields.entry(json).or_insert_with(parse).clone()
     }
 
     pub(crate) fn label(&self, object: &Object, key: &str) -> Option<&str> {
@@ -335,7 +344,7 @@ impl<'a> ReconcileContext<'a> {
             .meta
             .labels
             .iter()
-            .find(|(label, _)| self.cluster.names.is(*label, key))?;
+            .find(|(label, _)| self.cluster.names.text_equals(*label, key))?;
         Some(self.text(*value))
     }
 
@@ -344,10 +353,10 @@ impl<'a> ReconcileContext<'a> {
             .meta
             .finalizers
             .iter()
-            .any(|one| self.cluster.names.is(*one, finalizer))
+            .any(|name| self.cluster.names.text_equals(*name, finalizer))
     }
 
-    /// Whether the API server refuses new objects in the namespace (NS-4).
+    /// Whether the API server rejects new objects in the namespace (NS-4).
     pub(crate) fn is_terminating(&self, namespace: Name) -> bool {
         let namespace = self
             .key(NAMESPACE, Name::EMPTY, namespace)
@@ -360,8 +369,8 @@ impl<'a> ReconcileContext<'a> {
 impl ReconcileContext<'_> {
     /// If `time` is in the future, requeues the key for that time and returns `None`, so that `?` ends the sync.
     pub(crate) fn wait_until(&mut self, time: Time) -> Option<()> {
-        self.plan.requeue = Some(time).filter(|time| *time > self.now);
-        self.plan.requeue.is_none().then_some(())
+        self.plan.requeue_at = Some(time).filter(|time| *time > self.now);
+        self.plan.requeue_at.is_none().then_some(())
     }
 
     /// An object with the labels and finalizers of `template`.
@@ -376,7 +385,7 @@ impl ReconcileContext<'_> {
                 .collect(),
             finalizers: items(&metadata["finalizers"])
                 .iter()
-                .map(|one| self.name(text(one)))
+                .map(|finalizer| self.name(text(finalizer)))
                 .collect(),
             ..ObjectMeta::default()
         };
@@ -444,19 +453,19 @@ impl ReconcileContext<'_> {
 
     /// Removes the finalizers that match, if there are any.
     pub(crate) fn remove_finalizers(&mut self, rule: Rule, object: &Object, matches: impl Fn(&str) -> bool) {
-        let kept: List<Name> = object
+        let remaining: List<Name> = object
             .meta
             .finalizers
             .iter()
             .copied()
-            .filter(|one| !matches(self.text(*one)))
+            .filter(|finalizer| !matches(self.text(*finalizer)))
             .collect();
-        if kept != object.meta.finalizers {
+        if remaining != object.meta.finalizers {
             self.patch(
                 rule,
                 object,
                 Patch {
-                    finalizers: Some(kept),
+                    finalizers: Some(remaining),
                     ..Patch::default()
                 },
             );
@@ -469,7 +478,7 @@ impl ReconcileContext<'_> {
         let mut fields = Value::clone(&self.fields(object));
         crate::object::merge_fields(&mut fields, changes);
         let fields = self.name(&fields.to_string());
-        self.plan.statuses.push((object.key(), fields));
+        self.plan.field_updates.push((object.key(), fields));
         if let Some(rule) = rule {
             self.patch(
                 rule,

@@ -2,7 +2,7 @@
 
 use crate::Map;
 use crate::hash::decode::json_field_type;
-use crate::hash::equal::{equal, normal_form};
+use crate::hash::equal::{equal, write_normal_form};
 use crate::hash::field_path::{FieldPath, Step};
 use crate::hash::leaf::leaf;
 use crate::hash::normalise::drop_hash_label;
@@ -41,7 +41,7 @@ pub fn field_changes(before: &Prepared, after: &Prepared) -> Vec<FieldChange> {
         name: None,
         changes: Vec::new(),
     };
-    differ.value(type_at(schema::ROOT), Some(&old), Some(&new));
+    differ.compare_values(type_at(schema::ROOT), Some(&old), Some(&new));
     differ.changes
 }
 
@@ -53,30 +53,30 @@ struct Differ<'v> {
 }
 
 impl<'v> Differ<'v> {
-    fn value(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+    fn compare_values(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
         if equal(ty, before, after, self.minor) {
             return;
         }
         let child = |value: Option<&'v Value>, key: &str| value?.get(key);
         match ty.kind {
-            Kind::Pointer(target) => self.optional(type_at(target), before, after),
+            Kind::Pointer(target) => self.compare_optional(type_at(target), before, after),
             Kind::Struct(..) if leaf(ty).is_none() => {
-                for key in keys(before, after) {
+                for key in all_keys(before, after) {
                     if let Some(ty) = json_field_type(ty, key, self.minor) {
                         self.path.push(Step::Field(key));
-                        self.value(ty, child(before, key), child(after, key));
+                        self.compare_values(ty, child(before, key), child(after, key));
                         self.path.pop();
                     }
                 }
             }
             Kind::Map(_, element) => {
-                for key in keys(before, after) {
+                for key in all_keys(before, after) {
                     self.path.push(Step::Key(key));
-                    self.optional(type_at(element), child(before, key), child(after, key));
+                    self.compare_optional(type_at(element), child(before, key), child(after, key));
                     self.path.pop();
                 }
             }
-            Kind::Slice(element) => self.list(
+            Kind::Slice(element) => self.compare_lists(
                 type_at(element),
                 before.map_or(&[], Value::elements),
                 after.map_or(&[], Value::elements),
@@ -86,37 +86,44 @@ impl<'v> Differ<'v> {
     }
 
     /// Compares values for which absent and zero differ: pointers, map entries and list elements.
-    fn optional(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
+    fn compare_optional(&mut self, ty: &Type, before: Option<&'v Value>, after: Option<&'v Value>) {
         if before.is_some() && after.is_some() {
-            self.value(ty, before, after);
+            self.compare_values(ty, before, after);
         } else {
             self.report(before.cloned(), after.cloned(), false);
         }
     }
 
-    fn list(&mut self, ty: &Type, before: &'v [Value], after: &'v [Value]) {
+    fn compare_lists(&mut self, ty: &Type, before: &'v [Value], after: &'v [Value]) {
         let Pairing { sources, paired } = Pairing::new(ty, before, after, self.minor);
         if !sources.iter().flatten().is_sorted() {
             let by_name = !before.iter().map(name_of).eq(after.iter().map(name_of));
-            let label = |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
-            let order = |list: &[Value]| Some(Value::List(list.iter().map(label).collect()));
-            self.report(order(before), order(after), true);
+            let name_or_value =
+                |value: &Value| value.get("name").filter(|_| by_name).unwrap_or(value).clone();
+            let element_order = |list: &[Value]| Some(Value::List(list.iter().map(name_or_value).collect()));
+            self.report(element_order(before), element_order(after), true);
         }
         for index in (0..before.len()).filter(|&index| !paired[index]) {
-            self.element(ty, index, before.get(index), None);
+            self.compare_elements(ty, index, before.get(index), None);
         }
         for (index, source) in sources.into_iter().enumerate() {
-            self.element(ty, index, source.map(|source| &before[source]), after.get(index));
+            self.compare_elements(ty, index, source.map(|source| &before[source]), after.get(index));
         }
     }
 
-    fn element(&mut self, ty: &Type, index: usize, before: Option<&'v Value>, after: Option<&'v Value>) {
-        let outer = self.name;
-        self.name = after.or(before).and_then(name_of).or(outer);
+    fn compare_elements(
+        &mut self,
+        ty: &Type,
+        index: usize,
+        before: Option<&'v Value>,
+        after: Option<&'v Value>,
+    ) {
+        let outer_name = self.name;
+        self.name = after.or(before).and_then(name_of).or(outer_name);
         self.path.push(Step::Index(index));
-        self.optional(ty, before, after);
+        self.compare_optional(ty, before, after);
         self.path.pop();
-        self.name = outer;
+        self.name = outer_name;
     }
 
     fn report(&mut self, before: Option<Value>, after: Option<Value>, reordered: bool) {
@@ -145,27 +152,33 @@ impl Pairing {
             paired: alloc::vec![false; before.len()],
         };
         // Match the common prefix and suffix first, so that a repeated element does not appear to move.
-        let same = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
-        let start = (0..before.len()).zip(0..after.len()).take_while(same).count();
-        let end = (start..before.len()).rev().zip((start..after.len()).rev());
-        for (old, new) in (0..start).zip(0..start).chain(end.take_while(same)) {
+        let is_equal = |&(old, new): &(usize, usize)| equal(ty, before.get(old), after.get(new), minor);
+        let prefix_len = (0..before.len()).zip(0..after.len()).take_while(is_equal).count();
+        let pairs_from_end = (prefix_len..before.len())
+            .rev()
+            .zip((prefix_len..after.len()).rev());
+        for (old, new) in (0..prefix_len)
+            .zip(0..prefix_len)
+            .chain(pairs_from_end.take_while(is_equal))
+        {
             pairing.pair(old, new);
         }
         pairing.pair_by(before, after, &|value| {
             let mut content = String::new();
-            normal_form(ty, Some(value), minor, &mut content);
+            write_normal_form(ty, Some(value), minor, &mut content);
             Some(content)
         });
         pairing.pair_by(before, after, &|value| name_of(value).map(String::from));
         // Pair a remaining old element and a remaining new element by position if at least one of them has no name. The
         // pair is then reported as one change, not as a removal and an addition.
-        let mut next = 0;
+        let mut next_old = 0;
         for (new, value) in after.iter().enumerate() {
-            let unpaired = pairing.sources[new].is_none() && pairing.paired.get(next) == Some(&false);
-            if unpaired && name_of(value).and(name_of(&before[next])).is_none() {
-                pairing.pair(next, new);
+            let both_unpaired =
+                pairing.sources[new].is_none() && pairing.paired.get(next_old) == Some(&false);
+            if both_unpaired && name_of(value).and(name_of(&before[next_old])).is_none() {
+                pairing.pair(next_old, new);
             }
-            next = pairing.sources[new].map_or(next, |old| old + 1);
+            next_old = pairing.sources[new].map_or(next_old, |old| old + 1);
         }
         pairing
     }
@@ -197,7 +210,7 @@ fn name_of(element: &Value) -> Option<&str> {
     element.get("name")?.as_text()
 }
 
-fn keys<'v>(before: Option<&'v Value>, after: Option<&'v Value>) -> Vec<&'v str> {
+fn all_keys<'v>(before: Option<&'v Value>, after: Option<&'v Value>) -> Vec<&'v str> {
     let fields = before.into_iter().chain(after).flat_map(Value::entries);
     let mut keys: Vec<&str> = fields.map(|(key, _)| &**key).collect();
     sort(&mut keys);

@@ -27,7 +27,7 @@ const SLOTS: usize = 2 * FIRST_HALVES as usize;
 /// over the text that follows the value and each candidate for the second half, until it reaches a stored state.
 #[derive(Clone, Debug)]
 pub struct CollisionSearch {
-    changed: Template,
+    template: Template,
     form: Form,
     minor: u32,
     /// The hash state before the annotation value.
@@ -70,30 +70,30 @@ pub struct Collision {
 }
 
 impl CollisionSearch {
-    /// Starts a search for a value of [`COLLISION_ANNOTATION`] that gives `changed` the hash of `target` in version
+    /// Starts a search for a value of [`COLLISION_ANNOTATION`] that gives `template` the hash of `target` in version
     /// `1.minor`.
     ///
     /// # Errors
     /// Returns an error if either template cannot be decoded.
-    pub fn new(target: &Template, changed: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
+    pub fn new(target: &Template, template: &Template, form: Form, minor: u32) -> Result<Self, HashError> {
         let target_state = prepare(target, form, minor)?.dump_state();
-        let with_placeholder = with_annotation(changed, &"0".repeat(2 * HALF_LEN))?;
-        let explained = explain(&prepare(&with_placeholder, form, minor)?, &with_placeholder)?;
+        let with_placeholder = with_annotation(template, &"0".repeat(2 * HALF_LEN))?;
+        let dump = explain(&prepare(&with_placeholder, form, minor)?, &with_placeholder)?;
         let path = alloc::format!("metadata.annotations[{COLLISION_ANNOTATION}]");
-        let entry = explained.parts.iter().find(|part| part.field == path);
+        let entry = dump.parts.iter().find(|part| part.field == path);
         // The annotation was set above, so the entry exists.
-        let end = entry.map_or(explained.text.len(), |part| part.end);
+        let end = entry.map_or(dump.text.len(), |part| part.end);
         let start = end.saturating_sub(2 * HALF_LEN);
-        let mut before = Fnv1a::default();
-        before.write(&explained.text.as_bytes()[..start]);
-        let mut after = target_state;
-        after.unwrite(&explained.text.as_bytes()[end..]);
+        let mut state_before = Fnv1a::default();
+        state_before.write(&dump.text.as_bytes()[..start]);
+        let mut state_after = target_state;
+        state_after.unwrite(&dump.text.as_bytes()[end..]);
         Ok(CollisionSearch {
-            changed: changed.clone(),
+            template: template.clone(),
             form,
             minor,
-            state_before: before.0,
-            state_after: after.0,
+            state_before: state_before.0,
+            state_after: state_after.0,
             slots: vec![None; SLOTS],
             next_first: 0,
             next_second: 0,
@@ -108,16 +108,16 @@ impl CollisionSearch {
         for _ in 0..tries {
             if self.next_first < FIRST_HALVES {
                 let mut state = Fnv1a(self.state_before);
-                state.write(&half(self.next_first));
+                state.write(&format_half(self.next_first));
                 self.insert(state.0);
                 self.next_first += 1;
             } else if self.next_second < POSSIBLE_HALVES {
-                let second = half(self.next_second);
+                let second = format_half(self.next_second);
                 self.next_second += 1;
                 let mut state = Fnv1a(self.state_after);
                 state.unwrite(&second);
                 if let Some(first) = self.lookup(state.0) {
-                    return self.collision(&half(first), &second);
+                    return self.collision(&format_half(first), &second);
                 }
             } else {
                 return Ok(SearchState::Exhausted);
@@ -139,9 +139,9 @@ impl CollisionSearch {
 
     fn lookup(&self, state: u32) -> Option<u32> {
         let mut slot = home_slot(state);
-        while let Some((other, first)) = self.slots[slot] {
-            if other == state {
-                return Some(first);
+        while let Some((slot_state, first_half)) = self.slots[slot] {
+            if slot_state == state {
+                return Some(first_half);
             }
             slot = (slot + 1) % SLOTS;
         }
@@ -154,7 +154,7 @@ impl CollisionSearch {
             .chain(second)
             .map(|&digit| char::from(digit))
             .collect();
-        let template = with_annotation(&self.changed, &value)?;
+        let template = with_annotation(&self.template, &value)?;
         let hash = prepare(&template, self.form, self.minor)?.hash(None);
         Ok(SearchState::Found(Collision {
             value,
@@ -178,7 +178,7 @@ fn home_slot(state: u32) -> usize {
 }
 
 /// Formats `number` as one half of the value, in base 36.
-fn half(mut number: u32) -> [u8; HALF_LEN] {
+fn format_half(mut number: u32) -> [u8; HALF_LEN] {
     let mut half = [b'0'; HALF_LEN];
     for digit in half.iter_mut().rev() {
         *digit = DIGITS[(number % 36) as usize];

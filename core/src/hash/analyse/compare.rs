@@ -76,13 +76,13 @@ pub fn compare(first: &Explained, second: &Explained) -> Vec<Difference> {
     differences
 }
 
-fn index_by_go_path(explained: &Explained) -> Map<&str, usize> {
-    let parts = explained.parts.iter().enumerate();
+fn index_by_go_path(dump: &Explained) -> Map<&str, usize> {
+    let parts = dump.parts.iter().enumerate();
     parts.map(|(index, part)| (part.go.as_str(), index)).collect()
 }
 
-fn text_of<'e>(explained: &'e Explained, part: &Part) -> &'e str {
-    &explained.text[part.start..part.end]
+fn text_of<'e>(dump: &'e Explained, part: &Part) -> &'e str {
+    &dump.text[part.start..part.end]
 }
 
 fn difference(part: &Part, dumped: Sides) -> Difference {

@@ -58,10 +58,10 @@ pub fn explain(prepared: &Prepared, input: &Template) -> Result<Explained, HashE
     let mut explainer = Explainer {
         text: String::new(),
         parts: Vec::new(),
-        open: Vec::new(),
+        open_parts: Vec::new(),
         values: alloc::vec![(Some(&prepared.value), Some(&input))],
-        field: String::new(),
-        go: String::new(),
+        json_path: String::new(),
+        go_path: String::new(),
     };
     dump(&prepared.value, prepared.dump_options(), &mut explainer);
     Ok(Explained {
@@ -74,11 +74,11 @@ struct Explainer<'v> {
     text: String,
     parts: Vec<Part>,
     /// For each unfinished part, its index and the lengths of the JSON and Go paths before it was entered.
-    open: Vec<(usize, usize, usize)>,
+    open_parts: Vec<(usize, usize, usize)>,
     /// The dumped value and the input value of each open part, starting with the whole template.
     values: Vec<(Option<&'v Value>, Option<&'v Value>)>,
-    field: String,
-    go: String,
+    json_path: String,
+    go_path: String,
 }
 
 impl Sink for Explainer<'_> {
@@ -87,7 +87,7 @@ impl Sink for Explainer<'_> {
     }
 
     fn enter(&mut self, step: Step<'_>, field: Option<&'static Field>) {
-        let lengths = (self.field.len(), self.go.len());
+        let path_lengths = (self.json_path.len(), self.go_path.len());
         let parent = self.values.last().copied().unwrap_or_default();
         let inlined = field.is_some_and(Field::is_inline);
         let values = if inlined {
@@ -96,23 +96,24 @@ impl Sink for Explainer<'_> {
             (child(parent.0, step), child(parent.1, step))
         };
         match field {
-            Some(field) => append(&mut self.go, Step::Field(field.go)),
-            None => append(&mut self.go, step),
+            Some(field) => append(&mut self.go_path, Step::Field(field.go)),
+            None => append(&mut self.go_path, step),
         }
         if !inlined {
-            append(&mut self.field, step);
+            append(&mut self.json_path, step);
         }
-        if let Some(&(parent, ..)) = self.open.last() {
+        if let Some(&(parent, ..)) = self.open_parts.last() {
             self.parts[parent].is_leaf = false;
         }
-        self.open.push((self.parts.len(), lengths.0, lengths.1));
+        self.open_parts
+            .push((self.parts.len(), path_lengths.0, path_lengths.1));
         self.values.push(values);
         self.parts.push(Part {
             start: self.text.len(),
             end: self.text.len(),
-            depth: self.open.len() - 1,
-            field: self.field.clone(),
-            go: self.go.clone(),
+            depth: self.open_parts.len() - 1,
+            field: self.json_path.clone(),
+            go: self.go_path.clone(),
             origin: origin(values.0, values.1),
             is_leaf: true,
         });
@@ -120,10 +121,10 @@ impl Sink for Explainer<'_> {
 
     fn leave(&mut self) {
         self.values.pop();
-        if let Some((index, field, go)) = self.open.pop() {
+        if let Some((index, json_path_len, go_path_len)) = self.open_parts.pop() {
             self.parts[index].end = self.text.len();
-            self.field.truncate(field);
-            self.go.truncate(go);
+            self.json_path.truncate(json_path_len);
+            self.go_path.truncate(go_path_len);
         }
     }
 }

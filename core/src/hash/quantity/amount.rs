@@ -134,12 +134,13 @@ impl Amount {
     }
 }
 
-/// Converts `value * 10^scale` to units of `10^to`, rounding away from zero. Also returns whether the result is exact.
+/// Converts `value * 10^scale` to units of `10^target_scale`, rounding away from zero. Also returns whether the result
+/// is exact.
 ///
 /// Overflow matches upstream: the product wraps for the scale differences that upstream special-cases, and is 0 for all
 /// others. The scale difference itself also wraps.
-pub(super) fn scale_int64(value: i64, scale: i32, to: i32) -> (i64, bool) {
-    let shift = scale.wrapping_sub(to);
+pub(super) fn scale_int64(value: i64, scale: i32, target_scale: i32) -> (i64, bool) {
+    let shift = scale.wrapping_sub(target_scale);
     let mut scaled = value;
     if matches!(shift, 1 | 2 | 3 | 6 | 9) {
         let factor = 10_i64.pow(shift.unsigned_abs());
@@ -155,7 +156,7 @@ pub(super) fn scale_int64(value: i64, scale: i32, to: i32) -> (i64, bool) {
                 break;
             }
             match scaled.checked_mul(10) {
-                Some(larger) => scaled = larger,
+                Some(product) => scaled = product,
                 None => return (0, false),
             }
         }

@@ -9,19 +9,19 @@ use num_bigint::BigUint;
 impl Quantity {
     /// Returns the canonical string (upstream: `Quantity.String`, QT-7).
     pub fn canonical(&self) -> String {
-        if !self.text.is_empty() {
-            return self.text.clone();
+        if !self.cached_string.is_empty() {
+            return self.cached_string.clone();
         }
         if self.is_zero() {
             return String::from("0");
         }
         if self.format == Format::BinarySi
-            && let Some(text) = self.binary()
+            && let Some(text) = self.format_binary()
         {
             return text;
         }
         let exponent_format = matches!(self.format, Format::DecimalExponent | Format::Unset);
-        self.decimal(exponent_format)
+        self.format_decimal(exponent_format)
     }
 
     /// Formats the value as `<digits>e<exponent>`, regardless of its format. Returns an empty string for zero.
@@ -40,7 +40,7 @@ impl Quantity {
     }
 
     /// Formats the value with a binary suffix. Returns `None` if its magnitude is below 1024 or it is not an integer.
-    fn binary(&self) -> Option<String> {
+    fn format_binary(&self) -> Option<String> {
         let mut decimal = self.amount.to_decimal();
         let limit = Decimal {
             negative: false,
@@ -64,7 +64,7 @@ impl Quantity {
     }
 
     /// Formats the value with a decimal suffix, or with an exponent that is a multiple of 3.
-    fn decimal(&self, exponent_format: bool) -> String {
+    fn format_decimal(&self, exponent_format: bool) -> String {
         let mut decimal = self.amount.to_decimal();
         let mut exponent = decimal.scale.wrapping_neg();
         exponent = exponent.wrapping_add(decimal.remove_factors(10));

@@ -23,7 +23,7 @@ const NEW_IMPLEMENTATION_SINCE: u32 = 38;
 pub struct Quantity {
     amount: Amount,
     /// The cached string, or empty (upstream: `s`).
-    text: String,
+    cached_string: String,
     format: Format,
     /// Whether the quantity behaves as described at [`NEW_IMPLEMENTATION_SINCE`].
     is_1_38_or_later: bool,
@@ -90,7 +90,7 @@ impl Quantity {
 
     /// Caches the canonical string, as encoding an object does for the quantities that are not map values (QT-10).
     pub fn cache_string(&mut self) {
-        self.text = self.canonical();
+        self.cached_string = self.canonical();
     }
 
     /// Rounds away from zero to milli-units, as API defaulting does in resource lists (QT-11). Returns whether the
@@ -98,11 +98,11 @@ impl Quantity {
     pub fn round_up_to_milli(&mut self) -> bool {
         match &mut self.amount {
             Amount::Large(decimal) => {
-                self.text.clear();
+                self.cached_string.clear();
                 decimal.rescale(3)
             }
             Amount::Small { value, scale } if *scale < -3 => {
-                self.text.clear();
+                self.cached_string.clear();
                 let (rounded, exact) = scale_int64(*value, *scale, -3);
                 (*value, *scale) = (rounded, -3);
                 exact
@@ -114,18 +114,18 @@ impl Quantity {
     /// Returns the value as an integer, rounded away from zero (upstream: `Value`). Reproduces upstream's incorrect
     /// results for extreme values.
     pub fn value(&self) -> i64 {
-        self.scaled(0)
+        self.scaled_value(0)
     }
 
     /// Returns the value in milli-units (upstream: `MilliValue`).
     pub fn milli_value(&self) -> i64 {
-        self.scaled(-3)
+        self.scaled_value(-3)
     }
 
-    fn scaled(&self, to: i32) -> i64 {
+    fn scaled_value(&self, target_scale: i32) -> i64 {
         match &self.amount {
-            Amount::Small { value, scale } => scale_int64(*value, *scale, to).0,
-            Amount::Large(decimal) => decimal.scaled_int64(-to),
+            Amount::Small { value, scale } => scale_int64(*value, *scale, target_scale).0,
+            Amount::Large(decimal) => decimal.scaled_int64(-target_scale),
         }
     }
 
@@ -169,7 +169,7 @@ impl Quantity {
         }
         if self.is_1_38_or_later {
             write("} s:(resource.cachedString){str:(string)");
-            write(&self.text);
+            write(&self.cached_string);
             write(" format:(resource.formatCode)");
             write(match self.format {
                 Format::Unset => "0}",
@@ -179,7 +179,7 @@ impl Quantity {
             });
         } else {
             write("} s:(string)");
-            write(&self.text);
+            write(&self.cached_string);
         }
         write(" Format:(resource.Format)");
         write(self.format.name());
@@ -190,20 +190,20 @@ impl Quantity {
 /// Writes an integer in decimal without allocating.
 pub(super) fn write_int(value: i64, write: &mut impl FnMut(&str)) {
     let mut buffer = [0_u8; 20];
-    let mut at = buffer.len();
+    let mut start = buffer.len();
     let mut rest = value.unsigned_abs();
     loop {
-        at -= 1;
-        buffer[at] = b'0' + (rest % 10) as u8;
+        start -= 1;
+        buffer[start] = b'0' + (rest % 10) as u8;
         rest /= 10;
         if rest == 0 {
             break;
         }
     }
     if value < 0 {
-        at -= 1;
-        buffer[at] = b'-';
+        start -= 1;
+        buffer[start] = b'-';
     }
     // Digits and a sign are ASCII, so `from_utf8` never fails.
-    write(core::str::from_utf8(&buffer[at..]).unwrap_or_default());
+    write(core::str::from_utf8(&buffer[start..]).unwrap_or_default());
 }

@@ -38,8 +38,8 @@ struct Parts<'t> {
     suffix: &'t str,
 }
 
-fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
-    let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
+fn split_parts(text: &str) -> Result<Parts<'_>, QuantityError> {
+    let count_leading_digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let negative = text.starts_with('-');
     let rest = unsigned.trim_start_matches('0');
@@ -52,19 +52,19 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
             suffix: "",
         });
     }
-    let (whole, rest) = rest.split_at(digits(rest));
+    let (whole, rest) = rest.split_at(count_leading_digits(rest));
     let (fraction, rest) = match rest.strip_prefix('.') {
-        Some(after) => after.split_at(digits(after)),
+        Some(after) => after.split_at(count_leading_digits(after)),
         None => ("", rest),
     };
-    let letters = rest
+    let letter_count = rest
         .bytes()
         .take_while(|byte| b"eEinumkKMGTP".contains(byte))
         .count();
-    let exponent = rest[letters..]
+    let exponent = rest[letter_count..]
         .strip_prefix(['-', '+'])
-        .unwrap_or(&rest[letters..]);
-    if digits(exponent) < exponent.len() {
+        .unwrap_or(&rest[letter_count..]);
+    if count_leading_digits(exponent) < exponent.len() {
         return Err(QuantityError::Format);
     }
     Ok(Parts {
@@ -77,7 +77,7 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
 }
 
 /// Returns the exponent and format of a suffix. The base is 2 for binary suffixes, and 10 otherwise.
-fn suffix(text: &str) -> Option<(i32, Format)> {
+fn parse_suffix(text: &str) -> Option<(i32, Format)> {
     Some(match text {
         "" => (0, Format::DecimalSi),
         "n" => (-9, Format::DecimalSi),
@@ -122,13 +122,13 @@ impl Quantity {
         if text == "0" {
             return Ok(Quantity {
                 amount: Amount::default(),
-                text: String::from("0"),
+                cached_string: String::from("0"),
                 format: Format::DecimalSi,
                 is_1_38_or_later,
             });
         }
-        let parts = split(text)?;
-        let (exponent, format) = suffix(parts.suffix).ok_or(QuantityError::Suffix)?;
+        let parts = split_parts(text)?;
+        let (exponent, format) = parse_suffix(parts.suffix).ok_or(QuantityError::Suffix)?;
         let mut quantity = match parse_int64(text, &parts, exponent, format, is_1_38_or_later) {
             Some(quantity) => quantity,
             None => parse_decimal(&parts, exponent, format, is_1_38_or_later)?,
@@ -149,15 +149,15 @@ fn parse_int64(
     format: Format,
     is_1_38_or_later: bool,
 ) -> Option<Quantity> {
-    let digits = (parts.whole.len() + parts.fraction.len()) as i32;
+    let digit_count = (parts.whole.len() + parts.fraction.len()) as i32;
     let (scale, factor) = if format == Format::BinarySi {
-        if !parts.fraction.is_empty() || 15 - digits - exponent * 3 / 10 - 1 < 0 {
+        if !parts.fraction.is_empty() || 15 - digit_count - exponent * 3 / 10 - 1 < 0 {
             return None;
         }
         (0, 1_i64 << exponent)
     } else {
         let scale = exponent.wrapping_sub(parts.fraction.len() as i32);
-        if digits > 18 + i32::from(is_1_38_or_later) || scale < -9 {
+        if digit_count > 18 + i32::from(is_1_38_or_later) || scale < -9 {
             return None;
         }
         (scale, 1)
@@ -173,18 +173,18 @@ fn parse_int64(
         0_i64.checked_add_unsigned(number)
     };
     let value = signed?.checked_mul(factor)?;
-    let canonical = if format == Format::BinarySi {
+    let is_canonical = if format == Format::BinarySi {
         !number.is_multiple_of(8)
     } else {
         let ends_in_thousand = match parts.fraction.len() {
             0 => parts.whole.ends_with("000"),
-            _ => number.is_multiple_of(1_000) && digits >= 3,
+            _ => number.is_multiple_of(1_000) && digit_count >= 3,
         };
-        digits < 19 && scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
+        digit_count < 19 && scale % 3 == 0 && !ends_in_thousand && !parts.whole.starts_with('0')
     };
     Some(Quantity {
         amount: Amount::Small { value, scale },
-        text: if canonical {
+        cached_string: if is_canonical {
             String::from(text)
         } else {
             String::new()
@@ -212,9 +212,9 @@ fn parse_decimal(
     };
     if is_1_38_or_later {
         // Upstream: `maxBinarySISignificantDigits` and `maxSignificantDigits`.
-        let kept = if format == Format::BinarySi { 70 } else { 29 };
-        let surplus = (decimal.digits.to_str_radix(10).len() as i32 - kept).max(0);
-        decimal.rescale(decimal.scale - surplus);
+        let max_digits = if format == Format::BinarySi { 70 } else { 29 };
+        let excess_digits = (decimal.digits.to_str_radix(10).len() as i32 - max_digits).max(0);
+        decimal.rescale(decimal.scale - excess_digits);
     }
     if format == Format::BinarySi {
         decimal.digits <<= exponent;
@@ -247,7 +247,7 @@ fn parse_decimal(
     decimal.negative = parts.negative && !decimal.is_zero();
     Ok(Quantity {
         amount: Amount::Large(decimal),
-        text: String::new(),
+        cached_string: String::new(),
         format,
         is_1_38_or_later,
     })

@@ -24,8 +24,8 @@ impl Cluster {
 
     /// Whether `id` is the kind with this API group and name.
     pub fn is_kind(&self, id: KindId, (group, kind): (&str, &str)) -> bool {
-        let known = self.kinds.get(id);
-        self.names.is(known.kind, kind) && self.names.is(known.group, group)
+        let definition = self.kinds.get(id);
+        self.names.text_equals(definition.kind, kind) && self.names.text_equals(definition.group, group)
     }
 
     /// Whether the API server of the simulated version has this behaviour.

@@ -109,7 +109,7 @@ pub enum PatchForm {
     /// `application/merge-patch+json`: lists are replaced.
     #[default]
     Merge,
-    /// `application/strategic-merge-patch+json`: lists are merged by key; refused (415) for custom resources.
+    /// `application/strategic-merge-patch+json`: lists are merged by key; rejected (415) for custom resources.
     Strategic,
 }
 

@@ -47,12 +47,12 @@ impl Response {
     }
 
     /// A failure with this reason and no causes.
-    pub fn refused(reason: Reason) -> Self {
-        Response::refused_because(reason, Vec::new())
+    pub fn failure(reason: Reason) -> Self {
+        Response::failure_with_causes(reason, Vec::new())
     }
 
     /// A failure with this reason and these causes.
-    pub fn refused_because(reason: Reason, causes: Vec<Cause>) -> Self {
+    pub fn failure_with_causes(reason: Reason, causes: Vec<Cause>) -> Self {
         Response::status(Status {
             code: reason.code(),
             reason: Some(reason),
@@ -105,7 +105,7 @@ impl Response {
 
 impl ApiError {
     /// Converts a failure to an error. Returns `None` for a successful response.
-    pub fn of(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
+    pub fn from_response(response: &Response, kind: KindId, namespace: Name, name: Name) -> Option<ApiError> {
         if response.is_success() {
             return None;
         }

@@ -35,13 +35,13 @@ pub enum GraphChangeKind {
 
 impl GraphChange {
     pub(crate) fn observed(change: Change, old: Option<&Object>, object: Arc<Object>) -> Self {
-        let starts = |finalizer: Name| {
-            let has = |meta: &ObjectMeta| meta.is_deleting() && meta.has_finalizer(finalizer);
-            has(&object.meta) && !old.is_some_and(|old| has(&old.meta))
+        let starts_finalizing = |finalizer: Name| {
+            let is_finalizing = |meta: &ObjectMeta| meta.is_deleting() && meta.has_finalizer(finalizer);
+            is_finalizing(&object.meta) && !old.is_some_and(|old| is_finalizing(&old.meta))
         };
         GraphChange::Observed {
-            starts_orphaning: starts(Name::ORPHAN),
-            starts_waiting: starts(Name::FOREGROUND_DELETION),
+            starts_orphaning: starts_finalizing(Name::ORPHAN),
+            starts_waiting: starts_finalizing(Name::FOREGROUND_DELETION),
             change,
             object,
         }

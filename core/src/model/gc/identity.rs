@@ -57,7 +57,7 @@ impl Identity {
         }
     }
 
-    /// Formats the identity as `apiVersion Kind namespace/name`, as in recordings.
+    /// Formats the identity as `apiVersion Kind namespace/name`, as in the recordings of real clusters.
     pub fn describe(&self, names: &Names) -> alloc::string::String {
         let (api_version, kind, name) = (
             names.text(self.api_version),

@@ -23,10 +23,10 @@ impl RestMapper {
 
     /// Looks up a kind. Returns `None` if it was not served, or if discovery of its group version had failed.
     pub fn served(&self, api_version: Name, kind: Name) -> Option<KindId> {
-        let failed = self.failure.as_ref();
+        let failure = self.failure.as_ref();
         self.kinds
             .served(api_version, kind)
-            .filter(|_| !failed.is_some_and(|failure| failure.affects(api_version)))
+            .filter(|_| !failure.is_some_and(|failure| failure.affects(api_version)))
     }
 
     /// The kinds at the time of the last reset.
@@ -48,9 +48,9 @@ impl RestMapper {
         for kind in self.kinds.ids() {
             for version in &self.kinds.get(kind).versions {
                 digester.name(&cluster.names, version.api_version);
-                let failed = self.failure.as_ref();
-                let failed = failed.is_some_and(|failure| failure.affects(version.api_version));
-                digester.number(u64::from(version.served) + 2 * u64::from(failed));
+                let failure = self.failure.as_ref();
+                let is_affected = failure.is_some_and(|failure| failure.affects(version.api_version));
+                digester.number(u64::from(version.served) + 2 * u64::from(is_affected));
             }
         }
     }

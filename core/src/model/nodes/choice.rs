@@ -30,10 +30,10 @@ pub enum NodeChoice {
     /// A worker starts to check this node. The circuit breaker skips nodes while the Lease cache is stale. This worker
     /// has already passed the breaker, so it finishes the check even if another worker then trips the breaker (ND-8).
     TakeUp(Name),
-    /// The pass evaluates this node next (ND-1).
+    /// The monitor pass evaluates this node next (ND-1).
     Evaluate(Name),
     /// Like `Evaluate`, but with six attempts to update the status instead of seven (ND-5).
     EvaluateBriefly(Name),
-    /// The pass ends, visiting the zones in this order (ND-3).
+    /// The monitor pass ends, visiting the zones in this order (ND-3).
     EndPass(ZoneOrder),
 }

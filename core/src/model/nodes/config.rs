@@ -15,8 +15,8 @@ pub struct NodesConfig {
     pub flags: NodeFlags,
     /// The order in which the node lifecycle controller's periodic health check visits the zones.
     pub zone_order: ZoneOrder,
-    /// The most nodes, pods or events to process in one step. The rest follow in later steps, with the same result. A
-    /// low limit keeps a UI responsive.
+    /// The maximum number of nodes, pods or events to process in one step. The rest follow in later steps, with the same
+    /// result. A low limit keeps a UI responsive.
     pub most_at_once: u32,
     /// Whether the controllers are assumed to have been running before the objects were loaded. They then know the
     /// existing nodes, their last heartbeats, their taints and how long pods have tolerated those taints. Otherwise

@@ -53,7 +53,7 @@ pub enum RefusedVerb {
 
 impl RefusedCalls {
     pub(crate) fn matches(&self, request: &Request) -> bool {
-        let verb = matches!(
+        let verb_matches = matches!(
             (self.verb, &request.verb),
             (RefusedVerb::Get, Verb::Get)
                 | (RefusedVerb::Patch, Verb::Patch(_))
@@ -61,6 +61,6 @@ impl RefusedCalls {
                 | (RefusedVerb::Delete, Verb::Delete(_))
         );
         let target = &request.target;
-        verb && self.kind == target.kind && (self.name == Name::EMPTY || self.name == target.name)
+        verb_matches && self.kind == target.kind && (self.name == Name::EMPTY || self.name == target.name)
     }
 }

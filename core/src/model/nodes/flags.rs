@@ -5,7 +5,7 @@ use crate::versions::{Switch, Switches};
 /// The node lifecycle controller's flags (K-1 to K-7).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NodeFlags {
-    /// `node-monitor-period`: the time from the end of one monitor pass to the start of the next.
+    /// `node-monitor-period`: the time from the end of one health check of all nodes to the start of the next.
     pub monitor_period: Duration,
     /// `node-monitor-grace-period`: how long a node with a Ready condition may go without a heartbeat.
     pub monitor_grace_period: Duration,
@@ -40,8 +40,8 @@ pub struct NodeSwitches {
     pub condition_observed_generation: bool,
 }
 
-/// The order in which a monitor pass visits the zones. Upstream iterates over a Go map, in random order (ND-3). A zone
-/// is absent if the pass counted no node towards its health (ZN-2).
+/// The order in which a monitor pass (the periodic health check of all nodes) visits the zones. Upstream iterates over
+/// a Go map, in random order (ND-3). A zone is absent if the pass counted no node towards its health (ZN-2).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ZoneOrder {
     /// Absent zones first, then the others. Each group is sorted by key.
@@ -71,7 +71,7 @@ impl NodeFlags {
     };
 
     /// The defaults for these switches. Older versions have a grace period of 40 s (K-2).
-    pub fn of(switches: Switches) -> Self {
+    pub fn defaults_for(switches: Switches) -> Self {
         let grace_s = if switches.has(Switch::NodeGrace50s) {
             50
         } else {

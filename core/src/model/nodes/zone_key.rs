@@ -22,10 +22,14 @@ impl ZoneKey {
             let found = labels.iter().find(|&&(label, _)| label == key);
             found.map(|&(_, value)| value)
         };
-        let either = |old: Name, new: Name| label(old).or_else(|| label(new)).unwrap_or(Name::EMPTY);
+        let beta_or_stable = |beta_key: Name, stable_key: Name| {
+            label(beta_key)
+                .or_else(|| label(stable_key))
+                .unwrap_or(Name::EMPTY)
+        };
         ZoneKey {
-            region: either(Name::BETA_REGION_LABEL, Name::REGION_LABEL),
-            zone: either(Name::BETA_ZONE_LABEL, Name::ZONE_LABEL),
+            region: beta_or_stable(Name::BETA_REGION_LABEL, Name::REGION_LABEL),
+            zone: beta_or_stable(Name::BETA_ZONE_LABEL, Name::ZONE_LABEL),
         }
     }
 
@@ -49,7 +53,7 @@ impl ZoneKey {
     }
 }
 
-/// The health of a zone as of the last monitor pass (ZN-3).
+/// The health of a zone as of the last monitor pass, the periodic health check of all nodes (ZN-3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ZoneState {
     /// No pass has computed the state yet.
@@ -66,7 +70,7 @@ pub enum ZoneState {
 
 impl ZoneState {
     /// Upstream: `ComputeZoneState` (ZN-3). Like upstream, it compares the fraction with the threshold as `f32`.
-    pub fn of(ready: u32, not_ready: u32, flags: &NodeFlags) -> Self {
+    pub fn from_counts(ready: u32, not_ready: u32, flags: &NodeFlags) -> Self {
         let fraction = not_ready as f32 / (not_ready + ready) as f32;
         if ready == 0 && not_ready > 0 {
             ZoneState::FullDisruption

@@ -1,5 +1,5 @@
 use super::deployment_event::DeploymentEvent;
-use super::expected::{Expected, PodKey, Verdict};
+use super::expected::{ControlleeExpectations, PodKey, Verdict};
 use super::pod_event::PodEvent;
 use crate::model::action::QueueName;
 use crate::model::effect::{Actor, Rule};
@@ -27,7 +27,7 @@ pub enum WorkloadEffectKind {
     Gate {
         verdict: Verdict,
         /// The counters at the time of the check.
-        expected: Option<Expected>,
+        expected: Option<ControlleeExpectations>,
     },
     /// The pods were counted (RS-14).
     Pods {
@@ -44,7 +44,7 @@ pub enum WorkloadEffectKind {
     /// The informer reported a pod creation.
     CreationObserved {
         /// The remaining expectations.
-        left: Option<Expected>,
+        left: Option<ControlleeExpectations>,
     },
     /// The informer reported a pod deletion.
     DeletionObserved {
@@ -52,7 +52,7 @@ pub enum WorkloadEffectKind {
         /// Whether the deletion was expected.
         tracked: bool,
         /// The remaining expectations.
-        left: Option<Expected>,
+        left: Option<ControlleeExpectations>,
     },
     /// The expectations were deleted because the ReplicaSet no longer exists.
     ExpectationsDeleted,
@@ -67,13 +67,13 @@ pub enum WorkloadEffectKind {
     Skipped {
         number: u32,
         /// The remaining expectations.
-        left: Option<Expected>,
+        left: Option<ControlleeExpectations>,
     },
     /// The expectations were lowered for a failed deletion (RS-17).
     DeletionFailed {
         pod: PodKey,
         /// The remaining expectations.
-        left: Option<Expected>,
+        left: Option<ControlleeExpectations>,
     },
     /// A name was computed for the new ReplicaSet (HS-7, HS-8).
     Named {

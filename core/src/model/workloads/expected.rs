@@ -3,9 +3,9 @@ use crate::object::{Duration, Name, Time};
 /// How long unfulfilled expectations block a controller (`ExpectationsTimeout`).
 pub const EXPECTATIONS_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 
-/// The creations and deletions that a controller has yet to observe for one key (`ControlleeExpectations`, EX-1).
+/// The creations and deletions that a controller has yet to observe for one key (EX-1).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Expected {
+pub struct ControlleeExpectations {
     /// Creations not yet observed. Negative if more were observed than expected (EX-3).
     pub add: i64,
     /// Deletions not yet observed.
@@ -14,7 +14,7 @@ pub struct Expected {
     pub set_at: Time,
 }
 
-impl Expected {
+impl ControlleeExpectations {
     /// Whether all expected creations and deletions were observed (EX-5).
     pub fn is_fulfilled(&self) -> bool {
         self.add <= 0 && self.del <= 0

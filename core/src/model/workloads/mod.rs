@@ -7,5 +7,5 @@ mod pod_event;
 
 pub use deployment_event::DeploymentEvent;
 pub use effect::{WorkloadEffect, WorkloadEffectKind, WorkloadEvent};
-pub use expected::{EXPECTATIONS_TIMEOUT, Expected, PodKey, Verdict};
+pub use expected::{ControlleeExpectations, EXPECTATIONS_TIMEOUT, PodKey, Verdict};
 pub use pod_event::PodEvent;

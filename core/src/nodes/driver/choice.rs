@@ -34,20 +34,23 @@ impl Nodes {
             // List a queued item even if it is the only one. Handling it starts a deletion without running it, so other
             // work can run in between.
             choices.append(&mut eviction_choices(eviction, &cluster.names));
-            let due = eviction.due().take_while(|(at, _)| *at <= now).take(MAX_LISTED);
+            let due = eviction
+                .scheduled_deletions()
+                .take_while(|(due_time, _)| *due_time <= now)
+                .take(MAX_LISTED);
             let due = due.map(|(_, pod)| NodeChoice::Timer(pod));
             append_if_several(&mut choices, due.collect());
         }
         if let Some(lifecycle) = &self.lifecycle {
-            let waiting = lifecycle.node_queue().take(NODE_WORKERS).map(NodeChoice::Node);
-            append_if_several(&mut choices, waiting.collect());
-            let waiting = lifecycle.pod_queue().take(POD_WORKERS).map(NodeChoice::Pod);
-            append_if_several(&mut choices, waiting.collect());
+            let queued_nodes = lifecycle.node_queue().take(NODE_WORKERS).map(NodeChoice::Node);
+            append_if_several(&mut choices, queued_nodes.collect());
+            let queued_pods = lifecycle.pod_queue().take(POD_WORKERS).map(NodeChoice::Pod);
+            append_if_several(&mut choices, queued_pods.collect());
             let zones: Vec<ZoneKey> = self.zones_to_process(now);
             if zones.len() > 1 || !self.pending_zones.is_empty() {
                 choices.extend(zones.into_iter().map(NodeChoice::Zone));
             }
-            let stores = InformerStores::of(informers, Watcher::NodeLifecycle, self.kinds);
+            let stores = InformerStores::new(informers, Watcher::NodeLifecycle, self.kinds);
             self.append_pass_choices(&mut choices, lifecycle, &stores, now);
         }
         let mut actions: Vec<NodeAction> = choices.into_iter().map(NodeAction::One).collect();
@@ -81,7 +84,7 @@ impl Nodes {
         now: Time,
     ) {
         if !lifecycle.is_pass_in_progress() {
-            if self.next_pass <= now && !lifecycle.listed().is_empty() {
+            if self.next_pass <= now && !lifecycle.node_names().is_empty() {
                 choices.push(NodeChoice::BeginPass);
             }
             return;
@@ -95,27 +98,27 @@ impl Nodes {
         for node in claimed.chain(remaining.iter().take(MAX_LISTED)) {
             let name = node.meta.name;
             choices.push(NodeChoice::Evaluate(name));
-            let fails = self.refused.iter().any(|calls| {
-                calls.verb == RefusedVerb::Update
-                    && calls.kind == self.kinds.node
-                    && (calls.name == Name::EMPTY || calls.name == name)
-                    && calls.times >= NodeLifecycle::MIN_TRIES
+            let update_fails = self.injected_failures.iter().any(|failure| {
+                failure.verb == RefusedVerb::Update
+                    && failure.kind == self.kinds.node
+                    && (failure.name == Name::EMPTY || failure.name == name)
+                    && failure.times >= NodeLifecycle::MIN_TRIES
             });
-            if fails {
+            if update_fails {
                 choices.push(NodeChoice::EvaluateBriefly(name));
             }
         }
-        // List `TakeUp` only for nodes whose Lease will be read from the API server, because only that read can trip
-        // the circuit breaker.
+        // List `TakeUp` (a worker claims the node) only for nodes whose Lease will be read from the API server, because
+        // only that read can trip the circuit breaker.
         let reads_lease = |node: &&Arc<Object>| lifecycle.reads_lease(stores, self.pass_time(now), node);
-        let lease_readers: Vec<Name> = remaining
+        let lease_read_nodes: Vec<Name> = remaining
             .iter()
             .take(MAX_LISTED)
             .filter(reads_lease)
             .map(|node| node.meta.name)
             .collect();
-        if in_flight + 1 < PASS_WORKERS && in_flight + lease_readers.len() > 1 {
-            choices.extend(lease_readers.into_iter().map(NodeChoice::TakeUp));
+        if in_flight + 1 < PASS_WORKERS && in_flight + lease_read_nodes.len() > 1 {
+            choices.extend(lease_read_nodes.into_iter().map(NodeChoice::TakeUp));
         }
         if remaining.is_empty() && in_flight == 0 {
             choices.extend(
@@ -127,7 +130,11 @@ impl Nodes {
     }
 
     /// Applies one choice. Returns `None` if it is not possible now.
-    pub(super) fn choose(&mut self, choice: NodeChoice, env: &mut NodeEnvironment<'_>) -> Option<NodeWrites> {
+    pub(super) fn apply_choice(
+        &mut self,
+        choice: NodeChoice,
+        env: &mut NodeEnvironment<'_>,
+    ) -> Option<NodeWrites> {
         let in_pass = self
             .lifecycle
             .as_ref()
@@ -148,10 +155,10 @@ impl Nodes {
                 eviction.prefer_pod(pod, node) && eviction.work_on_next_pod(cx).is_some()
             }),
             NodeChoice::Deletion(pod) => self.with_eviction(env, |eviction, cx| {
-                eviction.prefer_started(pod) && eviction.run_started(cx).is_some()
+                eviction.prefer_started_deletion(pod) && eviction.run_started(cx).is_some()
             }),
             NodeChoice::Timer(pod) => {
-                self.with_eviction(env, |eviction, cx| eviction.fire(cx, pod).is_some())
+                self.with_eviction(env, |eviction, cx| eviction.fire_timer(cx, pod).is_some())
             }
             NodeChoice::Zone(zone) => {
                 let mut remaining = self.zones_to_process(env.now);
@@ -181,40 +188,42 @@ impl Nodes {
                     && lifecycle.with_min_tries(|lifecycle| progress.evaluate(lifecycle, cx))
             }),
             NodeChoice::EndPass(order) => self.run_pass(env, |lifecycle, cx, progress| {
-                let ends = lifecycle.unevaluated().is_empty() && lifecycle.claimed_nodes().len() == 0;
-                if ends {
+                let can_end = lifecycle.unevaluated().is_empty() && lifecycle.claimed_nodes().len() == 0;
+                if can_end {
                     progress.end(lifecycle, cx, order);
                 }
-                ends
+                can_end
             }),
         }
     }
 }
 
-/// Appends `found` if it has more than one element. A single element offers no alternative to the default order.
-fn append_if_several(choices: &mut Vec<NodeChoice>, mut found: Vec<NodeChoice>) {
-    if found.len() > 1 {
-        choices.append(&mut found);
+/// Appends `candidates` if there are several. A single candidate offers no alternative to the default order.
+fn append_if_several(choices: &mut Vec<NodeChoice>, mut candidates: Vec<NodeChoice>) {
+    if candidates.len() > 1 {
+        choices.append(&mut candidates);
     }
 }
 
 /// The next item of each taint eviction worker, nodes before pods (TE-1), and the deletions that have been started.
 fn eviction_choices(eviction: &TaintEviction, names: &Names) -> Vec<NodeChoice> {
     let mut busy = [false; TaintEviction::WORKERS as usize];
-    let mut is_first = |node: Name| {
+    let mut is_first_for_worker = |node: Name| {
         let worker = TaintEviction::worker_of(names.text(node)) as usize;
         !core::mem::replace(&mut busy[worker], true)
     };
-    let mut found: Vec<NodeChoice> = eviction
-        .started()
+    let mut choices: Vec<NodeChoice> = eviction
+        .started_deletions()
         .take(MAX_LISTED)
         .map(NodeChoice::Deletion)
         .collect();
-    let nodes = eviction.node_items().filter(|&node| is_first(node));
-    found.extend(nodes.map(NodeChoice::EvictionNode));
-    let pods = eviction.pod_items().filter(|&(_, node)| is_first(node));
-    found.extend(pods.map(|(pod, node)| NodeChoice::EvictionPod(pod, node)));
-    found
+    let nodes = eviction.node_items().filter(|&node| is_first_for_worker(node));
+    choices.extend(nodes.map(NodeChoice::EvictionNode));
+    let pods = eviction
+        .pod_items()
+        .filter(|&(_, node)| is_first_for_worker(node));
+    choices.extend(pods.map(|(pod, node)| NodeChoice::EvictionPod(pod, node)));
+    choices
 }
 
 /// The zone orders for the end of a pass that give different results. The result depends on which absent zones (those
@@ -224,13 +233,15 @@ fn distinct_zone_orders(lifecycle: &NodeLifecycle) -> Vec<ZoneOrder> {
     if absent.is_empty() {
         return Vec::from([lifecycle.zone_order]);
     }
-    let subsets = 1_u32 << absent.len().min(MAX_ABSENT_ZONES);
-    let late = |subset: u32| {
-        let late = absent.iter().take(MAX_ABSENT_ZONES).enumerate();
-        let late = late.filter(|(index, _)| subset & (1 << index) != 0);
-        late.fold(0, |late, (_, index)| {
-            late | 1_u64.checked_shl(*index).unwrap_or(0)
+    let subset_count = 1_u32 << absent.len().min(MAX_ABSENT_ZONES);
+    let late_zone_mask = |subset: u32| {
+        let absent_zones = absent.iter().take(MAX_ABSENT_ZONES).enumerate();
+        let late_zones = absent_zones.filter(|(index, _)| subset & (1 << index) != 0);
+        late_zones.fold(0, |mask, (_, index)| {
+            mask | 1_u64.checked_shl(*index).unwrap_or(0)
         })
     };
-    (0..subsets).map(|subset| ZoneOrder::Late(late(subset))).collect()
+    (0..subset_count)
+        .map(|subset| ZoneOrder::Late(late_zone_mask(subset)))
+        .collect()
 }

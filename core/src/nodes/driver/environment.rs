@@ -34,18 +34,18 @@ pub struct NodeWrites {
 pub(super) fn with_context<T>(
     env: &mut NodeEnvironment<'_>,
     kinds: NodeKinds,
-    (watcher, by): (Watcher, Actor),
-    refused: &mut Vec<RefusedCalls>,
+    (watcher, actor): (Watcher, Actor),
+    injected_failures: &mut Vec<RefusedCalls>,
     run: impl FnOnce(&mut NodeContext<'_>) -> T,
 ) -> (T, Vec<WatchEvent>) {
     let cluster = env.cluster.clone();
-    let mut stores = InformerStores::of(&*env.informers, watcher, kinds);
+    let mut stores = InformerStores::new(&*env.informers, watcher, kinds);
     let mut client = ApiClient {
         api: &mut *env.api,
         cluster: &mut *env.cluster,
         now: env.now,
-        by,
-        refused,
+        actor,
+        injected_failures,
     };
     let result = run(&mut NodeContext {
         cluster: &cluster,
@@ -67,13 +67,13 @@ pub(super) struct InformerStores<'a> {
 }
 
 impl<'a> InformerStores<'a> {
-    pub(super) fn of(informers: &'a Informers, watcher: Watcher, kinds: NodeKinds) -> Self {
-        let of = |kind: KindId| informers.get(InformerId { watcher, kind });
+    pub(super) fn new(informers: &'a Informers, watcher: Watcher, kinds: NodeKinds) -> Self {
+        let informer_for = |kind: KindId| informers.get(InformerId { watcher, kind });
         InformerStores {
             kinds,
-            nodes: of(kinds.node),
-            leases: of(kinds.lease),
-            pods: of(kinds.pod),
+            nodes: informer_for(kinds.node),
+            leases: informer_for(kinds.lease),
+            pods: informer_for(kinds.pod),
         }
     }
 }
@@ -119,36 +119,39 @@ impl NodeStores for InformerStores<'_> {
     }
 }
 
-/// Sends a controller's requests to the API server, except those that an injected fault refuses.
+/// Sends a controller's requests to the API server, except those that an injected failure rejects.
 struct ApiClient<'a> {
     api: &'a mut ApiServer,
     cluster: &'a mut Cluster,
     now: Time,
-    by: Actor,
-    refused: &'a mut Vec<RefusedCalls>,
+    actor: Actor,
+    injected_failures: &'a mut Vec<RefusedCalls>,
 }
 
 impl NodeClient for ApiClient<'_> {
     fn ask(&mut self, request: Request, _: bool, fx: &mut Effects) -> Response {
-        let refusal = self.refused.iter().position(|calls| calls.matches(&request));
-        let response = match refusal {
+        let failure_index = self
+            .injected_failures
+            .iter()
+            .position(|failure| failure.matches(&request));
+        let response = match failure_index {
             Some(index) => {
-                let calls = &mut self.refused[index];
-                let reason = calls.reason;
-                calls.times = calls.times.saturating_sub(1);
-                if calls.times == 0 {
-                    self.refused.remove(index);
+                let failure = &mut self.injected_failures[index];
+                let reason = failure.reason;
+                failure.times = failure.times.saturating_sub(1);
+                if failure.times == 0 {
+                    self.injected_failures.remove(index);
                 }
-                Response::refused(reason)
+                Response::failure(reason)
             }
-            None => self.api.handle(self.cluster, self.now, self.by, &request, fx),
+            None => self.api.handle(self.cluster, self.now, self.actor, &request, fx),
         };
         fx.push(|| {
             Effect::Call(Box::new(Call {
-                by: self.by,
+                by: self.actor,
                 request,
                 response: response.clone(),
-                injected: refusal.is_some(),
+                injected: failure_index.is_some(),
             }))
         });
         response

@@ -32,12 +32,12 @@ pub struct Nodes {
     eviction: Option<TaintEviction>,
     kubelets: Option<Kubelets>,
     /// Injected failures for upcoming requests of the node lifecycle controller.
-    refused: Vec<RefusedCalls>,
+    injected_failures: Vec<RefusedCalls>,
     /// The kinds for which the node lifecycle controller's informer is stalled.
-    stalled: Vec<KindId>,
+    stalled_kinds: Vec<KindId>,
     /// When the controllers started. The taint loop, which adds NoExecute taints, runs every 100 ms from this time.
     /// Each run is a tick.
-    started: Time,
+    started_at: Time,
     /// The scheduled time of the latest run of the taint loop, whether it was executed or skipped.
     last_tick: Option<Time>,
     /// When the taint loop was last executed.
@@ -45,7 +45,7 @@ pub struct Nodes {
     /// The zones that the current run of the taint loop has yet to process.
     pending_zones: Vec<ZoneKey>,
     next_pass: Time,
-    /// The current monitor pass, if one is in progress.
+    /// The current monitor pass (the periodic health check of all nodes), if one is in progress.
     pass_progress: Option<PassProgress>,
     /// Whether the taint loop may taint one node during the monitor pass that stops its zone's evictions
     /// ([`Config::taint_during_pass`]).
@@ -53,11 +53,11 @@ pub struct Nodes {
     /// See [`Nodes::avoided_taints`].
     avoided_taints: Vec<(Time, ZoneKey)>,
     /// The number of completed monitor passes.
-    passes: u64,
+    completed_passes: u64,
     /// When a node, pod or zone last changed. Routine heartbeats do not count.
     last_change: Time,
     /// The number of such changes.
-    changes: u64,
+    change_count: u64,
 }
 
 impl Nodes {
@@ -72,9 +72,9 @@ impl Nodes {
             lifecycle: None,
             eviction: None,
             kubelets: config.nodes.has_kubelets().then(|| Kubelets::new(config)),
-            refused: Vec::new(),
-            stalled: Vec::new(),
-            started: now,
+            injected_failures: Vec::new(),
+            stalled_kinds: Vec::new(),
+            started_at: now,
             last_tick: None,
             last_executed_tick: None,
             pending_zones: Vec::new(),
@@ -82,17 +82,17 @@ impl Nodes {
             pass_progress: None,
             taint_during_pass: config.taint_during_pass() == Some(true),
             avoided_taints: Vec::new(),
-            passes: 0,
+            completed_passes: 0,
             last_change: now,
-            changes: 0,
+            change_count: 0,
         };
         nodes.restart(now);
         if config.nodes.found_running {
             if let Some(lifecycle) = &mut nodes.lifecycle {
-                lifecycle.found_running = true;
+                lifecycle.was_already_running = true;
             }
             if let Some(eviction) = &mut nodes.eviction {
-                eviction.found_running = Some(now);
+                eviction.initial_sync_time = Some(now);
             }
         }
         Some(Box::new(nodes))
@@ -105,7 +105,7 @@ impl Nodes {
             .lifecycle
             .then(|| NodeLifecycle::new(config.flags, self.switches, config.zone_order));
         self.eviction = config.taint_eviction.then(|| TaintEviction::new(self.switches));
-        self.started = now;
+        self.started_at = now;
         self.last_tick = None;
         self.last_executed_tick = None;
         self.pending_zones.clear();
@@ -117,22 +117,22 @@ impl Nodes {
     /// The informers that the enabled controllers need.
     pub fn watches(&self) -> Vec<InformerId> {
         let NodeKinds { node, lease, pod } = self.kinds;
-        let of = |watcher: Watcher, kinds: &[KindId]| -> Vec<InformerId> {
+        let informer_ids = |watcher: Watcher, kinds: &[KindId]| -> Vec<InformerId> {
             kinds.iter().map(|&kind| InformerId { watcher, kind }).collect()
         };
         let mut watches = Vec::new();
         if self.lifecycle.is_some() {
-            watches.extend(of(Watcher::NodeLifecycle, &[node, lease, pod]));
+            watches.extend(informer_ids(Watcher::NodeLifecycle, &[node, lease, pod]));
         }
         if self.eviction.is_some() {
-            watches.extend(of(Watcher::TaintEviction, &[node, pod]));
+            watches.extend(informer_ids(Watcher::TaintEviction, &[node, pod]));
         }
         watches
     }
 
     /// The informers that a [`NodeFault::Cache`] has stalled.
     pub fn stalled(&self) -> impl Iterator<Item = InformerId> {
-        self.stalled.iter().map(|&kind| InformerId {
+        self.stalled_kinds.iter().map(|&kind| InformerId {
             watcher: Watcher::NodeLifecycle,
             kind,
         })
@@ -159,9 +159,15 @@ impl Nodes {
         }
     }
 
-    /// Handles a write to storage. If it creates or deletes a node, adds or removes that node's kubelet. `loaded` means
-    /// that the object is part of the initial state.
-    pub fn observe_write(&mut self, cluster: &Cluster, event: &WatchEvent, now: Time, loaded: bool) {
+    /// Handles a write to storage. If it creates or deletes a node, adds or removes that node's kubelet.
+    /// `is_initial_state` means that the object was loaded before the simulation started.
+    pub fn observe_write(
+        &mut self,
+        cluster: &Cluster,
+        event: &WatchEvent,
+        now: Time,
+        is_initial_state: bool,
+    ) {
         let kind = event.object.kind;
         if kind == self.kinds.node
             && let Some(kubelets) = &mut self.kubelets
@@ -169,13 +175,13 @@ impl Nodes {
             kubelets.observe(cluster, event, now);
         }
         let is_relevant = kind == self.kinds.node || kind == self.kinds.pod;
-        if is_relevant && !loaded {
+        if is_relevant && !is_initial_state {
             self.record_change(now);
         }
     }
 
     /// Returns the pod's node if that node is down.
-    pub fn silent_kubelet(&self, pod: &Object) -> Option<Name> {
+    pub fn node_if_down(&self, pod: &Object) -> Option<Name> {
         let node = node_of(pod);
         self.kubelets
             .as_ref()
@@ -202,23 +208,23 @@ impl Nodes {
             }
             NodeAction::Heartbeats => self.send_heartbeats(env, None),
             NodeAction::NodeWork => self.with_lifecycle(env, |lifecycle, cx| {
-                repeat(limit, || lifecycle.work_on_next_node(cx).is_some())
+                repeat_until_idle(limit, || lifecycle.work_on_next_node(cx).is_some())
             }),
             NodeAction::PodWork => self.with_lifecycle(env, |lifecycle, cx| {
                 lifecycle.add_due_pods(cx.now);
-                let waiting = u32::try_from(lifecycle.pods_waiting()).unwrap_or(u32::MAX);
-                repeat(limit.min(waiting), || lifecycle.work_on_next_pod(cx).is_some())
+                let queue_len = u32::try_from(lifecycle.pods_waiting()).unwrap_or(u32::MAX);
+                repeat_until_idle(limit.min(queue_len), || lifecycle.work_on_next_pod(cx).is_some())
             }),
             NodeAction::EvictionWork => self.with_eviction(env, |eviction, cx| {
-                repeat(limit, || {
+                repeat_until_idle(limit, || {
                     let progressed =
                         eviction.work_on_next_node(cx).is_some() || eviction.work_on_next_pod(cx).is_some();
                     // Deletions that were started by an earlier `NodeChoice` also count as work.
-                    repeat(u32::MAX, || eviction.run_started(cx).is_some()) || progressed
+                    repeat_until_idle(u32::MAX, || eviction.run_started(cx).is_some()) || progressed
                 })
             }),
             NodeAction::EvictionTimers => self.with_eviction(env, |eviction, cx| {
-                repeat(limit, || eviction.fire_next(cx).is_some())
+                repeat_until_idle(limit, || eviction.fire_next(cx).is_some())
             }),
             NodeAction::TaintTick => {
                 let remaining = core::mem::take(&mut self.pending_zones);
@@ -248,26 +254,30 @@ impl Nodes {
                 }
                 true
             }),
-            NodeAction::One(choice) => self.choose(choice, env),
+            NodeAction::One(choice) => self.apply_choice(choice, env),
         }
     }
 
-    /// Sends the heartbeats that are due. If `only` names a node, sends just that node's heartbeat.
-    fn send_heartbeats(&mut self, env: &mut NodeEnvironment<'_>, only: Option<Name>) -> Option<NodeWrites> {
+    /// Sends the heartbeats that are due. If `only_node` is set, sends just that node's heartbeat.
+    fn send_heartbeats(
+        &mut self,
+        env: &mut NodeEnvironment<'_>,
+        only_node: Option<Name>,
+    ) -> Option<NodeWrites> {
         let limit = usize::try_from(self.config.most_at_once).unwrap_or(usize::MAX);
         let kubelets = self.kubelets.as_mut()?;
         if !kubelets
             .due_at(env.now)
-            .any(|due| only.is_none_or(|only| only == due))
+            .any(|node| only_node.is_none_or(|only_node| only_node == node))
         {
             return None;
         }
         let kinds = (self.kinds.node, self.kinds.lease);
         let HeartbeatSummary {
-            leases,
-            statuses,
+            lease_count: leases,
+            status_count: statuses,
             status_changed,
-        } = kubelets.send_heartbeats((only, limit), env.api, env.cluster, kinds, env.now, env.fx);
+        } = kubelets.send_heartbeats((only_node, limit), env.api, env.cluster, kinds, env.now, env.fx);
         env.fx.push(|| Effect::Nodes {
             effect: NodeEffect::Heartbeats { leases, statuses },
             rule: Rule("KL-1"),
@@ -290,9 +300,11 @@ impl Nodes {
         run: impl FnOnce(&mut NodeLifecycle, &mut NodeContext<'_>) -> bool,
     ) -> Option<NodeWrites> {
         let lifecycle = self.lifecycle.as_mut()?;
-        let by = (Watcher::NodeLifecycle, Actor::NodeLifecycle);
+        let controller = (Watcher::NodeLifecycle, Actor::NodeLifecycle);
         let (progressed, events) =
-            with_context(env, self.kinds, by, &mut self.refused, |cx| run(lifecycle, cx));
+            with_context(env, self.kinds, controller, &mut self.injected_failures, |cx| {
+                run(lifecycle, cx)
+            });
         progressed.then_some(NodeWrites {
             events,
             heartbeats: false,
@@ -306,8 +318,10 @@ impl Nodes {
         run: impl FnOnce(&mut TaintEviction, &mut NodeContext<'_>) -> bool,
     ) -> Option<NodeWrites> {
         let eviction = self.eviction.as_mut()?;
-        let by = (Watcher::TaintEviction, Actor::TaintEviction);
-        let (progressed, events) = with_context(env, self.kinds, by, &mut Vec::new(), |cx| run(eviction, cx));
+        let controller = (Watcher::TaintEviction, Actor::TaintEviction);
+        let (progressed, events) = with_context(env, self.kinds, controller, &mut Vec::new(), |cx| {
+            run(eviction, cx)
+        });
         progressed.then_some(NodeWrites {
             events,
             heartbeats: false,
@@ -326,18 +340,18 @@ impl Nodes {
     }
 
     /// Starts or ends a fault. Returns the nodes that came back up.
-    pub fn fault(&mut self, fault: NodeFault, env: &mut NodeEnvironment<'_>) -> Vec<Name> {
+    pub fn apply_fault(&mut self, node_fault: NodeFault, env: &mut NodeEnvironment<'_>) -> Vec<Name> {
         self.record_change(env.now);
-        match fault {
+        match node_fault {
             NodeFault::Cache { kind, stalls } => {
-                self.stalled.retain(|&other| other != kind);
+                self.stalled_kinds.retain(|&other| other != kind);
                 if stalls {
-                    self.stalled.push(kind);
+                    self.stalled_kinds.push(kind);
                 }
                 let watcher = Watcher::NodeLifecycle;
                 env.informers.set_paused(InformerId { watcher, kind }, stalls);
             }
-            NodeFault::Refuse(calls) => self.refused.push(calls),
+            NodeFault::Refuse(failure) => self.injected_failures.push(failure),
             _ => {}
         }
         let (api, kind) = (&*env.api, self.kinds.node);
@@ -345,19 +359,19 @@ impl Nodes {
             let nodes = api.of_kind(kind).filter(|node| ZoneKey::of(node) == zone);
             nodes.map(|node| node.meta.name).collect()
         };
-        self.kubelets
-            .as_mut()
-            .map_or_else(Vec::new, |kubelets| kubelets.fault(fault, nodes_in_zone))
+        self.kubelets.as_mut().map_or_else(Vec::new, |kubelets| {
+            kubelets.apply_fault(node_fault, nodes_in_zone)
+        })
     }
 
     fn record_change(&mut self, now: Time) {
         self.last_change = now;
-        self.changes += 1;
+        self.change_count += 1;
     }
 
     /// A counter that increases whenever a node, pod or zone changes. Routine heartbeats do not count.
     pub fn changes(&self) -> u64 {
-        self.changes
+        self.change_count
     }
 
     pub fn config(&self) -> &NodesConfig {
@@ -385,7 +399,7 @@ impl Nodes {
 
     /// The start time of the next monitor pass, and the number of completed passes.
     pub fn passes(&self) -> (Time, u64) {
-        (self.next_pass, self.passes)
+        (self.next_pass, self.completed_passes)
     }
 
     /// Each time and zone at which a monitor pass stopped evictions just before the taint loop would have tainted a
@@ -405,15 +419,15 @@ impl Nodes {
         if let Some(kubelets) = &self.kubelets {
             kubelets.digest(cluster, digester);
         }
-        digester.number(self.refused.len() as u64);
-        digester.number(self.stalled.len() as u64);
+        digester.number(self.injected_failures.len() as u64);
+        digester.number(self.stalled_kinds.len() as u64);
         digester.signed(self.next_pass.0);
         digester.signed(self.last_tick.map_or(i64::MIN, |tick| tick.0));
         if let Some(progress) = &self.pass_progress {
             digester.signed(progress.start.0);
-            digester.signed(progress.spent.0);
-            if let Some(until) = progress.open_until {
-                digester.signed(until.0);
+            digester.signed(progress.elapsed.0);
+            if let Some(open_until) = progress.open_until {
+                digester.signed(open_until.0);
             }
         }
         for zone in &self.pending_zones {
@@ -423,11 +437,11 @@ impl Nodes {
     }
 }
 
-/// Calls `act` until it returns `false`, at most `limit` times. Returns whether any call returned `true`.
-fn repeat(limit: u32, mut act: impl FnMut() -> bool) -> bool {
+/// Calls `step` until it returns `false`, at most `limit` times. Returns whether any call returned `true`.
+fn repeat_until_idle(limit: u32, mut step: impl FnMut() -> bool) -> bool {
     let mut progressed = false;
     for _ in 0..limit {
-        if !act() {
+        if !step() {
             break;
         }
         progressed = true;

@@ -19,12 +19,12 @@ const MIN_PASS_DURATION: Duration = Duration::from_millis(1);
 #[derive(Clone, Debug)]
 pub(super) struct PassProgress {
     pub(super) start: Time,
-    pub(super) spent: Duration,
+    pub(super) elapsed: Duration,
     /// The zone states at the start of the pass.
     initial_zone_states: Vec<(ZoneKey, Option<ZoneState>)>,
     /// Whether the taint loop gets to run before the pass stops a zone's evictions. Reset to `false` once the pass has
     /// waited for the loop.
-    lets_taint_loop_run: bool,
+    yields_to_taint_loop: bool,
     /// A zone whose evictions stop when the pass ends, and in which the taint loop could taint a node before then.
     racing_zone: Option<ZoneKey>,
     /// If the pass cannot end until the taint loop has run, the time of that run.
@@ -32,16 +32,16 @@ pub(super) struct PassProgress {
 }
 
 impl PassProgress {
-    /// The controller's clock: the start of the pass plus the time spent, or `now` if that is later.
+    /// The controller's clock: the start of the pass plus the elapsed time, or `now` if that is later.
     fn time(&self, now: Time) -> Time {
-        now.max(self.start + self.spent)
+        now.max(self.start + self.elapsed)
     }
 
     /// Evaluates the next node and advances the controller's clock. Returns `false` if no node is left.
     pub(super) fn evaluate(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>) -> bool {
         let evaluated = lifecycle.evaluate_next(cx);
         if evaluated {
-            self.spent = Duration(self.spent.0 + NODE_EVALUATION_TIME.0);
+            self.elapsed = Duration(self.elapsed.0 + NODE_EVALUATION_TIME.0);
             cx.now = cx.now + NODE_EVALUATION_TIME;
         }
         evaluated
@@ -50,8 +50,8 @@ impl PassProgress {
     /// Ends the pass, unless it must first let the taint loop run.
     pub(super) fn end(&mut self, lifecycle: &mut NodeLifecycle, cx: &mut NodeContext<'_>, order: ZoneOrder) {
         self.racing_zone = lifecycle.racing_zone(cx.now);
-        if self.racing_zone.is_none() || !core::mem::take(&mut self.lets_taint_loop_run) {
-            lifecycle.end_pass_in(cx, order);
+        if self.racing_zone.is_none() || !core::mem::take(&mut self.yields_to_taint_loop) {
+            lifecycle.end_pass_with_zone_order(cx, order);
         }
     }
 }
@@ -70,8 +70,10 @@ impl Nodes {
             .pass_progress
             .as_ref()
             .and_then(|progress| progress.open_until);
-        open_until.is_some_and(|until| {
-            now < until || !self.pending_zones.is_empty() || self.next_tick(now).is_some_and(|due| due <= now)
+        open_until.is_some_and(|open_until| {
+            now < open_until
+                || !self.pending_zones.is_empty()
+                || self.next_tick(now).is_some_and(|due| due <= now)
         })
     }
 
@@ -90,9 +92,9 @@ impl Nodes {
             None if self.lifecycle.is_none() || now < self.next_pass => return None,
             None => PassProgress {
                 start: now,
-                spent: Duration::ZERO,
+                elapsed: Duration::ZERO,
                 initial_zone_states: self.zone_states(),
-                lets_taint_loop_run: self.taint_during_pass,
+                yields_to_taint_loop: self.taint_during_pass,
                 racing_zone: None,
                 open_until: None,
             },
@@ -101,8 +103,8 @@ impl Nodes {
             cx.now = progress.time(now);
             run(lifecycle, cx, &mut progress)
         });
-        let ticks = (now - self.started).0.div_euclid(TAINT_LOOP_PERIOD.0);
-        let latest_tick = self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
+        let ticks = (now - self.started_at).0.div_euclid(TAINT_LOOP_PERIOD.0);
+        let latest_tick = self.started_at + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0));
         if self
             .lifecycle
             .as_ref()
@@ -116,14 +118,14 @@ impl Nodes {
             self.pass_progress = Some(progress);
             return writes;
         }
-        self.passes += 1;
+        self.completed_passes += 1;
         self.avoided_taints
             .extend(progress.racing_zone.map(|zone| (now, zone)));
         // Mark the taint loop's runs up to now as done. If the loop and the pass are due at the same time, the loop
         // runs first (ND-4), so nodes queued by this pass wait for the loop's next run.
         self.last_tick = self.last_tick.max(Some(latest_tick));
-        let spent = progress.spent.max(MIN_PASS_DURATION);
-        self.next_pass = now.max(progress.start + spent) + self.config.flags.monitor_period;
+        let duration = progress.elapsed.max(MIN_PASS_DURATION);
+        self.next_pass = now.max(progress.start + duration) + self.config.flags.monitor_period;
         if self.zone_states() != progress.initial_zone_states {
             self.record_change(now);
         }

@@ -14,7 +14,7 @@ const GRACE_MARGIN: Duration = Duration::from_secs(30);
 
 impl Nodes {
     /// The first action of [`Nodes::ready`].
-    pub fn next_now(&self, now: Time) -> Option<NodeAction> {
+    pub fn next_ready_action(&self, now: Time) -> Option<NodeAction> {
         self.ready(now).next()
     }
 
@@ -25,17 +25,17 @@ impl Nodes {
         let next_heartbeat = self.kubelets.as_ref().and_then(Kubelets::next_due);
         let eviction = self.eviction.as_ref();
         let lifecycle = self.lifecycle.as_ref();
-        let eviction_work = eviction.is_some_and(|eviction| {
-            eviction.node_items().len() + eviction.pod_items().len() + eviction.started().len() > 0
+        let has_eviction_work = eviction.is_some_and(|eviction| {
+            eviction.node_items().len() + eviction.pod_items().len() + eviction.started_deletions().len() > 0
         });
-        let node_work = lifecycle.is_some_and(|lifecycle| lifecycle.node_queue().len() > 0);
-        let pod_work = lifecycle.is_some_and(|lifecycle| lifecycle.pods_waiting() > 0)
+        let has_node_work = lifecycle.is_some_and(|lifecycle| lifecycle.node_queue().len() > 0);
+        let has_pod_work = lifecycle.is_some_and(|lifecycle| lifecycle.pods_waiting() > 0)
             || is_due(lifecycle.and_then(NodeLifecycle::next_due_pod));
         [
             (is_due(next_heartbeat), NodeAction::Heartbeats),
-            (eviction_work, NodeAction::EvictionWork),
-            (node_work, NodeAction::NodeWork),
-            (pod_work, NodeAction::PodWork),
+            (has_eviction_work, NodeAction::EvictionWork),
+            (has_node_work, NodeAction::NodeWork),
+            (has_pod_work, NodeAction::PodWork),
             (
                 is_due(eviction.and_then(TaintEviction::next_due)),
                 NodeAction::EvictionTimers,
@@ -81,14 +81,14 @@ impl Nodes {
     /// The time of the next run of the taint loop that would get a token from a zone's rate limiter. Other runs are
     /// skipped.
     pub(super) fn next_tick(&self, now: Time) -> Option<Time> {
-        let from = self
+        let earliest_tick = self
             .last_tick
-            .map_or(self.started, |last| last + TAINT_LOOP_PERIOD);
-        let token = self.lifecycle.as_ref()?.next_token(now.max(from))?;
-        let since = (token.max(from) - self.started).0;
-        let ticks =
-            since.div_euclid(TAINT_LOOP_PERIOD.0) + i64::from(since.rem_euclid(TAINT_LOOP_PERIOD.0) > 0);
-        Some(self.started + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
+            .map_or(self.started_at, |last| last + TAINT_LOOP_PERIOD);
+        let token_time = self.lifecycle.as_ref()?.next_token(now.max(earliest_tick))?;
+        let since_start_ns = (token_time.max(earliest_tick) - self.started_at).0;
+        let ticks = since_start_ns.div_euclid(TAINT_LOOP_PERIOD.0)
+            + i64::from(since_start_ns.rem_euclid(TAINT_LOOP_PERIOD.0) > 0);
+        Some(self.started_at + Duration(ticks.saturating_mul(TAINT_LOOP_PERIOD.0)))
     }
 
     /// Whether the taint loop can run after a monitor pass that has just ended, because both were due at `now`. By
@@ -106,8 +106,8 @@ impl Nodes {
 
     /// Starts a run of the taint loop. Returns `None` if none is due.
     pub(super) fn begin_tick(&mut self, now: Time) -> Option<()> {
-        let late = self.may_tick_after_pass(now).then_some(now);
-        let due = late.or_else(|| self.next_tick(now).filter(|due| *due <= now))?;
+        let tick_after_pass = self.may_tick_after_pass(now).then_some(now);
+        let due = tick_after_pass.or_else(|| self.next_tick(now).filter(|due| *due <= now))?;
         self.last_tick = Some(due);
         self.last_executed_tick = Some(now);
         self.record_change(now);

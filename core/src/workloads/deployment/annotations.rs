@@ -75,7 +75,7 @@ pub(super) fn revision(cluster: &Cluster, annotations: &Annotations) -> Option<i
 }
 
 /// Parses the `desired-replicas` or `max-replicas` annotation. Only digits are accepted.
-pub(super) fn count(cluster: &Cluster, annotations: &Annotations, key: &str) -> Option<i32> {
+pub(super) fn replica_count(cluster: &Cluster, annotations: &Annotations, key: &str) -> Option<i32> {
     let text = get(cluster, annotations, key)?;
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         text.parse().ok()
@@ -85,7 +85,7 @@ pub(super) fn count(cluster: &Cluster, annotations: &Annotations, key: &str) -> 
 }
 
 /// Sets the `desired-replicas` and `max-replicas` annotations and returns whether either changed.
-pub(super) fn set_counts(
+pub(super) fn set_replica_counts(
     cluster: &mut Cluster,
     annotations: &mut Annotations,
     desired: i32,
@@ -104,51 +104,56 @@ fn is_copied(cluster: &Cluster, key: Name) -> bool {
 /// Copies the Deployment's annotations to its new ReplicaSet and raises the revision (upstream:
 /// `SetNewReplicaSetAnnotations`, DP-4). `counts` holds the values of `desired-replicas` and `max-replicas`, if they
 /// are to be set. Returns whether the ReplicaSet needs to be updated.
-pub(super) fn update_for_new_set(
+pub(super) fn update_for_new_replica_set(
     cluster: &mut Cluster,
-    deployment: &Annotations,
-    set_annotations: &mut Annotations,
+    deployment_annotations: &Annotations,
+    replica_set_annotations: &mut Annotations,
     next_revision: i64,
     counts: Option<(i32, i32)>,
 ) -> bool {
     let mut changed = false;
-    for &(key, value) in deployment {
+    for &(key, value) in deployment_annotations {
         if is_copied(cluster, key) {
-            changed |= set_interned(cluster, set_annotations, key, value);
+            changed |= set_interned(cluster, replica_set_annotations, key, value);
         }
     }
-    let old = get(cluster, set_annotations, REVISION).map(String::from);
-    let number: i64 = match old.as_deref() {
+    let old_text = get(cluster, replica_set_annotations, REVISION).map(String::from);
+    let old_revision: i64 = match old_text.as_deref() {
         None | Some("") => 0,
         Some(text) => match text.parse() {
             Ok(number) => number,
             Err(_) => return false,
         },
     };
-    if number < next_revision {
-        set(cluster, set_annotations, REVISION, &next_revision.to_string());
+    if old_revision < next_revision {
+        set(
+            cluster,
+            replica_set_annotations,
+            REVISION,
+            &next_revision.to_string(),
+        );
         changed = true;
-        if let Some(old) = old {
-            append_to_history(cluster, set_annotations, &old);
+        if let Some(old_text) = old_text {
+            append_to_history(cluster, replica_set_annotations, &old_text);
         }
     }
     if let Some((desired, max)) = counts {
-        changed |= set_counts(cluster, set_annotations, desired, max);
+        changed |= set_replica_counts(cluster, replica_set_annotations, desired, max);
     }
     changed
 }
 
 /// Appends a replaced revision to the history annotation, dropping the oldest entries to fit the limit (DP-4).
-fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old: &str) {
+fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old_revision: &str) {
     let history = get(cluster, annotations, REVISION_HISTORY)
         .unwrap_or_default()
         .to_string();
     let entries: Vec<&str> = history.split(',').collect();
     if entries[0].is_empty() {
-        set(cluster, annotations, REVISION_HISTORY, old);
+        set(cluster, annotations, REVISION_HISTORY, old_revision);
         return;
     }
-    let mut length = history.len() + old.len() + 1;
+    let mut length = history.len() + old_revision.len() + 1;
     let mut start = 0;
     while length > HISTORY_LIMIT && start < entries.len() {
         length -= entries[start].len() + 1;
@@ -157,21 +162,25 @@ fn append_to_history(cluster: &mut Cluster, annotations: &mut Annotations, old: 
     if length > HISTORY_LIMIT {
         return;
     }
-    let kept = entries[start..].join(",");
-    let text = if kept.is_empty() && start >= entries.len() {
-        old.to_string()
+    let retained_history = entries[start..].join(",");
+    let text = if retained_history.is_empty() && start >= entries.len() {
+        old_revision.to_string()
     } else {
-        format!("{kept},{old}")
+        format!("{retained_history},{old_revision}")
     };
     set(cluster, annotations, REVISION_HISTORY, &text);
 }
 
 /// The Deployment's annotations after a rollback (DP-17): its own [`NOT_COPIED`] ones, and the rest from the
 /// ReplicaSet.
-pub(super) fn after_rollback(cluster: &Cluster, deployment: &Annotations, set: &Annotations) -> Annotations {
-    let own = deployment.iter().filter(|(key, _)| !is_copied(cluster, *key));
-    let others = set.iter().filter(|(key, _)| is_copied(cluster, *key));
-    let mut all: Vec<(Name, Name)> = own.chain(others).copied().collect();
-    sort_by(&mut all, |left, right| cluster.names.compare(left.0, right.0));
-    all.into()
+pub(super) fn after_rollback(
+    cluster: &Cluster,
+    deployment: &Annotations,
+    replica_set: &Annotations,
+) -> Annotations {
+    let from_deployment = deployment.iter().filter(|(key, _)| !is_copied(cluster, *key));
+    let from_replica_set = replica_set.iter().filter(|(key, _)| is_copied(cluster, *key));
+    let mut merged: Vec<(Name, Name)> = from_deployment.chain(from_replica_set).copied().collect();
+    sort_by(&mut merged, |left, right| cluster.names.compare(left.0, right.0));
+    merged.into()
 }

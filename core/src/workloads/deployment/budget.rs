@@ -8,7 +8,7 @@ pub(super) struct Budget {
 }
 
 /// Resolves `maxSurge` and `maxUnavailable` (upstream: `ResolveFenceposts`). If either value is invalid, both are 0.
-pub(super) fn budget(names: &Names, spec: &DeploymentSpec) -> Budget {
+pub(super) fn resolve_budget(names: &Names, spec: &DeploymentSpec) -> Budget {
     let zero = Budget {
         surge: 0,
         unavailable: 0,
@@ -16,9 +16,14 @@ pub(super) fn budget(names: &Names, spec: &DeploymentSpec) -> Budget {
     if spec.strategy.kind != StrategyKind::RollingUpdate {
         return zero;
     }
-    let value = |value: Option<IntOrPercent>| value.unwrap_or(IntOrPercent::Int(0));
-    let surge = scaled(names, value(spec.strategy.max_surge), spec.replicas, true);
-    let unavailable = scaled(names, value(spec.strategy.max_unavailable), spec.replicas, false);
+    let or_zero = |value: Option<IntOrPercent>| value.unwrap_or(IntOrPercent::Int(0));
+    let surge = resolve_int_or_percent(names, or_zero(spec.strategy.max_surge), spec.replicas, true);
+    let unavailable = resolve_int_or_percent(
+        names,
+        or_zero(spec.strategy.max_unavailable),
+        spec.replicas,
+        false,
+    );
     let (Some(surge), Some(unavailable)) = (surge, unavailable) else {
         return zero;
     };
@@ -50,7 +55,8 @@ pub(super) fn new_replicas(
         StrategyKind::Other(name) => Err(SyncError::UnsupportedStrategy(name)),
         StrategyKind::RollingUpdate => {
             let surge = spec.strategy.max_surge;
-            let Some(max_surge_pods) = surge.and_then(|surge| scaled(names, surge, spec.replicas, true))
+            let Some(max_surge_pods) =
+                surge.and_then(|surge| resolve_int_or_percent(names, surge, spec.replicas, true))
             else {
                 return Err(SyncError::Surge(surge));
             };
@@ -68,11 +74,11 @@ pub(super) fn new_replicas(
 }
 
 /// Resolves an integer, or a percentage of `total`. Returns `None` if the string is not a valid percentage.
-fn scaled(names: &Names, value: IntOrPercent, total: i32, round_up: bool) -> Option<i32> {
+fn resolve_int_or_percent(names: &Names, value: IntOrPercent, total: i32, round_up: bool) -> Option<i32> {
     match value {
         IntOrPercent::Int(number) => Some(number),
         IntOrPercent::Text(text) => {
-            let percent: i64 = percentage(names, text)?;
+            let percent: i64 = parse_percentage(names, text)?;
             let product = i128::from(percent) * i128::from(total);
             let rounded = if round_up {
                 -(-product).div_euclid(100)
@@ -84,6 +90,6 @@ fn scaled(names: &Names, value: IntOrPercent, total: i32, round_up: bool) -> Opt
     }
 }
 
-fn percentage(names: &Names, text: Name) -> Option<i64> {
+fn parse_percentage(names: &Names, text: Name) -> Option<i64> {
     names.text(text).strip_suffix('%')?.parse().ok()
 }

@@ -1,5 +1,5 @@
 use super::annotations;
-use super::sync::{DeploymentSync, by_creation_time, set_facts, size};
+use super::sync::{DeploymentSync, by_creation_time, replica_set_facts, size};
 use crate::model::{DeleteOptions, Verb};
 use crate::object::{Object, Reason};
 use crate::sorted::sort_by;
@@ -25,13 +25,13 @@ impl DeploymentSync<'_, '_> {
         // The API server rejects a negative limit, and upstream would panic on one. Here it counts as 0.
         let surplus = sets.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
         let cluster = self.cx.cluster.clone();
-        let revision = |set: &Object| annotations::revision(&cluster, &set_facts(set)?.annotations);
+        let revision = |set: &Object| annotations::revision(&cluster, &replica_set_facts(set)?.annotations);
         sort_by(&mut sets, |left, right| match (revision(left), revision(right)) {
             (Some(a), Some(b)) if a != b => a.cmp(&b),
             _ => by_creation_time(&cluster.names, left, right),
         });
         for set in sets.iter().take(surplus) {
-            let in_use = set_facts(set).is_none_or(|facts| {
+            let in_use = replica_set_facts(set).is_none_or(|facts| {
                 facts.status.replicas != 0
                     || size(set) != 0
                     || set.meta.generation > facts.status.observed_generation

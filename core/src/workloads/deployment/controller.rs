@@ -134,7 +134,7 @@ impl DeploymentController {
 
     /// Completes the worker's sync (`handleErr`, DP-15). After an error, the key is requeued with rate limiting, unless
     /// its namespace is terminating or it has reached the retry limit.
-    pub fn settle(
+    pub fn finish_sync(
         &mut self,
         worker: u32,
         key: Name,
@@ -225,7 +225,7 @@ impl DeploymentController {
         let new_name = intern(cluster, &new_name);
         input.namesake = cache.replica_sets.get(namespace, new_name).cloned();
         if facts.spec.strategy.kind == StrategyKind::Recreate {
-            let pods = |set: &Arc<Object>| {
+            let pods_of = |set: &Arc<Object>| {
                 cache
                     .pods
                     .controlled_by(set.meta.uid)
@@ -233,7 +233,7 @@ impl DeploymentController {
                     .cloned()
                     .collect::<Vec<_>>()
             };
-            input.pods = input.sets.iter().flat_map(pods).collect();
+            input.pods = input.sets.iter().flat_map(pods_of).collect();
         }
         input
     }

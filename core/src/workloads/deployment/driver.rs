@@ -26,13 +26,13 @@ impl Driver for DeploymentController {
     fn handle_event(&mut self, delivery: &Delivery, payload: &Payload, cx: &mut DriverContext<'_>) {
         let (cluster, object) = (&mut *cx.cluster, &delivery.object);
         let is_pod = object.kind == self.config.pods;
-        let is_set = object.kind == self.config.replica_sets;
+        let is_replica_set = object.kind == self.config.replica_sets;
         let events = match (delivery.change, &delivery.old) {
             (Change::Deleted, _) if is_pod => self.pod_deleted(cluster, cx.cache, payload),
             _ if is_pod => return,
-            (Change::Deleted, _) if is_set => self.set_deleted(cluster, cx.cache, payload),
-            (_, Some(old)) if is_set => self.set_updated(cluster, cx.cache, old, object),
-            (_, None) if is_set => self.set_added(cluster, cx.cache, object),
+            (Change::Deleted, _) if is_replica_set => self.replica_set_deleted(cluster, cx.cache, payload),
+            (_, Some(old)) if is_replica_set => self.replica_set_updated(cluster, cx.cache, old, object),
+            (_, None) if is_replica_set => self.replica_set_added(cluster, cx.cache, object),
             (Change::Deleted, _) => self.deployment_deleted(cluster, payload),
             _ => self.deployment_changed(cluster, object),
         };
@@ -48,21 +48,21 @@ impl Driver for DeploymentController {
                     .1
             }
         };
-        let ended = match events.last() {
+        let sync_result = match events.last() {
             Some(ControllerEvent::Did(key, SyncAction::Ends(error))) => Some((*key, error.clone())),
             _ => None,
         };
-        // Report first, because `settle` changes the key's failure count in the work queue.
+        // Report first, because `finish_sync` changes the key's failure count in the work queue.
         report(events, self.queue(), cx);
-        if let Some((key, error)) = ended {
-            let events = self.settle(worker, key, error, cx.now);
+        if let Some((key, error)) = sync_result {
+            let events = self.finish_sync(worker, key, error, cx.now);
             report(events, self.queue(), cx);
         }
     }
 }
 
 fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as What;
+    use WorkloadEffectKind as Kind;
     let rule = Rule("DP-15");
     for event in events {
         match event {
@@ -71,23 +71,23 @@ fn report(events: Vec<ControllerEvent>, queue: &WorkQueue<Name>, cx: &mut Driver
                 cx.report_retry(key, delay, failures, rule);
             }
             ControllerEvent::Forgot(key) => cx.report_forget(key, rule),
-            ControllerEvent::Reported(error) => cx.report(Name::EMPTY, What::Reported(Arc::new(error)), rule),
-            ControllerEvent::Failed(key, error) => cx.report(key, What::Failed(Arc::new(error)), rule),
+            ControllerEvent::Reported(error) => cx.report(Name::EMPTY, Kind::Reported(Arc::new(error)), rule),
+            ControllerEvent::Failed(key, error) => cx.report(key, Kind::Failed(Arc::new(error)), rule),
             ControllerEvent::Did(key, action) => report_action(key, action, queue, cx),
         }
     }
 }
 
 fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as What;
-    let why = QueueReason::ProgressDeadline;
+    use WorkloadEffectKind as Kind;
+    let reason = QueueReason::ProgressDeadline;
     match action {
         SyncAction::Names {
             name,
             collision_count,
         } => cx.report(
             key,
-            What::Named {
+            Kind::Named {
                 name,
                 collision_count,
             },
@@ -98,20 +98,20 @@ fn report_action(key: Name, action: SyncAction, queue: &WorkQueue<Name>, cx: &mu
             collision_count,
         } => cx.report(
             key,
-            What::Collided {
+            Kind::Collided {
                 name,
                 collision_count,
             },
             Rule("HS-9"),
         ),
         SyncAction::Records(event) => {
-            cx.report(key, What::Event(WorkloadEvent::Deployment(event)), Rule("DP-3"))
+            cx.report(key, Kind::Event(WorkloadEvent::Deployment(event)), Rule("DP-3"))
         }
-        SyncAction::EnqueuesAfter(delay) => cx.report_enqueued(key, Some(delay), None, why, Rule("DP-14")),
+        SyncAction::EnqueuesAfter(delay) => cx.report_enqueued(key, Some(delay), None, reason, Rule("DP-14")),
         SyncAction::EnqueuesRateLimited => {
-            let due = queue.delayed().find(|delayed| delayed.item == key);
-            let delay = due.map_or(Duration::ZERO, |delayed| delayed.due - cx.now);
-            cx.report_enqueued(key, Some(delay), Some(queue.failures(key)), why, Rule("DP-14"));
+            let delayed_entry = queue.delayed().find(|delayed| delayed.item == key);
+            let delay = delayed_entry.map_or(Duration::ZERO, |delayed| delayed.due - cx.now);
+            cx.report_enqueued(key, Some(delay), Some(queue.failures(key)), reason, Rule("DP-14"));
         }
         // The end of a sync is reported as a queue operation.
         SyncAction::Ends(_) => {}

@@ -1,5 +1,5 @@
 use super::controller::{ControllerEvent, DeploymentController};
-use super::sync::set_facts;
+use super::sync::replica_set_facts;
 use crate::model::Cluster;
 use crate::object::{Facts, Name, Object, OwnerReference, StrategyKind};
 use crate::workloads::{Payload, WorkloadCache, controller_of};
@@ -25,7 +25,7 @@ impl DeploymentController {
     }
 
     /// `addReplicaSet`.
-    pub fn set_added(
+    pub fn replica_set_added(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -33,17 +33,17 @@ impl DeploymentController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         if set.meta.is_deleting() {
-            self.handle_set_deletion(cluster, cache, set, &mut events);
+            self.handle_replica_set_deletion(cluster, cache, set, &mut events);
         } else if let Some(reference) = controller_of(set) {
             self.enqueue_owner(cluster, cache, set.meta.namespace, reference, &mut events);
         } else {
-            self.enqueue_selecting(cluster, cache, set, &mut events);
+            self.enqueue_matching_deployments(cluster, cache, set, &mut events);
         }
         events
     }
 
     /// `updateReplicaSet`.
-    pub fn set_updated(
+    pub fn replica_set_updated(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -63,7 +63,7 @@ impl DeploymentController {
         match new_owner {
             Some(new_owner) => self.enqueue_owner(cluster, cache, new.meta.namespace, new_owner, &mut events),
             None if old_owner != new_owner || old.meta.labels != new.meta.labels => {
-                self.enqueue_selecting(cluster, cache, new, &mut events);
+                self.enqueue_matching_deployments(cluster, cache, new, &mut events);
             }
             None => {}
         }
@@ -71,7 +71,7 @@ impl DeploymentController {
     }
 
     /// `deleteReplicaSet`.
-    pub fn set_deleted(
+    pub fn replica_set_deleted(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -79,13 +79,13 @@ impl DeploymentController {
     ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.handle_set_deletion(cluster, cache, set, &mut events),
+            Ok(set) => self.handle_replica_set_deletion(cluster, cache, set, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
     }
 
-    fn handle_set_deletion(
+    fn handle_replica_set_deletion(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -115,17 +115,17 @@ impl DeploymentController {
         let Some(deployment) = self.deployment_of(cluster, cache, pod) else {
             return events;
         };
-        let recreates = matches!(
+        let uses_recreate = matches!(
             &deployment.facts,
             Facts::Deployment(facts) if facts.spec.strategy.kind == StrategyKind::Recreate
         );
-        let pods_left = || {
+        let has_pods = || {
             let sets = cache.replica_sets.controlled_by(deployment.meta.uid);
             sets.filter(|set| set.meta.namespace == deployment.meta.namespace)
                 .flat_map(|set| cache.pods.controlled_by(set.meta.uid))
                 .any(|pod| pod.meta.namespace == deployment.meta.namespace)
         };
-        if recreates && (self.config.pod_deletion_enqueues || !pods_left()) {
+        if uses_recreate && (self.config.pod_deletion_enqueues || !has_pods()) {
             self.enqueue(cluster, &deployment, &mut events);
         }
         events
@@ -140,10 +140,10 @@ impl DeploymentController {
         if set.meta.uid != owner.uid {
             return None;
         }
-        self.resolve(cluster, cache, set.meta.namespace, controller_of(set)?)
+        self.resolve_controller_ref(cluster, cache, set.meta.namespace, controller_of(set)?)
     }
 
-    fn resolve(
+    fn resolve_controller_ref(
         &self,
         cluster: &Cluster,
         cache: &WorkloadCache,
@@ -165,36 +165,38 @@ impl DeploymentController {
         reference: &OwnerReference,
         events: &mut Vec<ControllerEvent>,
     ) {
-        if let Some(deployment) = self.resolve(cluster, cache, namespace, reference) {
+        if let Some(deployment) = self.resolve_controller_ref(cluster, cache, namespace, reference) {
             self.enqueue(cluster, &deployment, events);
         }
     }
 
     /// Enqueues every Deployment whose selector matches an orphaned ReplicaSet.
-    fn enqueue_selecting(
+    fn enqueue_matching_deployments(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
         set: &Object,
         events: &mut Vec<ControllerEvent>,
     ) {
-        if set.meta.labels.is_empty() || set_facts(set).is_none() {
+        if set.meta.labels.is_empty() || replica_set_facts(set).is_none() {
             return;
         }
         let selects = |deployment: &&Arc<Object>| match &deployment.facts {
             Facts::Deployment(facts) => {
                 let selector = &facts.spec.selector;
-                !selector.is_empty() && selector.invalid().is_none() && selector.matches(&set.meta.labels)
+                !selector.is_empty()
+                    && selector.invalid_expression().is_none()
+                    && selector.matches(&set.meta.labels)
             }
             _ => false,
         };
-        let selecting: Vec<Arc<Object>> = cache
+        let deployments: Vec<Arc<Object>> = cache
             .deployments
             .in_namespace(set.meta.namespace)
             .filter(selects)
             .cloned()
             .collect();
-        for deployment in selecting {
+        for deployment in deployments {
             self.enqueue(cluster, &deployment, events);
         }
     }

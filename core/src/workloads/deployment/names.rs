@@ -14,7 +14,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn absent_and_zero_collisions_differ() {
+    fn absent_and_zero_collision_counts_hash_differently() {
         let state = 0x811c_9dc5;
         let (none, zero) = (pod_template_hash(state, None), pod_template_hash(state, Some(0)));
         // The digits of 2166136261, each mapped to the safe alphabet.

@@ -1,6 +1,6 @@
 use super::annotations;
 use super::new_replica_set::HASH_LABEL;
-use super::sync::{DeploymentSync, SyncAction, set_facts};
+use super::sync::{DeploymentSync, SyncAction, replica_set_facts};
 use crate::model::{DeploymentEvent, Verb};
 use crate::object::{Object, PodTemplate, ReplicaSetFacts};
 use crate::workloads::Stop;
@@ -10,18 +10,18 @@ use alloc::vec::Vec;
 
 impl DeploymentSync<'_, '_> {
     /// The revision requested by the `deprecated.deployment.rollback.to` annotation.
-    pub(super) fn rollback_to(&self) -> Option<i64> {
+    pub(super) fn rollback_revision(&self) -> Option<i64> {
         let text = annotations::get(self.cx.cluster, &self.facts.annotations, annotations::ROLLBACK_TO);
         text.and_then(|text| text.parse().ok())
     }
 
     /// Rolls back to the requested revision, or to the previous revision if revision 0 is requested (DP-17).
     pub(super) fn rollback(&mut self) -> Result<(), Stop> {
-        let (new, old) = self.find(true)?;
-        let all: Vec<Arc<Object>> = old.into_iter().chain(new).collect();
-        let mut target = self.rollback_to().unwrap_or(0);
+        let (new, old) = self.sync_replica_sets_and_revision(true)?;
+        let sets: Vec<Arc<Object>> = old.into_iter().chain(new).collect();
+        let mut target = self.rollback_revision().unwrap_or(0);
         if target == 0 {
-            target = self.last_revision(&all);
+            target = self.last_revision(&sets);
             if target == 0 {
                 self.cx.emit(SyncAction::Records(DeploymentEvent::NoLastRevision));
                 return self.update_and_clear_rollback();
@@ -29,13 +29,13 @@ impl DeploymentSync<'_, '_> {
         }
         let cluster = &*self.cx.cluster;
         let has_target_revision = |set: &&Arc<Object>| {
-            let facts = set_facts(set);
+            let facts = replica_set_facts(set);
             facts.and_then(|facts| annotations::revision(cluster, &facts.annotations)) == Some(target)
         };
-        let Some(facts) = all
+        let Some(facts) = sets
             .iter()
             .find(has_target_revision)
-            .and_then(|set| set_facts(set))
+            .and_then(|set| replica_set_facts(set))
             .cloned()
         else {
             self.cx.emit(SyncAction::Records(DeploymentEvent::NoSuchRevision));
@@ -79,7 +79,7 @@ impl DeploymentSync<'_, '_> {
     fn last_revision(&self, sets: &[Arc<Object>]) -> i64 {
         let (mut highest, mut second) = (0, 0);
         for set in sets {
-            let facts = set_facts(set);
+            let facts = replica_set_facts(set);
             let revision = facts.and_then(|facts| annotations::revision(self.cx.cluster, &facts.annotations));
             let Some(revision) = revision else { continue };
             if revision >= highest {

@@ -1,6 +1,6 @@
 use super::budget::new_replicas;
 use super::status::is_complete;
-use super::sync::{DeploymentSync, available, size, sizes};
+use super::sync::{DeploymentSync, available_count, size, total_size};
 use crate::object::Object;
 use crate::versions::FixedSwitch;
 use crate::workloads::Stop;
@@ -9,11 +9,11 @@ use alloc::vec::Vec;
 
 impl DeploymentSync<'_, '_> {
     /// `rolloutRolling` (DP-8).
-    pub(super) fn rolling(&mut self) -> Result<(), Stop> {
-        let (new, old) = self.find(true)?;
+    pub(super) fn rollout_rolling(&mut self) -> Result<(), Stop> {
+        let (new, old) = self.sync_replica_sets_and_revision(true)?;
         let Some(new) = new else { return Ok(()) };
-        let scaled = self.reconcile_rolling(&new, &old);
-        self.write_status_after(scaled, &old, Some(&new))
+        let scale_result = self.reconcile_rolling(&new, &old);
+        self.write_status_after_scaling(scale_result, &old, Some(&new))
     }
 
     /// Scales the new ReplicaSet or, if its size does not change, the old ones (upstream:
@@ -37,20 +37,20 @@ impl DeploymentSync<'_, '_> {
         FixedSwitch::DeploymentStatusAfterFailedScale.is_on_in(self.cx.cluster.minor)
     }
 
-    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). `scaled` is the result of scaling. If both
-    /// scaling and the status write fail, only the scaling error is returned.
-    pub(super) fn write_status_after(
+    /// Writes the status after scaling (upstream: `syncRolloutStatusAfter`). If both scaling and the status write fail,
+    /// only the scaling error is returned.
+    pub(super) fn write_status_after_scaling(
         &mut self,
-        scaled: Result<(), Stop>,
+        scale_result: Result<(), Stop>,
         old: &[Arc<Object>],
         new: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        if !matches!(scaled, Err(Stop::Failed(_)) if self.writes_status_after_failure()) {
-            scaled.clone()?;
+        if !matches!(scale_result, Err(Stop::Failed(_)) if self.writes_status_after_failure()) {
+            scale_result.clone()?;
         }
         match self.write_rollout_status(old, new) {
             Err(Stop::Pending) => Err(Stop::Pending),
-            written => scaled.and(written),
+            write_result => scale_result.and(write_result),
         }
     }
 
@@ -60,7 +60,7 @@ impl DeploymentSync<'_, '_> {
         let target = if size(new) >= desired {
             desired
         } else {
-            let total = sizes(old).wrapping_add(size(new));
+            let total = total_size(old).wrapping_add(size(new));
             new_replicas(&self.cx.cluster.names, self.spec(), size(new), total)?
         };
         let (scaled, _) = self.resize_if_changed(new, target)?;
@@ -71,12 +71,12 @@ impl DeploymentSync<'_, '_> {
     /// whether it scaled.
     fn scale_old(&mut self, new: &Arc<Object>, old: &[Arc<Object>]) -> Result<bool, Stop> {
         let mut active: Vec<Arc<Object>> = old.iter().filter(|set| size(set) > 0).cloned().collect();
-        if sizes(&active) == 0 {
+        if total_size(&active) == 0 {
             return Ok(false);
         }
-        let total = sizes(old).wrapping_add(size(new));
+        let total = total_size(old).wrapping_add(size(new));
         let min_available = self.spec().replicas.wrapping_sub(self.budget().unavailable);
-        let new_unavailable = size(new).wrapping_sub(available(new));
+        let new_unavailable = size(new).wrapping_sub(available_count(new));
         let max_scale_down = total.wrapping_sub(min_available).wrapping_sub(new_unavailable);
         if max_scale_down <= 0 {
             return Ok(false);
@@ -86,23 +86,24 @@ impl DeploymentSync<'_, '_> {
             if unhealthy_removed >= max_scale_down {
                 break;
             }
-            if size(set) == 0 || size(set) == available(set) {
+            if size(set) == 0 || size(set) == available_count(set) {
                 continue;
             }
-            let count = (max_scale_down - unhealthy_removed).min(size(set).wrapping_sub(available(set)));
+            let count =
+                (max_scale_down - unhealthy_removed).min(size(set).wrapping_sub(available_count(set)));
             if count < 0 {
                 // This ReplicaSet has more available replicas than its `spec.replicas`. Upstream stops here too.
                 return Ok(false);
             }
             let target = size(set) - count;
-            let (_, written) = self.resize_if_changed(set, target)?;
+            let (_, updated_set) = self.resize_if_changed(set, target)?;
             unhealthy_removed += count;
-            *set = written;
+            *set = updated_set;
         }
         let surplus = active
             .iter()
-            .map(|set| available(set))
-            .fold(available(new), i32::wrapping_add)
+            .map(|set| available_count(set))
+            .fold(available_count(new), i32::wrapping_add)
             .wrapping_sub(min_available);
         let mut healthy_removed = 0;
         for set in &active {

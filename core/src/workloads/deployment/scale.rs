@@ -1,5 +1,7 @@
 use super::annotations;
-use super::sync::{DeploymentSync, SyncAction, available, by_creation_time, set_facts, size, sizes};
+use super::sync::{
+    DeploymentSync, SyncAction, available_count, by_creation_time, replica_set_facts, size, total_size,
+};
 use crate::model::DeploymentEvent;
 use crate::object::{Object, StrategyKind};
 use crate::sorted::sort_by;
@@ -19,13 +21,13 @@ impl DeploymentSync<'_, '_> {
             .filter(|set| size(set) > 0)
             .cloned()
             .collect();
-        let only = match active.as_slice() {
+        let single_set = match active.as_slice() {
             [] => new.or(newest_first.first()),
-            [only] => Some(only),
+            [set] => Some(set),
             _ => None,
         };
-        if let Some(only) = only {
-            return self.resize_if_changed(only, desired).map(drop);
+        if let Some(set) = single_set {
+            return self.resize_if_changed(set, desired).map(drop);
         }
         if self.is_saturated(new) {
             for set in newest_first.iter().filter(|set| size(set) > 0) {
@@ -41,23 +43,25 @@ impl DeploymentSync<'_, '_> {
 
     /// Whether the new ReplicaSet was scaled for the current `spec.replicas`, and has that many available pods.
     fn is_saturated(&self, new: Option<&Arc<Object>>) -> bool {
-        let Some((set, facts)) = new.and_then(|new| Some((new, set_facts(new)?))) else {
+        let Some((set, facts)) = new.and_then(|new| Some((new, replica_set_facts(new)?))) else {
             return false;
         };
         let desired = self.spec().replicas;
-        let annotated = annotations::get(self.cx.cluster, &facts.annotations, annotations::DESIRED_REPLICAS);
-        let annotated: Option<i64> = annotated.and_then(|text| text.parse().ok());
-        size(set) == desired && annotated == Some(i64::from(desired)) && available(set) == desired
+        let annotation = annotations::get(self.cx.cluster, &facts.annotations, annotations::DESIRED_REPLICAS);
+        let annotated_replicas: Option<i64> = annotation.and_then(|text| text.parse().ok());
+        size(set) == desired
+            && annotated_replicas == Some(i64::from(desired))
+            && available_count(set) == desired
     }
 
     fn scale_proportionally(&mut self, mut sets: Vec<Arc<Object>>) -> Result<(), Stop> {
         let desired = self.spec().replicas;
-        let allowed = if desired > 0 {
+        let allowed_size = if desired > 0 {
             desired.wrapping_add(self.budget().surge)
         } else {
             0
         };
-        let to_add = allowed.wrapping_sub(sizes(&sets));
+        let to_add = allowed_size.wrapping_sub(total_size(&sets));
         let names = self.cx.cluster.names.clone();
         match to_add {
             0 => {}
@@ -75,7 +79,7 @@ impl DeploymentSync<'_, '_> {
         let mut added = 0_i32;
         let mut new_sizes = Vec::with_capacity(sets.len());
         for set in &sets {
-            let share = self.share(set, to_add, added);
+            let share = self.proportion(set, to_add, added);
             new_sizes.push(size(set).wrapping_add(share));
             added = added.wrapping_add(share);
         }
@@ -91,29 +95,29 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// `GetProportion`: this ReplicaSet's share of `to_add`, of which `added` is already assigned to others.
-    fn share(&self, set: &Object, to_add: i32, added: i32) -> i32 {
+    fn proportion(&self, set: &Object, to_add: i32, added: i32) -> i32 {
         if size(set) == 0 || to_add == 0 || to_add == added {
             return 0;
         }
-        let (fraction, left) = (self.fraction(set), to_add.wrapping_sub(added));
+        let (change, remaining) = (self.proportional_change(set), to_add.wrapping_sub(added));
         if to_add > 0 {
-            fraction.min(left)
+            change.min(remaining)
         } else {
-            fraction.max(left)
+            change.max(remaining)
         }
     }
 
     /// The change in size that keeps this ReplicaSet at the same proportion of the maximum replica count.
-    fn fraction(&self, set: &Object) -> i32 {
+    fn proportional_change(&self, set: &Object) -> i32 {
         let desired = self.spec().replicas;
         if desired == 0 {
             return size(set).wrapping_neg();
         }
-        let annotated = set_facts(set).and_then(|facts| {
-            annotations::count(self.cx.cluster, &facts.annotations, annotations::MAX_REPLICAS)
+        let annotated_max = replica_set_facts(set).and_then(|facts| {
+            annotations::replica_count(self.cx.cluster, &facts.annotations, annotations::MAX_REPLICAS)
         });
-        let previous_max = annotated
-            .filter(|&annotated| annotated != 0)
+        let previous_max = annotated_max
+            .filter(|&max| max != 0)
             .unwrap_or(self.facts.status.replicas);
         if previous_max == 0 {
             return 0;
@@ -138,28 +142,28 @@ impl DeploymentSync<'_, '_> {
     /// `scaleReplicaSet`: updates the size and the replica annotations if either differs. Returns whether the size
     /// changed, and the resulting object.
     fn resize(&mut self, set: &Arc<Object>, new_size: i32) -> Result<(bool, Arc<Object>), Stop> {
-        let Some(current) = set_facts(set) else {
+        let Some(current) = replica_set_facts(set) else {
             return Ok((false, set.clone()));
         };
         let mut facts = current.clone();
         let desired = self.spec().replicas;
         let max_replicas = desired.wrapping_add(self.budget().surge);
         let annotations_changed =
-            annotations::set_counts(self.cx.cluster, &mut facts.annotations, desired, max_replicas);
-        let from = facts.spec.replicas;
-        if from == new_size && !annotations_changed {
+            annotations::set_replica_counts(self.cx.cluster, &mut facts.annotations, desired, max_replicas);
+        let old_size = facts.spec.replicas;
+        if old_size == new_size && !annotations_changed {
             return Ok((false, set.clone()));
         }
         facts.spec.replicas = new_size;
-        let written = self.update_set(set, facts)?;
-        if from != new_size {
+        let updated_set = self.update_replica_set(set, facts)?;
+        if old_size != new_size {
             self.cx.emit(SyncAction::Records(DeploymentEvent::Scaled {
                 set: set.meta.name,
-                from,
+                from: old_size,
                 to: new_size,
             }));
         }
-        Ok((from != new_size, written))
+        Ok((old_size != new_size, updated_set))
     }
 }
 
@@ -167,6 +171,6 @@ impl DeploymentSync<'_, '_> {
 fn round(exact: f64) -> i32 {
     let half = if exact < 0.0 { -0.5 } else { 0.5 };
     #[expect(clippy::cast_possible_truncation, reason = "truncation is intended")]
-    let whole = (exact + half) as i32;
-    whole
+    let rounded = (exact + half) as i32;
+    rounded
 }

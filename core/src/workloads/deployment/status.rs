@@ -1,5 +1,5 @@
 use super::conditions;
-use super::sync::{DeploymentSync, SyncAction, available, set_facts, sizes};
+use super::sync::{DeploymentSync, SyncAction, available_count, replica_set_facts, total_size};
 use crate::object::{
     ConditionStatus, DeploymentSpec, DeploymentStatus, Duration, List, Message, Object, ReplicaSetStatus,
     Subject, WorkloadCondition,
@@ -9,12 +9,12 @@ use alloc::sync::Arc;
 
 /// `DeploymentComplete` (DP-13).
 pub(super) fn is_complete(spec: &DeploymentSpec, generation: i64, status: &DeploymentStatus) -> bool {
-    let all = [
+    let counts = [
         status.updated_replicas,
         status.replicas,
         status.available_replicas,
     ];
-    all.iter().all(|&count| count == spec.replicas) && status.observed_generation >= generation
+    counts.iter().all(|&count| count == spec.replicas) && status.observed_generation >= generation
 }
 
 impl DeploymentSync<'_, '_> {
@@ -24,7 +24,7 @@ impl DeploymentSync<'_, '_> {
         old: &[Arc<Object>],
         new: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        let status = self.status(old, new);
+        let status = self.calculate_status(old, new);
         if status == self.facts.status {
             return Ok(());
         }
@@ -39,13 +39,17 @@ impl DeploymentSync<'_, '_> {
         old: &[Arc<Object>],
         new: Option<&Arc<Object>>,
     ) -> Result<(), Stop> {
-        let mut status = self.status(old, new);
+        let mut status = self.calculate_status(old, new);
         self.update_progress_condition(&mut status, new);
-        let failure = self.cx.intern("ReplicaFailure");
-        let value_of = |set: &Arc<Object>| {
-            set_facts(set).and_then(|facts| conditions::get(&facts.status.conditions, failure).cloned())
+        let failure_type = self.cx.intern("ReplicaFailure");
+        let failure_condition = |set: &Arc<Object>| {
+            replica_set_facts(set)
+                .and_then(|facts| conditions::get(&facts.status.conditions, failure_type).cloned())
         };
-        match new.and_then(value_of).or_else(|| old.iter().find_map(value_of)) {
+        match new
+            .and_then(failure_condition)
+            .or_else(|| old.iter().find_map(failure_condition))
+        {
             Some(condition) => conditions::set(
                 &mut status.conditions,
                 WorkloadCondition {
@@ -53,7 +57,7 @@ impl DeploymentSync<'_, '_> {
                     ..condition
                 },
             ),
-            None => conditions::remove(&mut status.conditions, failure),
+            None => conditions::remove(&mut status.conditions, failure_type),
         }
         if status == self.facts.status {
             self.enqueue_if_stuck(&status);
@@ -65,11 +69,11 @@ impl DeploymentSync<'_, '_> {
 
     fn update_progress_condition(&mut self, status: &mut DeploymentStatus, new: Option<&Arc<Object>>) {
         let kind = self.cx.intern("Progressing");
-        let Some(deadline) = self.deadline() else {
+        let Some(deadline) = self.progress_deadline() else {
             conditions::remove(&mut status.conditions, kind);
             return;
         };
-        let (available, updated, exceeded) = (
+        let (available_reason, updated_reason, exceeded_reason) = (
             self.cx.intern("NewReplicaSetAvailable"),
             self.cx.intern("ReplicaSetUpdated"),
             self.cx.intern("ProgressDeadlineExceeded"),
@@ -77,7 +81,7 @@ impl DeploymentSync<'_, '_> {
         let existing = conditions::get(&self.facts.status.conditions, kind).cloned();
         let was_available = existing
             .as_ref()
-            .is_some_and(|existing| existing.reason == available);
+            .is_some_and(|existing| existing.reason == available_reason);
         if status.replicas == status.updated_replicas && was_available {
             return;
         }
@@ -88,21 +92,23 @@ impl DeploymentSync<'_, '_> {
         };
         if is_complete(self.spec(), self.object.meta.generation, status) {
             let message = Message::Progressed(subject);
-            let condition = conditions::new(kind, ConditionStatus::True, available, message, now);
+            let condition = conditions::new(kind, ConditionStatus::True, available_reason, message, now);
             conditions::set(&mut status.conditions, condition);
         } else if has_progressed(&self.facts.status, status) {
             let message = Message::Progressing(subject);
-            let mut condition = conditions::new(kind, ConditionStatus::True, updated, message, now);
+            let mut condition = conditions::new(kind, ConditionStatus::True, updated_reason, message, now);
             if let Some(existing) = existing.filter(|existing| existing.status == ConditionStatus::True) {
                 condition.last_transition = existing.last_transition;
             }
             conditions::remove(&mut status.conditions, kind);
             conditions::set(&mut status.conditions, condition);
         } else if let Some(current) = conditions::get(&status.conditions, kind) {
-            let is_overdue = current.last_update.is_none_or(|at| at + deadline < now);
-            if current.reason == exceeded || current.reason != available && is_overdue {
+            let is_overdue = current
+                .last_update
+                .is_none_or(|last_update| last_update + deadline < now);
+            if current.reason == exceeded_reason || current.reason != available_reason && is_overdue {
                 let message = Message::TimedOut(subject);
-                let condition = conditions::new(kind, ConditionStatus::False, exceeded, message, now);
+                let condition = conditions::new(kind, ConditionStatus::False, exceeded_reason, message, now);
                 conditions::set(&mut status.conditions, condition);
             }
         }
@@ -110,21 +116,24 @@ impl DeploymentSync<'_, '_> {
 
     /// `requeueStuckDeployment` (DP-14): schedules a sync for when the progress deadline expires.
     fn enqueue_if_stuck(&mut self, status: &DeploymentStatus) {
-        let (kind, exceeded) = (
+        let (kind, exceeded_reason) = (
             self.cx.intern("Progressing"),
             self.cx.intern("ProgressDeadlineExceeded"),
         );
-        let Some(deadline) = self.deadline() else { return };
+        let Some(deadline) = self.progress_deadline() else {
+            return;
+        };
         let Some(existing) = conditions::get(&self.facts.status.conditions, kind) else {
             return;
         };
-        if is_complete(self.spec(), self.object.meta.generation, status) || existing.reason == exceeded {
+        if is_complete(self.spec(), self.object.meta.generation, status) || existing.reason == exceeded_reason
+        {
             return;
         }
         let second = Duration::from_secs(1);
-        let remaining = existing
-            .last_update
-            .map_or(Duration::ZERO, |at| at + deadline - self.cx.now());
+        let remaining = existing.last_update.map_or(Duration::ZERO, |last_update| {
+            last_update + deadline - self.cx.now()
+        });
         self.cx.emit(if remaining < second {
             SyncAction::EnqueuesRateLimited
         } else {
@@ -133,22 +142,22 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// `calculateStatus` (DP-11).
-    fn status(&mut self, old: &[Arc<Object>], new: Option<&Arc<Object>>) -> DeploymentStatus {
+    fn calculate_status(&mut self, old: &[Arc<Object>], new: Option<&Arc<Object>>) -> DeploymentStatus {
         let sum = |count: fn(&ReplicaSetStatus) -> i32| {
-            let value_of = |set: &Arc<Object>| set_facts(set).map_or(0, |facts| count(&facts.status));
-            old.iter().chain(new).map(value_of).fold(0, i32::wrapping_add)
+            let count_of = |set: &Arc<Object>| replica_set_facts(set).map_or(0, |facts| count(&facts.status));
+            old.iter().chain(new).map(count_of).fold(0, i32::wrapping_add)
         };
         let available_replicas = old
             .iter()
             .chain(new)
-            .map(|set| available(set))
+            .map(|set| available_count(set))
             .fold(0, i32::wrapping_add);
-        let desired = sizes(old.iter().chain(new));
+        let desired = total_size(old.iter().chain(new));
         let mut status = DeploymentStatus {
             observed_generation: self.object.meta.generation,
             replicas: sum(|status| status.replicas),
             updated_replicas: new
-                .and_then(|new| set_facts(new))
+                .and_then(|new| replica_set_facts(new))
                 .map_or(0, |facts| facts.status.replicas),
             ready_replicas: sum(|status| status.ready_replicas),
             available_replicas,
@@ -156,13 +165,14 @@ impl DeploymentSync<'_, '_> {
             terminating_replicas: self
                 .config
                 .terminating_replicas
-                .then(|| terminating(old, new))
+                .then(|| total_terminating_replicas(old, new))
                 .flatten(),
             collision_count: self.facts.status.collision_count,
             conditions: self.facts.status.conditions.clone(),
         };
-        let enough = available_replicas >= self.spec().replicas.wrapping_sub(self.budget().unavailable);
-        let (reason, condition_status, message) = if enough {
+        let has_min_availability =
+            available_replicas >= self.spec().replicas.wrapping_sub(self.budget().unavailable);
+        let (reason, condition_status, message) = if has_min_availability {
             (
                 "MinimumReplicasAvailable",
                 ConditionStatus::True,
@@ -187,10 +197,12 @@ impl DeploymentSync<'_, '_> {
 }
 
 /// Sums `terminatingReplicas`. Returns `None` if a ReplicaSet that has been synced does not report it.
-fn terminating(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
+fn total_terminating_replicas(old: &[Arc<Object>], new: Option<&Arc<Object>>) -> Option<i32> {
     let mut sum = 0_i32;
     for set in old.iter().chain(new) {
-        let Some(facts) = set_facts(set) else { continue };
+        let Some(facts) = replica_set_facts(set) else {
+            continue;
+        };
         match facts.status.terminating_replicas {
             Some(count) => sum = sum.wrapping_add(count),
             None if facts.status.observed_generation == 0 => {}

@@ -1,4 +1,4 @@
-use super::budget::{Budget, budget};
+use super::budget::{Budget, resolve_budget};
 use super::controller::DeploymentConfig;
 use super::{annotations, conditions};
 use crate::model::{DeploymentEvent, Verb};
@@ -68,12 +68,12 @@ pub(super) struct DeploymentSync<'s, 'a> {
 
 /// `syncDeployment` (DP-1). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
 pub(super) fn sync(cx: &mut SyncContext<'_, SyncAction>, config: &DeploymentConfig, input: &SyncInput) {
-    let end = match try_sync(cx, config, input) {
+    let error = match try_sync(cx, config, input) {
         Ok(()) => None,
         Err(Stop::Failed(error)) => Some(error),
         Err(Stop::Pending) => return,
     };
-    cx.emit(SyncAction::Ends(end));
+    cx.emit(SyncAction::Ends(error));
 }
 
 fn try_sync(
@@ -101,7 +101,7 @@ fn try_sync(
     if facts.spec.selector.is_empty() {
         return sync.handle_empty_selector();
     }
-    if let Some(expression) = facts.spec.selector.invalid() {
+    if let Some(expression) = facts.spec.selector.invalid_expression() {
         return Err(SyncError::Selector {
             kind: deployment.kind,
             namespace: deployment.meta.namespace,
@@ -110,24 +110,24 @@ fn try_sync(
         }
         .into());
     }
-    sync.claim(deployment)?;
+    sync.claim_replica_sets(deployment)?;
     if deployment.meta.is_deleting() {
-        let (new, old) = sync.find(false)?;
+        let (new, old) = sync.sync_replica_sets_and_revision(false)?;
         return sync.write_status(&old, new.as_ref());
     }
     sync.check_paused()?;
     if facts.spec.paused {
-        return sync.scale_and_status();
+        return sync.scale_and_write_status();
     }
-    if sync.rollback_to().is_some() {
+    if sync.rollback_revision().is_some() {
         return sync.rollback();
     }
-    if sync.is_scaling()? {
-        return sync.scale_and_status();
+    if sync.is_scaling_event()? {
+        return sync.scale_and_write_status();
     }
     match facts.spec.strategy.kind {
-        StrategyKind::RollingUpdate => sync.rolling(),
-        StrategyKind::Recreate => sync.recreate(),
+        StrategyKind::RollingUpdate => sync.rollout_rolling(),
+        StrategyKind::Recreate => sync.rollout_recreate(),
         StrategyKind::Other(name) => Err(SyncError::Strategy(name).into()),
     }
 }
@@ -138,7 +138,7 @@ impl DeploymentSync<'_, '_> {
     }
 
     pub(super) fn budget(&self) -> Budget {
-        budget(&self.cx.cluster.names, self.spec())
+        resolve_budget(&self.cx.cluster.names, self.spec())
     }
 
     /// Warns about an empty selector and updates `observedGeneration` (DP-1 step 2).
@@ -155,7 +155,7 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// `getReplicaSetsForDeployment` (DP-1 step 3).
-    fn claim(&mut self, deployment: &Arc<Object>) -> Result<(), Stop> {
+    fn claim_replica_sets(&mut self, deployment: &Arc<Object>) -> Result<(), Stop> {
         let selector = self.facts.spec.selector.clone();
         let claimer = Claimer {
             controller: deployment,
@@ -177,25 +177,25 @@ impl DeploymentSync<'_, '_> {
 
     /// `checkPausedConditions` (DP-2).
     fn check_paused(&mut self) -> Result<(), Stop> {
-        if self.deadline().is_none() {
+        if self.progress_deadline().is_none() {
             return Ok(());
         }
         let kind = self.cx.intern("Progressing");
-        let (paused, resumed, exceeded) = (
+        let (paused_reason, resumed_reason, exceeded_reason) = (
             self.cx.intern("DeploymentPaused"),
             self.cx.intern("DeploymentResumed"),
             self.cx.intern("ProgressDeadlineExceeded"),
         );
         let current_reason =
             conditions::get(&self.facts.status.conditions, kind).map(|condition| condition.reason);
-        let was_paused = current_reason == Some(paused);
-        if current_reason == Some(exceeded) || was_paused == self.spec().paused {
+        let was_paused = current_reason == Some(paused_reason);
+        if current_reason == Some(exceeded_reason) || was_paused == self.spec().paused {
             return Ok(());
         }
         let (reason, message) = if was_paused {
-            (resumed, Message::Resumed)
+            (resumed_reason, Message::Resumed)
         } else {
-            (paused, Message::Paused)
+            (paused_reason, Message::Paused)
         };
         let now = self.cx.now();
         conditions::set(
@@ -206,25 +206,25 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// `isScalingEvent` (DP-1 step 7): whether an active ReplicaSet was last scaled for a different `spec.replicas`.
-    fn is_scaling(&mut self) -> Result<bool, Stop> {
-        let (new, old) = self.find(false)?;
+    fn is_scaling_event(&mut self) -> Result<bool, Stop> {
+        let (new, old) = self.sync_replica_sets_and_revision(false)?;
         let desired = self.spec().replicas;
         let cluster = &*self.cx.cluster;
-        let differs = |set: &Arc<Object>| {
-            let facts = set_facts(set);
-            let annotated = facts.and_then(|facts| {
-                annotations::count(cluster, &facts.annotations, annotations::DESIRED_REPLICAS)
+        let has_stale_desired_replicas = |set: &Arc<Object>| {
+            let facts = replica_set_facts(set);
+            let annotated_replicas = facts.and_then(|facts| {
+                annotations::replica_count(cluster, &facts.annotations, annotations::DESIRED_REPLICAS)
             });
-            size(set) > 0 && annotated.is_some_and(|annotated| annotated != desired)
+            size(set) > 0 && annotated_replicas.is_some_and(|replicas| replicas != desired)
         };
-        Ok(old.iter().chain(&new).any(differs))
+        Ok(old.iter().chain(&new).any(has_stale_desired_replicas))
     }
 
     /// Scales and updates the status without advancing the rollout (DP-5).
-    fn scale_and_status(&mut self) -> Result<(), Stop> {
-        let (new, old) = self.find(false)?;
+    fn scale_and_write_status(&mut self) -> Result<(), Stop> {
+        let (new, old) = self.sync_replica_sets_and_revision(false)?;
         self.scale(new.as_ref(), &old)?;
-        if self.spec().paused && self.rollback_to().is_none() {
+        if self.spec().paused && self.rollback_revision().is_none() {
             self.clean_up(&old)?;
         }
         self.write_status(&old, new.as_ref())
@@ -249,7 +249,7 @@ impl DeploymentSync<'_, '_> {
     }
 
     /// `progressDeadlineSeconds`. Returns `None` if it is unset or `i32::MAX`, which disables the deadline.
-    pub(super) fn deadline(&self) -> Option<Duration> {
+    pub(super) fn progress_deadline(&self) -> Option<Duration> {
         let seconds = self
             .spec()
             .progress_deadline_seconds
@@ -266,7 +266,7 @@ pub(super) fn by_creation_time(names: &crate::object::Names, left: &Object, righ
         .then_with(|| names.compare(left.meta.name, right.meta.name))
 }
 
-pub(super) fn set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
+pub(super) fn replica_set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
     match &set.facts {
         Facts::ReplicaSet(facts) => Some(facts),
         _ => None,
@@ -275,17 +275,17 @@ pub(super) fn set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
 
 /// `spec.replicas` of a ReplicaSet.
 pub(super) fn size(set: &Object) -> i32 {
-    set_facts(set).map_or(0, |facts| facts.spec.replicas)
+    replica_set_facts(set).map_or(0, |facts| facts.spec.replicas)
 }
 
 /// The sum of `spec.replicas`.
-pub(super) fn sizes<'s>(sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
+pub(super) fn total_size<'s>(sets: impl IntoIterator<Item = &'s Arc<Object>>) -> i32 {
     sets.into_iter().fold(0, |sum, set| sum.wrapping_add(size(set)))
 }
 
 /// `status.availableReplicas` of a ReplicaSet.
-pub(super) fn available(set: &Object) -> i32 {
-    set_facts(set).map_or(0, |facts| facts.status.available_replicas)
+pub(super) fn available_count(set: &Object) -> i32 {
+    replica_set_facts(set).map_or(0, |facts| facts.status.available_replicas)
 }
 
 pub(super) fn is_controlled_by(set: &Object, uid: Name) -> bool {

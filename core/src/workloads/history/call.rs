@@ -142,11 +142,11 @@ impl<'a> HistoryContext<'a> {
             self.pending = Some(call());
             return Err(HistoryError::Pending);
         };
-        let call = self.next;
+        let index = self.next;
         self.next += 1;
         Ok(match response {
             HistoryResponse::Refused(reason) => Err(FailedCall {
-                call,
+                index,
                 reason: *reason,
             }),
             response => Ok(response),
@@ -162,16 +162,17 @@ impl<'a> HistoryContext<'a> {
     }
 
     /// Checks against the API server that the parent still exists and is not being deleted (CR-6).
-    pub(super) fn recheck(&mut self, uid: &str) -> Result<(), HistoryError> {
+    pub(super) fn recheck_parent(&mut self, uid: &str) -> Result<(), HistoryError> {
         let cause = match self.try_call(|| HistoryCall::GetParent)? {
-            Err(failure) => CannotAdopt::Get(failure.call),
+            Err(failure) => CannotAdopt::Get(failure.index),
             Ok(HistoryResponse::Parent(live)) if live.uid != uid => CannotAdopt::Gone {
                 got: live.uid.clone(),
                 wanted: String::from(uid),
             },
             Ok(HistoryResponse::Parent(LiveParent {
-                deleted_s: Some(at), ..
-            })) => CannotAdopt::JustDeleted(*at),
+                deleted_s: Some(deleted_at),
+                ..
+            })) => CannotAdopt::JustDeleted(*deleted_at),
             Ok(_) => return Ok(()),
         };
         Err(HistoryError::CannotAdopt(cause))
@@ -180,14 +181,14 @@ impl<'a> HistoryContext<'a> {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FailedCall {
-    pub(super) call: usize,
+    pub(super) index: usize,
     pub(super) reason: FailureReason,
 }
 
 impl From<FailedCall> for HistoryError {
     fn from(failure: FailedCall) -> Self {
         HistoryError::Refused {
-            call: failure.call,
+            call: failure.index,
             refusal: failure.reason,
         }
     }

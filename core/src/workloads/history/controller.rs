@@ -106,7 +106,7 @@ impl HistoryController {
         });
     }
 
-    fn sets<'c>(&self, cache: &'c WorkloadCache) -> &'c Collection {
+    fn set_cache<'c>(&self, cache: &'c WorkloadCache) -> &'c Collection {
         if self.config.is_daemon {
             &cache.daemon_sets
         } else {
@@ -148,9 +148,12 @@ impl HistoryController {
                 HistoryCall::Create(revision) => intern(cluster, &revision.name),
                 _ => target.name,
             };
-            state
-                .errors
-                .push(ApiError::of(response, target.kind, target.namespace, name));
+            state.errors.push(ApiError::from_response(
+                response,
+                target.kind,
+                target.namespace,
+                name,
+            ));
             let response = convert::response(cluster, &call, response, &mut input.objects);
             state.responses.push(response);
         }
@@ -158,13 +161,19 @@ impl HistoryController {
     }
 
     /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it.
-    pub fn settle(&mut self, worker: u32, key: Name, error: Option<SyncError>, now: Time) -> ControllerEvent {
+    pub fn finish_sync(
+        &mut self,
+        worker: u32,
+        key: Name,
+        error: Option<SyncError>,
+        now: Time,
+    ) -> ControllerEvent {
         let Some(error) = error else {
             self.syncs.forget(worker, key);
             return ControllerEvent::Forgot(key);
         };
-        let limited = self.syncs.retry(worker, key, now);
-        ControllerEvent::Failed(key, error, limited.delay, limited.failures)
+        let retry = self.syncs.retry(worker, key, now);
+        ControllerEvent::Failed(key, error, retry.delay, retry.failures)
     }
 
     fn run(&mut self, cluster: &mut Cluster, worker: u32) -> Vec<ControllerEvent> {
@@ -177,18 +186,18 @@ impl HistoryController {
             return [ControllerEvent::Did(key, SyncAction::Ends(None))].into();
         };
         let mut cx = HistoryContext::new(&state.responses);
-        let mut chosen = None;
+        let mut selected = None;
         let outcome = if self.config.is_daemon {
-            sync_daemon_set(input, &mut cx, &mut chosen)
+            sync_daemon_set(input, &mut cx, &mut selected)
         } else {
-            sync_stateful_set(input, self.config.by_meaning, &mut cx, &mut chosen)
+            sync_stateful_set(input, self.config.by_meaning, &mut cx, &mut selected)
         };
         let pending_call = cx.pending_call();
         let mut events = Vec::new();
-        if let (Some(chosen), false) = (chosen, state.revision_reported) {
+        if let (Some(selected), false) = (selected, state.revision_reported) {
             state.revision_reported = true;
-            let name = intern(cluster, &chosen.name);
-            let number = chosen.number;
+            let name = intern(cluster, &selected.name);
+            let number = selected.number;
             events.push(ControllerEvent::Did(key, SyncAction::Chooses { name, number }));
         }
         if let Some(call) = pending_call {
@@ -206,18 +215,18 @@ impl HistoryController {
     /// Returns `None` if there is nothing to do for this key.
     fn read_input(&self, cluster: &mut Cluster, cache: &WorkloadCache, key: Name) -> Option<SyncInput> {
         let (namespace, name) = split_key(cluster, key)?;
-        let set = self.sets(cache).get(namespace, name)?.clone();
+        let set = self.set_cache(cache).get(namespace, name)?.clone();
         let Facts::RevisedSet(facts) = &set.facts else {
             return None;
         };
         let selector = &facts.spec.selector;
         let is_deleted_daemon_set = self.config.is_daemon && set.meta.is_deleting();
-        if is_deleted_daemon_set || selector.is_empty() || selector.invalid().is_some() {
+        if is_deleted_daemon_set || selector.is_empty() || selector.invalid_expression().is_some() {
             return None;
         }
         let parent = convert::parent(cluster, &set, facts);
         // The revision logic checks only `matchLabels`, so drop the revisions that `matchExpressions` exclude.
-        let excluded = |object: &Object| {
+        let is_excluded = |object: &Object| {
             selector
                 .labels
                 .iter()
@@ -225,7 +234,7 @@ impl HistoryController {
                 && !selector.matches(&object.meta.labels)
         };
         let revisions = cache.revisions.in_namespace(namespace);
-        let revisions = revisions.filter(|revision| !excluded(revision));
+        let revisions = revisions.filter(|revision| !is_excluded(revision));
         let revisions = revisions.filter_map(|revision| convert::revision(cluster, revision));
         let revisions = revisions.collect();
         let pods: Vec<&Arc<Object>> = cache
@@ -246,7 +255,7 @@ impl HistoryController {
                 text(status.update_revision),
                 status.collision_count,
             ),
-            observed: status.observed_generation == set.meta.generation,
+            is_generation_observed: status.observed_generation == set.meta.generation,
             objects: KnownObjects::new(&set, cache.revisions.in_namespace(namespace)),
         })
     }
@@ -264,26 +273,28 @@ impl HistoryController {
             keys.push((object.meta.namespace, object.meta.name));
         } else if kind == self.config.pods || (kind == self.config.revisions && self.config.is_daemon) {
             // Only the DaemonSet controller watches revisions.
-            let owner = |reference: &OwnerReference| self.resolve(cluster, cache, object, reference);
+            let resolve_owner =
+                |reference: &OwnerReference| self.resolve_controller_ref(cluster, cache, object, reference);
             let old = event.old.as_ref();
             let (old_owner, new_owner) = (old.and_then(|old| controller_of(old)), controller_of(object));
             if old_owner != new_owner {
-                keys.extend(old_owner.and_then(owner));
+                keys.extend(old_owner.and_then(resolve_owner));
             }
-            keys.extend(new_owner.and_then(owner));
-            let gone = event.change == Change::Deleted || object.meta.is_deleting();
-            let relabelled =
+            keys.extend(new_owner.and_then(resolve_owner));
+            let is_deleted = event.change == Change::Deleted || object.meta.is_deleting();
+            let labels_or_owner_changed =
                 old.is_none_or(|old| old_owner != new_owner || old.meta.labels != object.meta.labels);
-            if kind == self.config.revisions && new_owner.is_none() && !gone && relabelled {
-                let selecting = self.sets(cache).in_namespace(object.meta.namespace);
-                let selecting = selecting.filter(|set| match &set.facts {
+            if kind == self.config.revisions && new_owner.is_none() && !is_deleted && labels_or_owner_changed
+            {
+                let sets = self.set_cache(cache).in_namespace(object.meta.namespace);
+                let matching_sets = sets.filter(|set| match &set.facts {
                     Facts::RevisedSet(facts) => {
                         let selector = &facts.spec.selector;
                         !selector.is_empty() && selector.matches(&object.meta.labels)
                     }
                     _ => false,
                 });
-                keys.extend(selecting.map(|set| (set.meta.namespace, set.meta.name)));
+                keys.extend(matching_sets.map(|set| (set.meta.namespace, set.meta.name)));
             }
         }
         let mut events = Vec::new();
@@ -296,7 +307,7 @@ impl HistoryController {
     }
 
     /// Returns the namespace and name of the cached set that `reference` points to.
-    fn resolve(
+    fn resolve_controller_ref(
         &self,
         cluster: &Cluster,
         cache: &WorkloadCache,
@@ -306,7 +317,7 @@ impl HistoryController {
         if reference.kind != cluster.kinds.get(self.config.sets).kind {
             return None;
         }
-        let set = self.sets(cache).get(object.meta.namespace, reference.name)?;
+        let set = self.set_cache(cache).get(object.meta.namespace, reference.name)?;
         (set.meta.uid == reference.uid).then_some((set.meta.namespace, set.meta.name))
     }
 }

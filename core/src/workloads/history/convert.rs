@@ -30,9 +30,9 @@ pub(super) struct KnownObjects {
     /// The revisions that the API server returned during this sync, by name.
     revisions: BTreeMap<String, Arc<Object>>,
     /// The cached revisions in the set's namespace.
-    cached: Vec<Arc<Object>>,
+    cached_revisions: Vec<Arc<Object>>,
     /// The set as read from the API server, or `None` if this sync has not read it.
-    pub(super) live: Option<Arc<Object>>,
+    pub(super) live_set: Option<Arc<Object>>,
 }
 
 impl KnownObjects {
@@ -40,21 +40,21 @@ impl KnownObjects {
         KnownObjects {
             set: set.clone(),
             revisions: BTreeMap::new(),
-            cached: revisions.cloned().collect(),
-            live: None,
+            cached_revisions: revisions.cloned().collect(),
+            live_set: None,
         }
     }
 
     fn revision(&self, cluster: &Cluster, name: &str) -> Option<&Arc<Object>> {
         self.revisions.get(name).or_else(|| {
-            self.cached
+            self.cached_revisions
                 .iter()
                 .find(|cached| cluster.names.text(cached.meta.name) == name)
         })
     }
 }
 
-fn seconds(time: Time) -> i64 {
+fn unix_seconds(time: Time) -> i64 {
     time.0.div_euclid(1_000_000_000)
 }
 
@@ -66,11 +66,11 @@ fn string_map(cluster: &Cluster, pairs: &List<(Name, Name)>) -> BTreeMap<String,
         .collect()
 }
 
-fn labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -> List<(Name, Name)> {
-    let mut name = |text: &str| intern(cluster, text);
+fn intern_labels(cluster: &mut Cluster, string_map: &BTreeMap<String, String>) -> List<(Name, Name)> {
+    let mut to_name = |text: &str| intern(cluster, text);
     string_map
         .iter()
-        .map(|(key, value)| (name(key), name(value)))
+        .map(|(key, value)| (to_name(key), to_name(value)))
         .collect()
 }
 
@@ -90,7 +90,7 @@ pub(super) fn revision(cluster: &Cluster, object: &Object) -> Option<Revision> {
             name: text(reference.name),
             uid: text(reference.uid),
         }),
-        created_s: meta.creation_timestamp.map(seconds),
+        created_s: meta.creation_timestamp.map(unix_seconds),
         is_deleting: meta.is_deleting(),
         data: facts.data.clone(),
         rebuilt: facts.rebuilt.clone(),
@@ -148,9 +148,9 @@ pub(super) fn request(
     let (kind, name, verb) = match call {
         HistoryCall::GetParent => (config.sets, meta.name, Verb::Get),
         HistoryCall::WriteCount(count) => {
-            let live = objects.live.as_deref().unwrap_or(set);
-            let status = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
-            (config.sets, meta.name, status_update(live, status))
+            let live = objects.live_set.as_deref().unwrap_or(set);
+            let change = |status: &mut RevisionOwnerStatus| status.collision_count = Some(*count);
+            (config.sets, meta.name, status_update(live, change))
         }
         HistoryCall::WriteStatus {
             current,
@@ -158,7 +158,7 @@ pub(super) fn request(
             count,
         } => {
             let (current, update) = (intern(cluster, current), intern(cluster, update));
-            let status = |status: &mut RevisionOwnerStatus| {
+            let change = |status: &mut RevisionOwnerStatus| {
                 *status = RevisionOwnerStatus {
                     observed_generation: meta.generation,
                     current_revision: current,
@@ -166,7 +166,7 @@ pub(super) fn request(
                     collision_count: Some(*count),
                 };
             };
-            (config.sets, meta.name, status_update(set, status))
+            (config.sets, meta.name, status_update(set, change))
         }
         HistoryCall::Adopt { name, uid } => {
             let reference = controller_reference(cluster, set);
@@ -209,7 +209,7 @@ pub(super) fn request(
                 meta: ObjectMeta {
                     name: intern(cluster, &revision.name),
                     namespace: meta.namespace,
-                    labels: labels(cluster, &revision.labels),
+                    labels: intern_labels(cluster, &revision.labels),
                     owner_references: [controller_reference(cluster, set)].into_iter().collect(),
                     ..ObjectMeta::default()
                 },
@@ -229,7 +229,7 @@ pub(super) fn request(
             let object = Object {
                 kind: config.revisions,
                 meta: ObjectMeta {
-                    labels: labels(cluster, &revision.labels),
+                    labels: intern_labels(cluster, &revision.labels),
                     ..cached
                 },
                 facts: facts_of(revision),
@@ -285,10 +285,10 @@ pub(super) fn response(
     };
     match call {
         HistoryCall::GetParent => {
-            objects.live = Some(object.clone());
+            objects.live_set = Some(object.clone());
             HistoryResponse::Parent(LiveParent {
                 uid: String::from(cluster.names.text(object.meta.uid)),
-                deleted_s: object.meta.deletion_timestamp.map(seconds),
+                deleted_s: object.meta.deletion_timestamp.map(unix_seconds),
                 collision_count: match &object.facts {
                     Facts::RevisedSet(facts) => facts.status.collision_count,
                     _ => None,

@@ -29,7 +29,7 @@ pub fn construct(
     cx: &mut HistoryContext<'_>,
 ) -> Result<DaemonSetHistory, HistoryError> {
     let (mut matching, mut old) = (Vec::new(), Vec::new());
-    for revision in claim(set, cached, cx)? {
+    for revision in claim_revisions(set, cached, cx)? {
         let revision = with_hash_label(revision, cx)?;
         if revision.data == set.data {
             matching.push(revision);
@@ -37,7 +37,7 @@ pub fn construct(
             old.push(revision);
         }
     }
-    let next = old
+    let next_number = old
         .iter()
         .map(|revision| revision.number)
         .max()
@@ -45,25 +45,25 @@ pub fn construct(
         .max(0)
         + 1;
     let current = match matching.len() {
-        0 => snapshot(set, next, cx)?,
+        0 => snapshot(set, next_number, cx)?,
         _ => {
-            let kept = deduplicate(set, matching, pods, cx)?;
-            if kept.number < next {
+            let revision = deduplicate(set, matching, pods, cx)?;
+            if revision.number < next_number {
                 let renumbered = Revision {
-                    number: next,
-                    ..kept.clone()
+                    number: next_number,
+                    ..revision.clone()
                 };
                 cx.call(|| HistoryCall::Update(renumbered))?;
             }
             // The rest of this sync still uses the old revision number.
-            kept
+            revision
         }
     };
     Ok(DaemonSetHistory { current, old })
 }
 
 /// `controlledHistories`: adopts matching orphans and releases owned revisions that no longer match (CR-2 to CR-6).
-fn claim(
+fn claim_revisions(
     set: &Parent,
     cached: &[Revision],
     cx: &mut HistoryContext<'_>,
@@ -72,12 +72,12 @@ fn claim(
     let mut errors = Vec::new();
     let mut may_adopt: Option<Result<(), HistoryError>> = None;
     for revision in cached {
-        let selected = set.selects(&revision.labels);
+        let is_selected = set.selects(&revision.labels);
         let uid = revision.controller.as_ref().map(|controller| &controller.uid);
         let (name, revision_uid) = (revision.name.clone(), revision.uid.clone());
         match uid {
             Some(uid) if *uid != set.reference.uid => {}
-            Some(_) if selected => claimed.push(revision.clone()),
+            Some(_) if is_selected => claimed.push(revision.clone()),
             Some(_) if set.is_deleting => {}
             Some(_) => {
                 let release = || HistoryCall::Release {
@@ -90,16 +90,16 @@ fn claim(
                     errors.push(failure.into());
                 }
             }
-            None if !selected || set.is_deleting || revision.is_deleting => {}
+            None if !is_selected || set.is_deleting || revision.is_deleting => {}
             None => {
-                let allowed = match &may_adopt {
+                let recheck_result = match &may_adopt {
                     Some(previous) => previous.clone(),
-                    None => match cx.recheck(&set.reference.uid) {
+                    None => match cx.recheck_parent(&set.reference.uid) {
                         Err(HistoryError::Pending) => return Err(HistoryError::Pending),
                         result => may_adopt.insert(result).clone(),
                     },
                 };
-                if let Err(error) = allowed {
+                if let Err(error) = recheck_result {
                     errors.push(error);
                     continue;
                 }
@@ -132,7 +132,7 @@ fn with_hash_label(mut revision: Revision, cx: &mut HistoryContext<'_>) -> Resul
         .labels
         .insert(String::from(CONTROLLER_REVISION_HASH_LABEL), name);
     match cx.call(|| HistoryCall::Update(revision.clone()))? {
-        HistoryResponse::Revision(written) => Ok(written.clone()),
+        HistoryResponse::Revision(stored) => Ok(stored.clone()),
         _ => Ok(revision),
     }
 }
@@ -149,11 +149,11 @@ fn deduplicate(
     let index = matching
         .iter()
         .rposition(|revision| Some(revision.number) == highest);
-    let kept = matching.remove(index.unwrap_or(0));
+    let current = matching.remove(index.unwrap_or(0));
     if matching.is_empty() {
-        return Ok(kept);
+        return Ok(current);
     }
-    let hash = kept
+    let hash = current
         .labels
         .get(CONTROLLER_REVISION_HASH_LABEL)
         .cloned()
@@ -167,19 +167,19 @@ fn deduplicate(
         }
         Ok(())
     };
-    let once = set.switches.has(Switch::DaemonsetRelabelOnce);
-    if once {
+    let relabel_once = set.switches.has(Switch::DaemonsetRelabelOnce);
+    if relabel_once {
         relabel(cx)?;
     }
-    for surplus in &matching {
+    for duplicate in &matching {
         // Without `DaemonsetRelabelOnce`, the pods are patched again for each duplicate, because their cached copies
         // still have the old label.
-        if !once {
+        if !relabel_once {
             relabel(cx)?;
         }
-        cx.call(|| HistoryCall::Delete(surplus.name.clone()))?;
+        cx.call(|| HistoryCall::Delete(duplicate.name.clone()))?;
     }
-    Ok(kept)
+    Ok(current)
 }
 
 /// `snapshot`: creates a revision for the template (HS-13, HS-15).
@@ -199,7 +199,7 @@ fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Re
         ..Revision::default()
     };
     let already_exists = match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
-        Ok(HistoryResponse::Revision(written)) => return Ok(written.clone()),
+        Ok(HistoryResponse::Revision(stored)) => return Ok(stored.clone()),
         Ok(_) => return Ok(revision),
         Err(failure) if failure.reason == FailureReason::AlreadyExists => failure,
         Err(failure) => return Err(failure.into()),
@@ -211,11 +211,11 @@ fn snapshot(set: &Parent, number: i64, cx: &mut HistoryContext<'_>) -> Result<Re
     if existing.data == set.data {
         return Ok(existing.clone());
     }
-    let live = match cx.call(|| HistoryCall::GetParent)? {
+    let live_count = match cx.call(|| HistoryCall::GetParent)? {
         HistoryResponse::Parent(live) => live.collision_count,
         _ => None,
     };
-    match daemon_set_collision(set.collision_count, live, false) {
+    match daemon_set_collision(set.collision_count, live_count, false) {
         DaemonSetCollision::Use => Ok(existing.clone()),
         DaemonSetCollision::Stale => Err(HistoryError::StaleCount),
         DaemonSetCollision::Count(count) => {

@@ -34,7 +34,7 @@ impl Driver for HistoryController {
             None => self.take(cx.cluster, cx.cache, worker).unwrap_or_default(),
         };
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
-            events.push(self.settle(worker, *key, error.clone(), cx.now));
+            events.push(self.finish_sync(worker, *key, error.clone(), cx.now));
         }
         report(events, cx);
     }

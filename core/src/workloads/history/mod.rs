@@ -19,4 +19,6 @@ pub use call::{
 pub use controller::{ControllerEvent, HistoryConfig, HistoryController, SyncAction};
 pub use daemon_set::{DaemonSetHistory, clean_up, construct};
 pub use revision::{Controller, LabelledPod, Parent, Revision};
-pub use stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};
+pub use stateful_set::{
+    SelectedRevisions, adopt_orphans, completed_revision_names, list, select_revisions, truncate,
+};

@@ -43,7 +43,7 @@ pub fn adopt_orphans(
     let mut rechecked = false;
     for orphan in revisions.iter().filter(|revision| revision.controller.is_none()) {
         if !rechecked {
-            cx.recheck(&set.reference.uid)?;
+            cx.recheck_parent(&set.reference.uid)?;
             rechecked = true;
         }
         cx.call(|| HistoryCall::Adopt {
@@ -60,14 +60,14 @@ pub fn adopt_orphans(
 ///
 /// # Errors
 /// Fails if a call fails.
-pub fn choose(
+pub fn select_revisions(
     set: &Parent,
     revisions: &[Revision],
     semantic_comparison: bool,
     cx: &mut HistoryContext<'_>,
 ) -> Result<SelectedRevisions, HistoryError> {
     let mut count = set.collision_count.unwrap_or(0);
-    let next = revisions.last().map_or(1, |latest| latest.number + 1);
+    let next_number = revisions.last().map_or(1, |latest| latest.number + 1);
     let label = revision_hash(&set.data, Some(count));
     let desired = (&*set.data, Some(&label));
     let equal = revisions
@@ -79,11 +79,11 @@ pub fn choose(
     };
     let update = match (equal, latest) {
         (Some(equal), Some(latest)) if is_equal_to(equal, latest) => latest.clone(),
-        (Some(equal), _) => renumber(equal, next, cx)?,
+        (Some(equal), _) => renumber(equal, next_number, cx)?,
         (None, Some(latest)) if semantic_comparison && latest.rebuilt.as_ref() == Some(&set.data) => {
             latest.clone()
         }
-        (None, _) => create(set, next, &mut count, cx)?,
+        (None, _) => create_revision(set, next_number, &mut count, cx)?,
     };
     let current = revisions
         .iter()
@@ -105,14 +105,14 @@ fn renumber(revision: &Revision, number: i64, cx: &mut HistoryContext<'_>) -> Re
     match cx.try_call(|| HistoryCall::Update(renumbered.clone()))? {
         Err(failure) if failure.reason == FailureReason::Conflict => Err(HistoryError::NameMissing),
         Err(failure) => Err(failure.into()),
-        Ok(HistoryResponse::Revision(written)) => Ok(written.clone()),
+        Ok(HistoryResponse::Revision(stored)) => Ok(stored.clone()),
         Ok(_) => Ok(renumbered),
     }
 }
 
 /// Creates a revision. As long as a revision with different data has that name, retries with a higher collision count
 /// (HS-22).
-fn create(
+fn create_revision(
     set: &Parent,
     number: i64,
     count: &mut i32,
@@ -137,7 +137,7 @@ fn create(
             ..Revision::default()
         };
         match cx.try_call(|| HistoryCall::Create(revision.clone()))? {
-            Ok(HistoryResponse::Revision(written)) => return Ok(written.clone()),
+            Ok(HistoryResponse::Revision(stored)) => return Ok(stored.clone()),
             Ok(_) => return Ok(revision),
             Err(failure) if failure.reason != FailureReason::AlreadyExists => return Err(failure.into()),
             Err(_) => {}
@@ -152,22 +152,23 @@ fn create(
 }
 
 /// `truncateHistory` (HS-26): deletes the oldest revisions that exceed the history limit. The current and update
-/// revisions and those that pods use are exempt. This runs even if [`choose`] failed, in which case `chosen` is `None`.
+/// revisions and those that pods use are exempt. This runs even if [`select_revisions`] failed, in which case
+/// `selection` is `None`.
 ///
 /// # Errors
 /// Stops at the first failed call.
 pub fn truncate(
     set: &Parent,
     revisions: &[Revision],
-    chosen: Option<&SelectedRevisions>,
+    selection: Option<&SelectedRevisions>,
     pods: &[LabelledPod],
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
     let is_live = |revision: &Revision| {
-        let is_chosen = chosen.is_some_and(|chosen| {
-            revision.name == chosen.current.name || revision.name == chosen.update.name
+        let is_selected = selection.is_some_and(|selection| {
+            revision.name == selection.current.name || revision.name == selection.update.name
         });
-        is_chosen || pods.iter().any(|pod| pod.hash.as_ref() == Some(&revision.name))
+        is_selected || pods.iter().any(|pod| pod.hash.as_ref() == Some(&revision.name))
     };
     let history: Vec<&Revision> = revisions.iter().filter(|revision| !is_live(revision)).collect();
     // A negative limit deletes nothing.
@@ -181,6 +182,6 @@ pub fn truncate(
 }
 
 /// Returns `currentRevision` and `updateRevision` for a completed rolling update: both name the update revision.
-pub fn next_status(chosen: &SelectedRevisions) -> (&str, &str) {
-    (&chosen.update.name, &chosen.update.name)
+pub fn completed_revision_names(selection: &SelectedRevisions) -> (&str, &str) {
+    (&selection.update.name, &selection.update.name)
 }

@@ -4,7 +4,9 @@ use super::call::{HistoryCall, HistoryContext, HistoryError};
 use super::convert::KnownObjects;
 use super::daemon_set::{clean_up, construct};
 use super::revision::{LabelledPod, Parent, Revision};
-use super::stateful_set::{SelectedRevisions, adopt_orphans, choose, list, next_status, truncate};
+use super::stateful_set::{
+    SelectedRevisions, adopt_orphans, completed_revision_names, list, select_revisions, truncate,
+};
 use crate::object::{ApiError, Name, SyncError};
 use alloc::boxed::Box;
 use alloc::string::String;
@@ -24,7 +26,7 @@ pub(super) struct SyncInput {
     /// `currentRevision`, `updateRevision` and `collisionCount`.
     pub(super) status: (String, String, Option<i32>),
     /// Whether `status.observedGeneration` is up to date.
-    pub(super) observed: bool,
+    pub(super) is_generation_observed: bool,
 }
 
 /// Syncs a StatefulSet's revisions (HS-22 to HS-26). The status is written before the history is truncated. `selected`
@@ -38,37 +40,46 @@ pub(super) fn sync_stateful_set(
     let parent = &input.parent;
     let revisions = list(parent, &input.revisions);
     adopt_orphans(parent, &revisions, cx)?;
-    let mut chosen = choose(parent, &revisions, semantic_comparison, cx);
-    if let Err(HistoryError::Pending) = chosen {
+    let mut selection_result = select_revisions(parent, &revisions, semantic_comparison, cx);
+    if let Err(HistoryError::Pending) = selection_result {
         return Err(HistoryError::Pending);
     }
-    if let Ok(choice) = &chosen {
-        *selected = Some(choice.update.clone());
-        match write_status(input, choice, cx) {
+    if let Ok(selection) = &selection_result {
+        *selected = Some(selection.update.clone());
+        match write_status(input, selection, cx) {
             Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-            Err(error) => chosen = Err(error),
+            Err(error) => selection_result = Err(error),
             Ok(()) => {}
         }
     }
-    let truncated = truncate(parent, &revisions, chosen.as_ref().ok(), &input.pods, cx);
-    chosen.map(drop).and(truncated)
+    let truncate_result = truncate(
+        parent,
+        &revisions,
+        selection_result.as_ref().ok(),
+        &input.pods,
+        cx,
+    );
+    selection_result.map(drop).and(truncate_result)
 }
 
 fn write_status(
     input: &SyncInput,
-    chosen: &SelectedRevisions,
+    selection: &SelectedRevisions,
     cx: &mut HistoryContext<'_>,
 ) -> Result<(), HistoryError> {
-    let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&chosen.update.name);
+    let is_updated = |pod: &LabelledPod| pod.hash.as_ref() == Some(&selection.update.name);
     let is_complete = !input.on_delete && input.all_ready && input.pods.iter().all(is_updated);
     let (current, update) = if is_complete {
-        next_status(chosen)
+        completed_revision_names(selection)
     } else {
-        (chosen.current.name.as_str(), chosen.update.name.as_str())
+        (selection.current.name.as_str(), selection.update.name.as_str())
     };
-    let count = chosen.collision_count;
+    let count = selection.collision_count;
     let (stored_current, stored_update, stored_count) = &input.status;
-    if input.observed && stored_current == current && stored_update == update && *stored_count == Some(count)
+    if input.is_generation_observed
+        && stored_current == current
+        && stored_update == update
+        && *stored_count == Some(count)
     {
         return Ok(());
     }
@@ -119,13 +130,13 @@ pub(super) fn sync_error(
             )
         }
         HistoryError::CannotAdopt(cause) => {
-            let live = objects.live.as_ref();
-            let at = live.and_then(|live| live.meta.deletion_timestamp);
+            let live = objects.live_set.as_ref();
+            let deletion_timestamp = live.and_then(|live| live.meta.deletion_timestamp);
             let cause = match cause {
                 Cause::JustDeleted(_) => CannotAdopt::JustDeleted {
                     namespace: meta.namespace,
                     name: meta.name,
-                    at: at.unwrap_or_default(),
+                    at: deletion_timestamp.unwrap_or_default(),
                 },
                 Cause::Gone { .. } => CannotAdopt::Gone {
                     kind: set.kind,

@@ -1,4 +1,4 @@
-use super::sync::{SyncAction, SyncInput, facts, sync};
+use super::sync::{SyncAction, SyncInput, replica_set_facts, sync};
 use crate::Map;
 use crate::model::{Cluster, Digester, PodKey, Request, Response};
 use crate::object::{Duration, KindId, Name, Names, Object, Stale, SyncError, Time};
@@ -76,7 +76,7 @@ pub struct ReplicaSetController {
     pub config: ReplicaSetConfig,
     /// Whether the sync of a terminating ReplicaSet lists its pods. The list only affects its status, and rebuilding it
     /// after every pod deletion takes quadratic time.
-    pub(crate) counts_while_terminating: bool,
+    pub(crate) lists_pods_while_terminating: bool,
     pub(super) syncs: SyncQueue<Replay<SyncInput>>,
     pub(super) expectations: TrackingExpectations,
     pub(super) consistency: ConsistencyStore,
@@ -86,7 +86,7 @@ impl ReplicaSetController {
     pub fn new(config: ReplicaSetConfig, queue: QueueConfig) -> Self {
         ReplicaSetController {
             config,
-            counts_while_terminating: true,
+            lists_pods_while_terminating: true,
             syncs: SyncQueue::new(queue),
             expectations: TrackingExpectations::default(),
             consistency: ConsistencyStore::default(),
@@ -188,7 +188,7 @@ impl ReplicaSetController {
 
     /// Completes the worker's sync: requeues the key with rate limiting after an error, and otherwise forgets it
     /// (RS-10).
-    pub fn settle(
+    pub fn finish_sync(
         &mut self,
         worker: u32,
         key: Name,
@@ -231,23 +231,23 @@ impl ReplicaSetController {
     fn apply(&mut self, key: Name, action: &SyncAction, now: Time) {
         let expectations = &mut self.expectations;
         match action {
-            SyncAction::ExpectsCreations(number) => {
+            SyncAction::ExpectsCreations(count) => {
                 expectations
                     .counters_mut()
-                    .expect_creations(key, i64::from(*number), now);
+                    .expect_creations(key, i64::from(*count), now);
             }
             SyncAction::ExpectsDeletions(pods) => {
                 expectations.expect_deletions(key, pods.iter().copied(), now);
             }
-            SyncAction::Skips(number) => {
-                expectations.counters_mut().lower(key, i64::from(*number), 0);
+            SyncAction::Skips(count) => {
+                expectations.counters_mut().lower(key, i64::from(*count), 0);
             }
             SyncAction::DeletionFailed(pod) => {
                 expectations.deletion_observed(key, *pod);
             }
             SyncAction::Wrote { kind, uid, version } => {
                 if self.config.consistency {
-                    self.consistency.wrote(key, *uid, *kind, *version);
+                    self.consistency.record_write(key, *uid, *kind, *version);
                 }
             }
             SyncAction::Forgets => {
@@ -285,7 +285,7 @@ impl ReplicaSetController {
         let Some((namespace, name)) = split_key(cluster, key) else {
             return input;
         };
-        input.stale = self.stale(cache, key);
+        input.stale = self.check_staleness(cache, key);
         if input.stale.is_some() {
             return input;
         }
@@ -296,23 +296,23 @@ impl ReplicaSetController {
         if self.config.expectations {
             input.verdict = self.expectations.counters().verdict(key, now);
         }
-        if self.counts_while_terminating || !set.meta.is_deleting() {
+        if self.lists_pods_while_terminating || !set.meta.is_deleting() {
             input.pods = self.pods_of(cluster, cache, set);
         }
-        let desired = facts(set).map_or(0, |facts| i64::from(facts.spec.replicas));
+        let desired = replica_set_facts(set).map_or(0, |facts| i64::from(facts.spec.replicas));
         if i64::try_from(input.pods.len()).unwrap_or(i64::MAX) > desired {
-            input.related = related(cache, set);
+            input.related = related_pods_per_node(cache, set);
         }
         input
     }
 
-    fn stale(&mut self, cache: &WorkloadCache, key: Name) -> Option<Stale> {
+    fn check_staleness(&mut self, cache: &WorkloadCache, key: Name) -> Option<Stale> {
         if !self.config.consistency {
             return None;
         }
         let (pods, sets) = (self.config.pods, self.config.replica_sets);
         self.consistency
-            .ready(key, |kind| cache.last_seen_version(kind, pods, sets))
+            .ensure_ready(key, |kind| cache.last_seen_version(kind, pods, sets))
             .err()
     }
 
@@ -340,24 +340,24 @@ impl ReplicaSetController {
 }
 
 /// Counts, per node, the active pods of all ReplicaSets that have the same controller as `set` (RS-21, RS-22).
-fn related(cache: &WorkloadCache, set: &Object) -> Option<Map<Name, u32>> {
+fn related_pods_per_node(cache: &WorkloadCache, set: &Object) -> Option<Map<Name, u32>> {
     let controller = controller_of(set)?.uid;
-    let mut on_node: Map<Name, u32> = Map::default();
+    let mut pods_per_node: Map<Name, u32> = Map::default();
     let mut seen = crate::sorted::SortedSet::new();
-    for related in cache.replica_sets.controlled_by(controller) {
-        let selector = facts(related).and_then(|facts| facts.spec.selector.as_deref());
-        let Some(selector) = selector.filter(|selector| selector.invalid().is_none()) else {
+    for sibling in cache.replica_sets.controlled_by(controller) {
+        let selector = replica_set_facts(sibling).and_then(|facts| facts.spec.selector.as_deref());
+        let Some(selector) = selector.filter(|selector| selector.invalid_expression().is_none()) else {
             continue;
         };
-        for pod in cache.pods.selected(related.meta.namespace, selector) {
+        for pod in cache.pods.selected(sibling.meta.namespace, selector) {
             if seen.insert(pod.meta.uid) && is_active(pod) {
                 let node = match &pod.facts {
                     crate::object::Facts::Pod(facts) => facts.node,
                     _ => Name::EMPTY,
                 };
-                *on_node.entry(node).or_default() += 1;
+                *pods_per_node.entry(node).or_default() += 1;
             }
         }
     }
-    Some(on_node)
+    Some(pods_per_node)
 }

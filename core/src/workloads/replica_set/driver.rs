@@ -3,7 +3,7 @@
 use super::{ControllerEvent, ReplicaSetController, SyncAction};
 use crate::informer::Delivery;
 use crate::model::{
-    Change, Expected, QueueReason, Request, Response, Rule, WorkloadEffectKind, WorkloadEvent,
+    Change, ControlleeExpectations, QueueReason, Request, Response, Rule, WorkloadEffectKind, WorkloadEvent,
 };
 use crate::object::Name;
 use crate::queue::WorkQueue;
@@ -33,11 +33,11 @@ impl Driver for ReplicaSetController {
         }
         let events = match (delivery.change, &delivery.old) {
             (Change::Deleted, _) if is_pod => self.pod_deleted(cluster, cx.cache, payload),
-            (Change::Deleted, _) => self.set_deleted(cluster, payload),
+            (Change::Deleted, _) => self.replica_set_deleted(cluster, payload),
             (_, Some(old)) if is_pod => self.pod_updated(cluster, cx.cache, old, object, cx.now),
-            (_, Some(old)) => self.set_updated(cluster, old, object),
+            (_, Some(old)) => self.replica_set_updated(cluster, old, object),
             (_, None) if is_pod => self.pod_added(cluster, cx.cache, object),
-            (_, None) => self.set_added(cluster, object),
+            (_, None) => self.replica_set_added(cluster, object),
         };
         report(self, events, cx);
     }
@@ -52,14 +52,14 @@ impl Driver for ReplicaSetController {
             }
         };
         if let Some(ControllerEvent::Did(key, SyncAction::Ends(error))) = events.last() {
-            events.extend(self.settle(worker, *key, error.clone(), cx.now));
+            events.extend(self.finish_sync(worker, *key, error.clone(), cx.now));
         }
         report(self, events, cx);
     }
 }
 
 fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as What;
+    use WorkloadEffectKind as Kind;
     if !cx.fx.is_on() {
         return;
     }
@@ -75,62 +75,81 @@ fn report(controller: &ReplicaSetController, events: Vec<ControllerEvent>, cx: &
             }
             ControllerEvent::Forgot(key) => cx.report_forget(key, Rule("RS-10")),
             ControllerEvent::CreationObserved(key) => {
-                cx.report(key, What::CreationObserved { left: remaining(key) }, Rule("RS-5"));
+                cx.report(key, Kind::CreationObserved { left: remaining(key) }, Rule("RS-5"));
             }
             ControllerEvent::DeletionObserved(key, pod, tracked) => {
-                let left = remaining(key);
-                cx.report(key, What::DeletionObserved { pod, tracked, left }, Rule("RS-7"));
+                let expected = remaining(key);
+                cx.report(
+                    key,
+                    Kind::DeletionObserved {
+                        pod,
+                        tracked,
+                        left: expected,
+                    },
+                    Rule("RS-7"),
+                );
             }
             ControllerEvent::ExpectationsDeleted(key) => {
-                cx.report(key, What::ExpectationsDeleted, Rule("RS-2"))
+                cx.report(key, Kind::ExpectationsDeleted, Rule("RS-2"))
             }
             ControllerEvent::Reported(error) => {
-                cx.report(Name::EMPTY, What::Reported(Arc::new(error)), Rule("RS-9"))
+                cx.report(Name::EMPTY, Kind::Reported(Arc::new(error)), Rule("RS-9"))
             }
             ControllerEvent::Failed(key, error) => {
-                cx.report(key, What::Failed(Arc::new(error)), Rule("RS-10"))
+                cx.report(key, Kind::Failed(Arc::new(error)), Rule("RS-10"))
             }
             ControllerEvent::Did(key, action) => report_action(key, action, remaining(key), cx),
         }
     }
 }
 
-/// `left` is the key's expectations after the action was applied.
-fn report_action(key: Name, action: SyncAction, left: Option<Expected>, cx: &mut DriverContext<'_>) {
-    use WorkloadEffectKind as What;
-    let (what, rule) = match action {
+/// `remaining` is the key's expectations after the action was applied.
+fn report_action(
+    key: Name,
+    action: SyncAction,
+    remaining: Option<ControlleeExpectations>,
+    cx: &mut DriverContext<'_>,
+) {
+    use WorkloadEffectKind as Kind;
+    let (kind, rule) = match action {
         SyncAction::Gate(verdict) => (
-            What::Gate {
+            Kind::Gate {
                 verdict,
-                expected: left,
+                expected: remaining,
             },
             Rule("EX-7"),
         ),
-        SyncAction::Reports(error) => (What::Reported(Arc::new(error)), Rule("RS-21")),
+        SyncAction::Reports(error) => (Kind::Reported(Arc::new(error)), Rule("RS-21")),
         SyncAction::Counts {
             active,
             desired,
             terminating,
         } => (
-            What::Pods {
+            Kind::Pods {
                 active,
                 desired,
                 terminating,
             },
             Rule("RS-14"),
         ),
-        SyncAction::ExpectsCreations(number) => (What::ExpectsCreations(number), Rule("RS-15")),
-        SyncAction::ExpectsDeletions(pods) => (What::ExpectsDeletions(pods), Rule("RS-17")),
-        SyncAction::StartsBatch { number, size } => (What::Batch { number, size }, Rule("RS-18")),
-        SyncAction::Skips(number) => (What::Skipped { number, left }, Rule("RS-15")),
-        SyncAction::DeletionFailed(pod) => (What::DeletionFailed { pod, left }, Rule("RS-17")),
-        SyncAction::Records(event) => (What::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
-        SyncAction::Forgets => (What::ExpectationsDeleted, Rule("RS-11")),
+        SyncAction::ExpectsCreations(count) => (Kind::ExpectsCreations(count), Rule("RS-15")),
+        SyncAction::ExpectsDeletions(pods) => (Kind::ExpectsDeletions(pods), Rule("RS-17")),
+        SyncAction::StartsBatch { number, size } => (Kind::Batch { number, size }, Rule("RS-18")),
+        SyncAction::Skips(count) => (
+            Kind::Skipped {
+                number: count,
+                left: remaining,
+            },
+            Rule("RS-15"),
+        ),
+        SyncAction::DeletionFailed(pod) => (Kind::DeletionFailed { pod, left: remaining }, Rule("RS-17")),
+        SyncAction::Records(event) => (Kind::Event(WorkloadEvent::Pod(event)), Rule("RS-19a")),
+        SyncAction::Forgets => (Kind::ExpectationsDeleted, Rule("RS-11")),
         SyncAction::EnqueuesAfter(delay) => {
             return cx.report_enqueued(key, Some(delay), None, QueueReason::Availability, Rule("RS-11"));
         }
         // A write is already reported as a request, and the end of a sync as a queue operation.
         SyncAction::Wrote { .. } | SyncAction::Ends(_) => return,
     };
-    cx.report(key, what, rule);
+    cx.report(key, kind, rule);
 }

@@ -1,5 +1,5 @@
 use super::controller::{ControllerEvent, ReplicaSetController};
-use super::sync::facts;
+use super::sync::replica_set_facts;
 use crate::model::{Cluster, PodKey};
 use crate::object::{Duration, Name, Object, OwnerReference, SyncError, Time};
 use crate::workloads::{Payload, WorkloadCache, controller_of, ready_since};
@@ -8,33 +8,38 @@ use alloc::vec::Vec;
 
 impl ReplicaSetController {
     /// `addRS` (RS-1).
-    pub fn set_added(&mut self, cluster: &mut Cluster, set: &Object) -> Vec<ControllerEvent> {
+    pub fn replica_set_added(&mut self, cluster: &mut Cluster, set: &Object) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         self.enqueue(cluster, set, &mut events);
         events
     }
 
     /// `updateRS` (RS-1). A changed UID means that the informer missed the deletion of the old object.
-    pub fn set_updated(&mut self, cluster: &mut Cluster, old: &Object, new: &Object) -> Vec<ControllerEvent> {
+    pub fn replica_set_updated(
+        &mut self,
+        cluster: &mut Cluster,
+        old: &Object,
+        new: &Object,
+    ) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         if old.meta.uid != new.meta.uid {
-            self.handle_set_deletion(cluster, old, &mut events);
+            self.handle_replica_set_deletion(cluster, old, &mut events);
         }
         self.enqueue(cluster, new, &mut events);
         events
     }
 
     /// `deleteRS` (RS-2).
-    pub fn set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
+    pub fn replica_set_deleted(&mut self, cluster: &mut Cluster, payload: &Payload) -> Vec<ControllerEvent> {
         let mut events = Vec::new();
         match payload.object(self.config.replica_sets) {
-            Ok(set) => self.handle_set_deletion(cluster, set, &mut events),
+            Ok(set) => self.handle_replica_set_deletion(cluster, set, &mut events),
             Err(error) => events.push(ControllerEvent::Reported(error)),
         }
         events
     }
 
-    fn handle_set_deletion(
+    fn handle_replica_set_deletion(
         &mut self,
         cluster: &mut Cluster,
         set: &Object,
@@ -59,14 +64,14 @@ impl ReplicaSetController {
         if pod.meta.is_deleting() {
             self.handle_pod_deletion(cluster, cache, pod, &mut events);
         } else if let Some(reference) = controller_of(pod) {
-            if let Some(set) = self.resolve(cluster, cache, pod.meta.namespace, reference) {
+            if let Some(set) = self.resolve_controller_ref(cluster, cache, pod.meta.namespace, reference) {
                 let key = Self::key_of(cluster, &set);
                 self.expectations.counters_mut().creation_observed(key);
                 events.push(ControllerEvent::CreationObserved(key));
                 self.enqueue(cluster, &set, &mut events);
             }
         } else {
-            self.enqueue_selecting(cluster, cache, pod, &mut events);
+            self.enqueue_matching_replica_sets(cluster, cache, pod, &mut events);
         }
         events
     }
@@ -96,27 +101,27 @@ impl ReplicaSetController {
         let owner_changed = old_owner != new_owner;
         if owner_changed
             && let Some(old_owner) = old_owner
-            && let Some(set) = self.resolve(cluster, cache, old.meta.namespace, old_owner)
+            && let Some(set) = self.resolve_controller_ref(cluster, cache, old.meta.namespace, old_owner)
         {
             self.enqueue(cluster, &set, &mut events);
         }
         if let Some(new_owner) = new_owner {
-            let Some(set) = self.resolve(cluster, cache, new.meta.namespace, new_owner) else {
+            let Some(set) = self.resolve_controller_ref(cluster, cache, new.meta.namespace, new_owner) else {
                 return events;
             };
             self.enqueue(cluster, &set, &mut events);
             let became_ready = ready_since(old, self.config.ready).is_none()
                 && ready_since(new, self.config.ready).is_some();
-            let seconds = facts(&set).map_or(0, |facts| facts.spec.min_ready_seconds);
-            if became_ready && seconds > 0 {
-                let extra = i64::from(!self.config.exact_availability);
-                let delay = Duration::from_secs(i64::from(seconds) + extra);
+            let min_ready_seconds = replica_set_facts(&set).map_or(0, |facts| facts.spec.min_ready_seconds);
+            if became_ready && min_ready_seconds > 0 {
+                let extra_seconds = i64::from(!self.config.exact_availability);
+                let delay = Duration::from_secs(i64::from(min_ready_seconds) + extra_seconds);
                 let key = Self::key_of(cluster, &set);
                 self.syncs.queue.add_after(key, delay, now);
                 events.push(ControllerEvent::AddedAfter(key, delay));
             }
         } else if labels_changed || owner_changed {
-            self.enqueue_selecting(cluster, cache, new, &mut events);
+            self.enqueue_matching_replica_sets(cluster, cache, new, &mut events);
         }
         events
     }
@@ -146,7 +151,7 @@ impl ReplicaSetController {
         let Some(reference) = controller_of(pod) else {
             return;
         };
-        let Some(set) = self.resolve(cluster, cache, pod.meta.namespace, reference) else {
+        let Some(set) = self.resolve_controller_ref(cluster, cache, pod.meta.namespace, reference) else {
             return;
         };
         let key = Self::key_of(cluster, &set);
@@ -160,7 +165,7 @@ impl ReplicaSetController {
     }
 
     /// `resolveControllerRef` (RS-3): the kind, name and UID must all match.
-    fn resolve(
+    fn resolve_controller_ref(
         &self,
         cluster: &Cluster,
         cache: &WorkloadCache,
@@ -175,7 +180,7 @@ impl ReplicaSetController {
     }
 
     /// Enqueues every ReplicaSet whose selector matches an orphaned pod (RS-9).
-    fn enqueue_selecting(
+    fn enqueue_matching_replica_sets(
         &mut self,
         cluster: &mut Cluster,
         cache: &WorkloadCache,
@@ -187,9 +192,11 @@ impl ReplicaSetController {
         }
         let mut sets: Vec<Arc<Object>> = Vec::new();
         for set in cache.replica_sets.in_namespace(pod.meta.namespace) {
-            let selector = facts(set).and_then(|facts| facts.spec.selector.as_deref());
+            let selector = replica_set_facts(set).and_then(|facts| facts.spec.selector.as_deref());
             if selector.is_some_and(|selector| {
-                !selector.is_empty() && selector.invalid().is_none() && selector.matches(&pod.meta.labels)
+                !selector.is_empty()
+                    && selector.invalid_expression().is_none()
+                    && selector.matches(&pod.meta.labels)
             }) {
                 sets.push(set.clone());
             }

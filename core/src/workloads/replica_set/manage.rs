@@ -21,12 +21,12 @@ pub(super) fn manage_replicas(
     active: &[Arc<Object>],
 ) -> Result<(), Stop> {
     let difference = i64::try_from(active.len()).unwrap_or(i64::MAX) - i64::from(facts.spec.replicas);
-    let number = difference.unsigned_abs().min(u64::from(config.burst));
-    let number = u32::try_from(number).unwrap_or(config.burst);
+    let count = difference.unsigned_abs().min(u64::from(config.burst));
+    let count = u32::try_from(count).unwrap_or(config.burst);
     if difference < 0 {
-        create_pods(cx, config, set, facts, number)
+        create_pods(cx, config, set, facts, count)
     } else if difference > 0 {
-        delete_pods(cx, config, input, set, active, number)
+        delete_pods(cx, config, input, set, active, count)
     } else {
         Ok(())
     }
@@ -39,10 +39,10 @@ fn create_pods(
     config: &ReplicaSetConfig,
     set: &Arc<Object>,
     facts: &ReplicaSetFacts,
-    number: u32,
+    count: u32,
 ) -> Result<(), Stop> {
-    cx.emit(SyncAction::ExpectsCreations(number));
-    let mut batches = SlowStart::new(number, SLOW_START_INITIAL_BATCH);
+    cx.emit(SyncAction::ExpectsCreations(count));
+    let mut batches = SlowStart::new(count, SLOW_START_INITIAL_BATCH);
     let mut first_error = None;
     let mut batch_number = 0;
     while batches.batch() > 0 {
@@ -73,7 +73,7 @@ fn create_pods(
         })?;
         let mut failures = 0;
         for response in responses {
-            match ApiError::of(response, config.pods, set.meta.namespace, Name::EMPTY) {
+            match ApiError::from_response(response, config.pods, set.meta.namespace, Name::EMPTY) {
                 None => {
                     if let Some(pod) = response.as_object() {
                         cx.emit(SyncAction::Wrote {
@@ -84,7 +84,7 @@ fn create_pods(
                         cx.emit(SyncAction::Records(PodEvent::Created(pod.meta.name)));
                     }
                 }
-                // A creation that is refused because the namespace is terminating counts as a success, so the
+                // A creation that is rejected because the namespace is terminating counts as a success, so the
                 // expectations are not lowered (RS-15, RS-16).
                 Some(error) if error.is_namespace_terminating() => {}
                 Some(error) => {
@@ -99,7 +99,7 @@ fn create_pods(
         }
         batches.batch_done(failures);
     }
-    let skipped = number - batches.successes();
+    let skipped = count - batches.successes();
     if skipped > 0 {
         cx.emit(SyncAction::Skips(skipped));
     }
@@ -138,7 +138,7 @@ fn delete_pods(
     input: &SyncInput,
     set: &Arc<Object>,
     active: &[Arc<Object>],
-    number: u32,
+    count: u32,
 ) -> Result<(), Stop> {
     if input.related.is_none() {
         cx.emit(SyncAction::Reports(SyncError::NoController {
@@ -146,7 +146,7 @@ fn delete_pods(
             name: set.meta.name,
         }));
     }
-    let to_delete = pods_to_delete(cx, config, input, active, number as usize);
+    let to_delete = pods_to_delete(cx, config, input, active, count as usize);
     let key = |pod: &Object| PodKey {
         namespace: pod.meta.namespace,
         name: pod.meta.name,
@@ -169,7 +169,8 @@ fn delete_pods(
     })?;
     let mut first_error = None;
     for (pod, response) in to_delete.iter().zip(responses) {
-        let Some(error) = ApiError::of(response, config.pods, pod.meta.namespace, pod.meta.name) else {
+        let Some(error) = ApiError::from_response(response, config.pods, pod.meta.namespace, pod.meta.name)
+        else {
             cx.emit(SyncAction::Records(PodEvent::Deleted(pod.meta.name)));
             continue;
         };
@@ -190,9 +191,9 @@ fn pods_to_delete(
     config: &ReplicaSetConfig,
     input: &SyncInput,
     active: &[Arc<Object>],
-    number: usize,
+    count: usize,
 ) -> Vec<Arc<Object>> {
-    if number >= active.len() {
+    if count >= active.len() {
         return active.to_vec();
     }
     let node = |pod: &Object| match &pod.facts {
@@ -218,6 +219,6 @@ fn pods_to_delete(
         ready: config.ready,
     };
     sort(&ranking, &mut ranked);
-    ranked.truncate(number);
+    ranked.truncate(count);
     ranked.into_iter().map(|ranked| ranked.pod).collect()
 }

@@ -11,7 +11,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The number of attempts to write the status before the sync fails (RS-25).
-const ATTEMPTS: u32 = 2;
+const MAX_STATUS_ATTEMPTS: u32 = 2;
 
 /// Computes the status from the pods listed before any creation or deletion (RS-13), and writes it if it changed
 /// (RS-25). Returns the stored object, or the cached one if nothing was written.
@@ -34,12 +34,12 @@ pub(super) fn update_status(
     let mut base = set.clone();
     let mut attempt = 1;
     loop {
-        let written = cx.call_for_object(set.kind, namespace, name, || {
+        let result = cx.call_for_object(set.kind, namespace, name, || {
             Verb::UpdateStatus(Box::new(with_status(&base, facts, status.clone())))
         })?;
-        match written {
+        match result {
             Ok(object) => return Ok(object),
-            Err(error) if attempt >= ATTEMPTS => return Err(error.into()),
+            Err(error) if attempt >= MAX_STATUS_ATTEMPTS => return Err(error.into()),
             Err(_) => {
                 attempt += 1;
                 base = cx.call_for_object(set.kind, namespace, name, || Verb::Get)??;
@@ -81,8 +81,8 @@ fn calculate_status(
     };
     for pod in active {
         let labels = &pod.meta.labels;
-        let has = |label| labels.contains(label);
-        status.fully_labeled_replicas += i32::from(facts.spec.template.labels.iter().all(has));
+        let has_label = |label| labels.contains(label);
+        status.fully_labeled_replicas += i32::from(facts.spec.template.labels.iter().all(has_label));
         if ready_since(pod, config.ready).is_some() {
             status.ready_replicas += 1;
             let available = is_available(config, pod, facts.spec.min_ready_seconds, now);
@@ -133,8 +133,8 @@ fn is_available(config: &ReplicaSetConfig, pod: &Object, min_ready_seconds: i32,
         Some(_) if min_ready_seconds == 0 => true,
         Some(None) => false,
         Some(Some(since)) => {
-            let at = since + Duration::from_secs(i64::from(min_ready_seconds));
-            at < now || at == now && config.available_at_boundary
+            let available_at = since + Duration::from_secs(i64::from(min_ready_seconds));
+            available_at < now || available_at == now && config.available_at_boundary
         }
     }
 }

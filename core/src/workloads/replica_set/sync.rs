@@ -81,12 +81,12 @@ pub enum SyncAction {
 
 /// `syncReplicaSet` (RS-11). Emits [`SyncAction::Ends`] last, unless it is waiting for responses.
 pub(super) fn sync(cx: &mut SyncContext<'_, SyncAction>, config: &ReplicaSetConfig, input: &SyncInput) {
-    let end = match try_sync(cx, config, input) {
+    let error = match try_sync(cx, config, input) {
         Ok(()) => None,
         Err(Stop::Failed(error)) => Some(error),
         Err(Stop::Pending) => return,
     };
-    cx.emit(SyncAction::Ends(end));
+    cx.emit(SyncAction::Ends(error));
 }
 
 fn try_sync(
@@ -105,8 +105,15 @@ fn try_sync(
         return Ok(());
     };
     cx.emit(SyncAction::Gate(input.verdict));
-    let Some(facts) = facts(set) else { return Ok(()) };
-    if let Some(expression) = facts.spec.selector.as_deref().and_then(LabelSelector::invalid) {
+    let Some(facts) = replica_set_facts(set) else {
+        return Ok(());
+    };
+    if let Some(expression) = facts
+        .spec
+        .selector
+        .as_deref()
+        .and_then(LabelSelector::invalid_expression)
+    {
         cx.emit(SyncAction::Reports(SyncError::Selector {
             kind: set.kind,
             namespace: set.meta.namespace,
@@ -116,21 +123,21 @@ fn try_sync(
         return Ok(());
     }
     let selector = facts.spec.selector.as_deref();
-    let active = claim(cx, config, set, selector, &input.pods)?;
+    let active = claim_pods(cx, config, set, selector, &input.pods)?;
     let terminating = config.terminating_replicas.then(|| {
-        let selected = |pod: &Object| selector.is_some_and(|selector| selector.matches(&pod.meta.labels));
+        let is_selected = |pod: &Object| selector.is_some_and(|selector| selector.matches(&pod.meta.labels));
         let is_owned = |pod: &Object| controller_of(pod).is_some_and(|owner| owner.uid == set.meta.uid);
-        let counted = |pod: &&Arc<Object>| is_terminating(pod) && is_owned(pod) && selected(pod);
-        input.pods.iter().filter(counted).count()
+        let is_counted = |pod: &&Arc<Object>| is_terminating(pod) && is_owned(pod) && is_selected(pod);
+        input.pods.iter().filter(is_counted).count()
     });
     cx.emit(SyncAction::Counts {
         active: u32::try_from(active.len()).unwrap_or(u32::MAX),
         desired: facts.spec.replicas,
         terminating: u32::try_from(terminating.unwrap_or(0)).unwrap_or(u32::MAX),
     });
-    let mut managed = Ok(());
+    let mut manage_result = Ok(());
     if input.verdict.is_satisfied() && !set.meta.is_deleting() {
-        managed = match manage_replicas(cx, config, input, set, facts, &active) {
+        manage_result = match manage_replicas(cx, config, input, set, facts, &active) {
             Err(Stop::Pending) => return Err(Stop::Pending),
             Err(Stop::Failed(error)) => Err(error),
             Ok(()) => Ok(()),
@@ -144,23 +151,23 @@ fn try_sync(
         facts,
         &active,
         terminating,
-        managed.as_ref().err(),
+        manage_result.as_ref().err(),
     )?;
     cx.emit(SyncAction::Wrote {
         kind: set.kind,
         uid: set.meta.uid,
         version: updated.meta.resource_version,
     });
-    managed?;
-    let exact = config.exact_availability;
-    let updated = self::facts(&updated).unwrap_or(facts);
+    manage_result?;
+    let exact_requeue = config.exact_availability;
+    let updated = self::replica_set_facts(&updated).unwrap_or(facts);
     let (spec, status) = (&updated.spec, &updated.status);
     if spec.min_ready_seconds > 0 {
         let min_ready = Duration::from_secs(i64::from(spec.min_ready_seconds));
-        if exact && status.ready_replicas != status.available_replicas {
+        if exact_requeue && status.ready_replicas != status.available_replicas {
             let remaining = next_availability(config, &active, spec.min_ready_seconds, now);
             cx.emit(SyncAction::EnqueuesAfter(remaining.unwrap_or(min_ready)));
-        } else if !exact
+        } else if !exact_requeue
             && status.ready_replicas == spec.replicas
             && status.available_replicas != spec.replicas
         {
@@ -171,7 +178,7 @@ fn try_sync(
 }
 
 /// `claimPods` (RS-11 step 7). Only active pods are claimed (CR-8).
-fn claim(
+fn claim_pods(
     cx: &mut SyncContext<'_, SyncAction>,
     config: &ReplicaSetConfig,
     set: &Arc<Object>,
@@ -203,7 +210,7 @@ fn claim(
     }
 }
 
-pub(super) fn facts(set: &Object) -> Option<&ReplicaSetFacts> {
+pub(super) fn replica_set_facts(set: &Object) -> Option<&ReplicaSetFacts> {
     match &set.facts {
         Facts::ReplicaSet(facts) => Some(facts),
         _ => None,

@@ -3,6 +3,8 @@
 //! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type
 //! alias.
 
+mod events;
+mod examples;
 mod lens;
 pub(crate) mod nodes;
 pub(crate) mod picture;

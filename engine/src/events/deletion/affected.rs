@@ -1,5 +1,5 @@
-//! The objects that a run changes. They are recorded so that a picture can reserve room for them without replaying the
-//! run.
+//! The objects that a run changes. They are recorded so that a picture can reserve space for them without replaying
+//! the run.
 
 use super::extract::finalizers;
 use crate::recorder::RecordedStep;
@@ -53,9 +53,9 @@ impl ObjectRecord {
     }
 
     fn adds_relations_to(&self, earlier: &ObjectRecord) -> bool {
-        let known = &earlier.object.meta.owner_references;
+        let earlier_owners = &earlier.object.meta.owner_references;
         let mut owners = self.object.meta.owner_references.iter();
-        owners.any(|owner| known.iter().all(|other| other.uid != owner.uid))
+        owners.any(|owner| earlier_owners.iter().all(|other| other.uid != owner.uid))
             || self.node() != earlier.node()
             || self.storage.iter().any(|name| !earlier.storage.contains(name))
     }
@@ -100,11 +100,11 @@ impl AffectedObjects {
             if self.records.len() >= MAX_RECORDS || !involved.contains_key(&uid) {
                 continue;
             }
-            let known = self
+            let existing_index = self
                 .records
                 .iter()
                 .rposition(|(_, record)| record.object.meta.uid == uid);
-            if known.is_none() {
+            if existing_index.is_none() {
                 if !is_visible_write(*change, before.as_deref(), after) {
                     continue;
                 }
@@ -115,7 +115,7 @@ impl AffectedObjects {
                 self.records.push((step.position, first));
             }
             let latest = ObjectRecord::new(step.world, after, step.position);
-            if latest.adds_relations_to(&self.records[known.unwrap_or(self.records.len() - 1)].1) {
+            if latest.adds_relations_to(&self.records[existing_index.unwrap_or(self.records.len() - 1)].1) {
                 self.records.push((step.position, latest));
             }
         }

@@ -62,7 +62,7 @@ fn request_detail(verb: &Verb) -> &'static str {
 
 impl Check {
     /// The garbage collector worker that runs in this step, if any, and its checks in the step.
-    pub(crate) fn of_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Check>)> {
+    pub(crate) fn from_step(action: &Action, effects: &[Effect]) -> Option<(WorkerId, Vec<Check>)> {
         let (Action::Attempt(worker) | Action::Take(worker) | Action::Call { worker, .. }) = *action else {
             return None;
         };
@@ -70,10 +70,10 @@ impl Check {
             worker.queue,
             QueueName::AttemptToDelete | QueueName::AttemptToOrphan
         )
-        .then(|| (worker, effects.iter().filter_map(Check::of_effect).collect()))
+        .then(|| (worker, effects.iter().filter_map(Check::from_effect).collect()))
     }
 
-    fn of_effect(effect: &Effect) -> Option<Check> {
+    fn from_effect(effect: &Effect) -> Option<Check> {
         Some(match effect {
             Effect::Dequeued {
                 queue,
@@ -98,9 +98,9 @@ impl Check {
             ),
             Effect::Decided { decision, .. } => Check::Decided(decision.clone()),
             Effect::Forgotten {
-                why: why @ (QueueReason::AlreadyDeleting | QueueReason::StaleVirtual | QueueReason::Gone),
+                why: reason @ (QueueReason::AlreadyDeleting | QueueReason::StaleVirtual | QueueReason::Gone),
                 ..
-            } => Check::Skipped(*why),
+            } => Check::Skipped(*reason),
             Effect::Enqueued {
                 failures: Some(_), ..
             } => Check::Requeued,
@@ -117,7 +117,7 @@ pub(crate) struct AttemptLog(Vec<(usize, WorkerId, Check)>);
 impl AttemptLog {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
         if self.0.len() < MAX_ENTRIES
-            && let Some((worker, checks)) = Check::of_step(step.action, step.effects)
+            && let Some((worker, checks)) = Check::from_step(step.action, step.effects)
             && step.world.gc().item_of(worker).is_some()
         {
             self.0
@@ -130,7 +130,7 @@ impl AttemptLog {
     }
 
     /// The entries before `position`, newest first.
-    fn before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Check)> {
+    fn entries_before(&self, position: usize) -> impl Iterator<Item = &(usize, WorkerId, Check)> {
         let end = self.0.partition_point(|entry| entry.0 < position);
         self.0[..end]
             .iter()
@@ -140,7 +140,7 @@ impl AttemptLog {
 
     /// The worker that last took this item before `position`.
     pub(crate) fn worker_of(&self, uid: Name, position: usize) -> Option<WorkerId> {
-        let mut entries = self.before(position);
+        let mut entries = self.entries_before(position);
         let entry = entries.find(|entry| matches!(entry.2, Check::Take(_, item) if item.uid == uid))?;
         Some(entry.1)
     }
@@ -148,7 +148,7 @@ impl AttemptLog {
     /// The checks of a worker's unfinished attempt before `position`.
     pub(crate) fn checks(&self, worker: WorkerId, position: usize) -> Vec<Check> {
         let mut checks = Vec::new();
-        for (_, _, check) in self.before(position).filter(|entry| entry.1 == worker) {
+        for (_, _, check) in self.entries_before(position).filter(|entry| entry.1 == worker) {
             checks.push(check.clone());
             if matches!(check, Check::Take(..)) {
                 break;

@@ -10,17 +10,17 @@ pub(super) const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 
 /// A sentence that describes an event, and a second one for its consequence if it has one.
 pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
-    let first = sentence(event, names, lang);
+    let first = first_sentence(event, names, lang);
     let kind = match event.subject.kind {
         kind if kind == event.other.kind => tr!(lang, event_dependent),
         kind => names.text(kind),
     };
     let second = match event.consequence {
-        Consequence::OwnerGone => tr!(lang, event_then_owner_gone).to_owned(),
+        Consequence::OwnerRemoved => tr!(lang, event_then_owner_gone).to_owned(),
         _ if event.similar_count > 0 => return first,
         Consequence::None => return first,
         Consequence::Unchanged => tr!(lang, event_then_unchanged).to_owned(),
-        Consequence::Gone => tr!(lang, event_then_gone, kind = kind),
+        Consequence::Removed => tr!(lang, event_then_gone, kind = kind),
         Consequence::BlockedByFinalizer(finalizer) => {
             tr!(lang, event_then_held, finalizer = names.text(finalizer))
         }
@@ -37,7 +37,7 @@ pub(super) fn caption(event: &Event, names: &Names, lang: Lang) -> String {
     tr!(lang, event_sentences, first = first, second = second)
 }
 
-fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
+fn first_sentence(event: &Event, names: &Names, lang: Lang) -> String {
     let mut object = short_name(names, event.subject);
     if event.similar_count > 0 {
         object = tr!(lang, event_objects, object = object, count = event.similar_count);
@@ -62,8 +62,8 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
             tr!(lang, event_deleted_by, object = object, actor = "namespace")
         }
         Kind::Removed(_) => tr!(lang, event_removed, object = object),
-        Kind::Terminating(by) => {
-            let actor = match by {
+        Kind::Terminating(actor) => {
+            let actor = match actor {
                 Actor::Client => "user",
                 Actor::GarbageCollector => "collector",
                 Actor::NamespaceController => "namespace",
@@ -74,9 +74,9 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
             tr!(lang, event_deleted_by, object = object, actor = actor)
         }
         Kind::FinalizerAdded(_) => tr!(lang, event_finalizer_added, object = object, finalizer = detail),
-        Kind::FinalizerRemoved(finalizer, by) => {
+        Kind::FinalizerRemoved(finalizer, actor) => {
             let reason = match finalizer {
-                _ if by == Actor::Client => "user",
+                _ if actor == Actor::Client => "user",
                 Name::FOREGROUND_DELETION => "foreground",
                 Name::ORPHAN => "orphan",
                 _ if detail == CLAIM_PROTECTION => "claim",
@@ -97,8 +97,8 @@ fn sentence(event: &Event, names: &Names, lang: Lang) -> String {
             finalizer = detail,
             reason = "other"
         ),
-        Kind::Queued(queue, why) => {
-            let reason = match why {
+        Kind::Queued(queue, queue_reason) => {
+            let reason = match queue_reason {
                 QueueReason::Observed if queue == QueueName::GraphChanges => "watch",
                 QueueReason::Gone => "notFound",
                 // The remaining reasons name the object that caused the event. Only the graph builder's events have

@@ -1,9 +1,9 @@
 //! The `end` event, which summarizes a run or explains why a deletion is stuck.
 
 use super::caption::CLAIM_PROTECTION;
-use super::event::{Kind, full_name, identity, short_name};
+use super::event::{Kind, full_name, identity_of, short_name};
 use super::extract::finalizers;
-use super::{ObjectRecord, switched_off_controller};
+use super::{ObjectRecord, awaited_disabled_controller};
 use crate::events::KeyEvent;
 use kubeloupe_core::controllers::kinds::CLAIM;
 use kubeloupe_core::object::{Facts, Name, Object};
@@ -21,7 +21,7 @@ pub(super) enum Change {
 }
 
 impl Change {
-    pub(super) fn of(kind: Kind) -> Option<Self> {
+    pub(super) fn from_event_kind(kind: Kind) -> Option<Self> {
         match kind {
             Kind::Removed(_) => Some(Change::Removed),
             Kind::ReferenceRemoved => Some(Change::Orphaned),
@@ -46,19 +46,19 @@ pub(super) fn end_event(
         .filter_map(|object| Some((order(object.meta.uid)?, object)))
         .min_by_key(|(order, object)| (*order, object.meta.resource_version));
     let Some((_, object)) = first else {
-        let counts = count(changes);
+        let counts = count_changes(changes);
         return KeyEvent::new(
             position,
             world.now(),
             "end",
             String::new(),
             "done".to_owned(),
-            |lang| outcome(counts, lang),
+            |lang| summary_caption(counts, lang),
         );
     };
     let (blocker, reason, finalizer) = find_blocker(world, object);
-    let switched_off = switched_off_controller(world, blocker);
-    let [object, blocker] = [object, blocker].map(|object| identity(world.cluster(), object));
+    let disabled_controller = awaited_disabled_controller(world, blocker);
+    let [object, blocker] = [object, blocker].map(|object| identity_of(world.cluster(), object));
     let is_stuck = world.is_quiescent();
     let detail = if is_stuck { "stuck" } else { "running" };
     let caption = |lang| {
@@ -69,7 +69,7 @@ pub(super) fn end_event(
             stuck = is_stuck
         );
         let (blocker, finalizer) = (short_name(names, blocker), names.text(finalizer));
-        let second = match switched_off {
+        let second = match disabled_controller {
             Some(controller) => tr!(
                 lang,
                 event_end_switched_off,
@@ -100,7 +100,7 @@ pub(super) fn end_event(
 }
 
 /// The number of objects for each [`Change`], in the order of its variants.
-fn count(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
+fn count_changes(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
     let (mut removed, mut created) = (0, 0);
     let (mut orphaned, mut volumes) = (Set::default(), Set::default());
     for (change, uid) in changes {
@@ -117,13 +117,13 @@ fn count(changes: impl Iterator<Item = (Change, Name)>) -> [usize; 4] {
     [removed, orphaned.len(), created, volumes.len()]
 }
 
-fn outcome([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> String {
-    let further = [
+fn summary_caption([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> String {
+    let extra_sentences = [
         (volumes > 0).then(|| tr!(lang, event_end_volumes, count = volumes)),
         (orphaned > 0).then(|| tr!(lang, event_end_orphaned, count = orphaned)),
         (created > 0).then(|| tr!(lang, event_end_created, count = created)),
     ];
-    further
+    extra_sentences
         .into_iter()
         .flatten()
         .fold(tr!(lang, event_end_removed, count = removed), |first, second| {
@@ -135,7 +135,7 @@ fn outcome([removed, orphaned, created, volumes]: [usize; 4], lang: Lang) -> Str
 /// argument of the Fluent message `event_end_blocker`, and that object's first finalizer.
 fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'static str, Name) {
     let names = &world.cluster().names;
-    let mut blocking: Map<Name, &Object> = Map::default();
+    let mut blocker_by_owner: Map<Name, &Object> = Map::default();
     for dependent in world.api().objects() {
         for reference in dependent
             .meta
@@ -143,7 +143,7 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
             .iter()
             .filter(|reference| reference.blocks())
         {
-            blocking.entry(reference.uid).or_insert(dependent);
+            blocker_by_owner.entry(reference.uid).or_insert(dependent);
         }
     }
     let mut visited = Set::default();
@@ -151,14 +151,14 @@ fn find_blocker<'a>(world: &'a World, mut object: &'a Object) -> (&'a Object, &'
         if !object.meta.is_deleting() {
             return (object, "remains", Name::EMPTY);
         }
-        let dependent = blocking
+        let dependent = blocker_by_owner
             .get(&object.meta.uid)
             .copied()
             .filter(|_| object.meta.has_finalizer(Name::FOREGROUND_DELETION));
         let finalizer = finalizers(object).next().unwrap_or(Name::EMPTY);
         let Some(next) = dependent
             .or_else(|| remaining_content(world, object))
-            .filter(|_| switched_off_controller(world, object).is_none())
+            .filter(|_| awaited_disabled_controller(world, object).is_none())
         else {
             let reason = match finalizer {
                 _ if !object.meta.grace_period_is_zero() => "kubelet",
@@ -192,7 +192,7 @@ fn remaining_content<'a>(world: &'a World, object: &Object) -> Option<&'a Object
         _ if world.cluster().is_kind(object.kind, CLAIM) => world.api().objects().find(|pod| {
             let name = world.cluster().names.text(object.meta.name);
             pod.meta.namespace == object.meta.namespace
-                && switched_off_controller(world, pod) == Some("kubelet")
+                && awaited_disabled_controller(world, pod) == Some("kubelet")
                 && ObjectRecord::new(world, pod, 0)
                     .storage
                     .iter()

@@ -85,9 +85,9 @@ pub(super) enum Kind {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Consequence {
     None,
-    /// The user's request wrote nothing.
+    /// The user's request did not change the object.
     Unchanged,
-    Gone,
+    Removed,
     BlockedByFinalizer(Name),
     /// The object terminates with a grace period of this many seconds.
     GracePeriod(i64),
@@ -96,7 +96,7 @@ pub(super) enum Consequence {
     Kept,
     OwnerReferencesRemoved,
     /// The object was orphaned, and its former owner was removed in the same step.
-    OwnerGone,
+    OwnerRemoved,
 }
 
 impl Event {
@@ -110,11 +110,11 @@ impl Event {
         }
     }
 
-    pub(super) fn with(self, other: Identity) -> Self {
+    pub(super) fn with_other(self, other: Identity) -> Self {
         Event { other, ..self }
     }
 
-    pub(super) fn then(self, consequence: Consequence) -> Self {
+    pub(super) fn with_consequence(self, consequence: Consequence) -> Self {
         Event { consequence, ..self }
     }
 
@@ -160,7 +160,7 @@ fn queue_name(queue: QueueName) -> Option<&'static str> {
     }
 }
 
-pub(super) fn identity(cluster: &Cluster, object: &Object) -> Identity {
+pub(super) fn identity_of(cluster: &Cluster, object: &Object) -> Identity {
     let kind = cluster.kinds.get(object.kind);
     Identity::of(object, kind.preferred(), kind.kind)
 }

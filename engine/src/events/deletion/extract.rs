@@ -1,6 +1,6 @@
 //! Derives deletion events from the action and effects of a step.
 
-use super::event::{Consequence, Event, Kind, identity};
+use super::event::{Consequence, Event, Kind, identity_of};
 use crate::recorder::RecordedStep;
 use kubeloupe_core::Set;
 use kubeloupe_core::apiserver::{Change, Verb};
@@ -14,7 +14,7 @@ use kubeloupe_core::sim::{
 /// The events of a step, in order.
 pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
     let mut events = Vec::from_iter(user_action(step));
-    let decided = step.effects.iter().find_map(|effect| match effect {
+    let decision_consequence = step.effects.iter().find_map(|effect| match effect {
         Effect::Decided { decision, .. } => match decision {
             Decision::Keep => Some(Consequence::Kept),
             Decision::StripReferences { .. } => Some(Consequence::OwnerReferencesRemoved),
@@ -29,10 +29,10 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
                 change,
                 before,
                 after,
-                by,
+                by: actor,
                 rule,
             } => {
-                let subject = identity(step.world.cluster(), after);
+                let subject = identity_of(step.world.cluster(), after);
                 match rule.0 {
                     "CTL-14" => events.push(Event::new(Kind::Volume("released"), subject)),
                     "CTL-15" => events.push(Event::new(Kind::Volume("deleted"), subject)),
@@ -41,12 +41,13 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
                 let before = before.as_deref().unwrap_or(after);
                 match change {
                     Change::Added => events.push(Event::new(Kind::Created, subject)),
-                    Change::Modified => add_modification_events(subject, before, after, *by, &mut events),
+                    Change::Modified => add_modification_events(subject, before, after, *actor, &mut events),
                     Change::Deleted => {
                         events.extend(finalizers(before).map(|name| {
-                            Event::new(Kind::FinalizerRemoved(name, *by), subject).then(Consequence::Gone)
+                            Event::new(Kind::FinalizerRemoved(name, *actor), subject)
+                                .with_consequence(Consequence::Removed)
                         }));
-                        events.push(Event::new(Kind::Removed(*by), subject));
+                        events.push(Event::new(Kind::Removed(*actor), subject));
                     }
                 }
             }
@@ -54,20 +55,20 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
                 item,
                 reference,
                 class,
-                because,
+                because: reason,
                 ..
             } => events.push(
-                Event::new(Kind::Classified((*class).into(), *because), *item)
-                    .with(Identity::of_reference(reference, item.namespace))
-                    .then(decided.unwrap_or(Consequence::None)),
+                Event::new(Kind::Classified((*class).into(), *reason), *item)
+                    .with_other(Identity::of_reference(reference, item.namespace))
+                    .with_consequence(decision_consequence.unwrap_or(Consequence::None)),
             ),
-            Effect::Decided { item, decision, .. } => events.extend(of_decision(*item, decision)),
-            _ => events.extend(of_queue(step, effect).or_else(|| of_graph(effect))),
+            Effect::Decided { item, decision, .. } => events.extend(decision_event(*item, decision)),
+            _ => events.extend(queue_event(step, effect).or_else(|| graph_event(effect))),
         }
     }
     for index in (0..events.len()).rev() {
         if let Kind::FinalizerRemoved(name, Actor::FinalizerController) = events[index].kind
-            && (step.world.config().finalizer_controllers.iter()).any(|(simulated, _)| *simulated == name)
+            && (step.world.config().finalizer_controllers.iter()).any(|(finalizer, _)| *finalizer == name)
         {
             events.insert(
                 index + 1,
@@ -78,13 +79,13 @@ pub(super) fn events(step: &RecordedStep<'_>) -> Vec<Event> {
     // A worker can orphan the dependents and remove their owner in one step. The captions then mention both.
     if events.iter().any(|event| {
         event.kind == Kind::FinalizerRemoved(Name::ORPHAN, Actor::GarbageCollector)
-            && event.consequence == Consequence::Gone
+            && event.consequence == Consequence::Removed
     }) {
         for event in events
             .iter_mut()
             .filter(|event| event.kind == Kind::ReferenceRemoved)
         {
-            event.consequence = Consequence::OwnerGone;
+            event.consequence = Consequence::OwnerRemoved;
         }
     }
     events
@@ -121,16 +122,16 @@ fn user_action(step: &RecordedStep<'_>) -> Option<Event> {
         name,
         ..request.target.key()
     };
-    let mut event = Event::new(kind, identity_at(step.world, key)).then(Consequence::Unchanged);
+    let mut event = Event::new(kind, identity_at(step.world, key)).with_consequence(Consequence::Unchanged);
     for effect in step.effects {
         match effect {
             Effect::Call(call) if !call.response.is_success() => {
                 return Some(Event::new(Kind::Refused(call.response.code), event.subject));
             }
             Effect::Written { change, after, .. } if after.kind == key.kind => {
-                event.subject = identity(step.world.cluster(), after);
+                event.subject = identity_of(step.world.cluster(), after);
                 event.consequence = if *change == Change::Deleted {
-                    Consequence::Gone
+                    Consequence::Removed
                 } else {
                     removal_blocker(after)
                 };
@@ -145,22 +146,25 @@ fn add_modification_events(
     subject: Identity,
     before: &Object,
     after: &Object,
-    by: Actor,
+    actor: Actor,
     events: &mut Vec<Event>,
 ) {
     let event = |kind| Event::new(kind, subject);
     // Report `Terminating` only if the removal is delayed. A Pod without a grace period gets its deletion timestamp
     // and is removed in the same request.
     if !before.meta.is_deleting() && removal_blocker(after) != Consequence::None {
-        events.push(event(Kind::Terminating(by)).then(removal_blocker(after)));
+        events.push(event(Kind::Terminating(actor)).with_consequence(removal_blocker(after)));
     }
     if !finalizers(before).eq(finalizers(after)) {
         let [old, new] = [before, after].map(|object| finalizers(object).collect::<Set<_>>());
         let added = finalizers(after).filter(|name| !old.contains(name));
         events.extend(added.map(|name| event(Kind::FinalizerAdded(name))));
         let removed = finalizers(before).filter(|name| !new.contains(name));
-        events
-            .extend(removed.map(|name| event(Kind::FinalizerRemoved(name, by)).then(removal_blocker(after))));
+        events.extend(
+            removed.map(|name| {
+                event(Kind::FinalizerRemoved(name, actor)).with_consequence(removal_blocker(after))
+            }),
+        );
     }
     let (old, new) = (&before.meta.owner_references, &after.meta.owner_references);
     if old != new {
@@ -168,25 +172,24 @@ fn add_modification_events(
             (Kind::ReferenceRemoved, old, new),
             (Kind::ReferenceAdded, new, old),
         ] {
-            let common: Set<Name> = others.iter().map(|reference| reference.uid).collect();
-            let changed = references
+            let other_uids: Set<Name> = others.iter().map(|reference| reference.uid).collect();
+            let changed_references = references
                 .iter()
-                .filter(|reference| !common.contains(&reference.uid));
-            events.extend(
-                changed
-                    .map(|reference| event(kind).with(Identity::of_reference(reference, subject.namespace))),
-            );
+                .filter(|reference| !other_uids.contains(&reference.uid));
+            events.extend(changed_references.map(|reference| {
+                event(kind).with_other(Identity::of_reference(reference, subject.namespace))
+            }));
         }
     }
 }
 
 /// An object's finalizers, including a Namespace's `spec.finalizers`.
 pub(crate) fn finalizers(object: &Object) -> impl Iterator<Item = Name> {
-    let of_spec: &[Name] = match &object.facts {
+    let spec_finalizers: &[Name] = match &object.facts {
         Facts::Namespace(facts) => &facts.spec_finalizers,
         _ => &[],
     };
-    object.meta.finalizers.iter().chain(of_spec).copied()
+    object.meta.finalizers.iter().chain(spec_finalizers).copied()
 }
 
 /// Returns what delays the removal of a terminating object: its grace period or its first finalizer.
@@ -200,17 +203,17 @@ fn removal_blocker(object: &Object) -> Consequence {
     }
 }
 
-fn of_decision(item: Identity, decision: &Decision) -> Option<Event> {
-    let invalid = |detail, reference| {
+fn decision_event(item: Identity, decision: &Decision) -> Option<Event> {
+    let invalid_reference_event = |detail, reference| {
         Event::new(Kind::InvalidReference(detail), item)
-            .with(Identity::of_reference(reference, item.namespace))
+            .with_other(Identity::of_reference(reference, item.namespace))
     };
     let kind = match decision {
         Decision::Keep | Decision::StripReferences { .. } => Kind::Kept,
         Decision::Unblock => Kind::Cycle,
         Decision::WaitForDependents { blocking } => Kind::Blocked(*blocking),
-        Decision::UnmappedKind { reference } => return Some(invalid("kind", reference)),
-        Decision::ScopeMismatch { reference } => return Some(invalid("scope", reference)),
+        Decision::UnmappedKind { reference } => return Some(invalid_reference_event("kind", reference)),
+        Decision::ScopeMismatch { reference } => return Some(invalid_reference_event("scope", reference)),
         Decision::Namespace(decision) => Kind::Namespace(match decision {
             NamespaceDecision::PodsFirst { .. } => "podsFirst",
             NamespaceDecision::ContentRemains { .. } => "contentRemains",
@@ -223,13 +226,13 @@ fn of_decision(item: Identity, decision: &Decision) -> Option<Event> {
     Some(Event::new(kind, item))
 }
 
-fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
+fn queue_event(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
     let cluster = step.world.cluster();
     let (kind, item) = match effect {
         Effect::Delivered { informer, object, .. } if informer.watcher == Watcher::GarbageCollector => {
             return Some(Event::new(
                 Kind::Queued(QueueName::GraphChanges, QueueReason::Observed),
-                identity(cluster, object),
+                identity_of(cluster, object),
             ));
         }
         Effect::Enqueued {
@@ -244,7 +247,12 @@ fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
             why: QueueReason::Remaining,
             ..
         } => (Kind::Requeued(*queue), item),
-        Effect::Enqueued { queue, item, why, .. } => (Kind::Queued(*queue, *why), item),
+        Effect::Enqueued {
+            queue,
+            item,
+            why: reason,
+            ..
+        } => (Kind::Queued(*queue, *reason), item),
         Effect::Dequeued { queue, item } => (Kind::Dequeued(*queue), item),
         _ => return None,
     };
@@ -265,15 +273,15 @@ fn of_queue(step: &RecordedStep<'_>, effect: &Effect) -> Option<Event> {
         Some(Effect::Dequeued {
             item: Item::GraphChange { identity: cause, .. },
             ..
-        }) => event.with(*cause),
+        }) => event.with_other(*cause),
         _ => event,
     })
 }
 
-fn of_graph(effect: &Effect) -> Option<Event> {
+fn graph_event(effect: &Effect) -> Option<Event> {
     Some(match *effect {
         Effect::VirtualAdded { node, dependent, .. } => {
-            Event::new(Kind::VirtualNode("added"), node).with(dependent)
+            Event::new(Kind::VirtualNode("added"), node).with_other(dependent)
         }
         Effect::NodeObserved { node, .. } => Event::new(Kind::VirtualNode("observed"), node),
         Effect::NodeRemoved {
@@ -289,7 +297,7 @@ fn of_graph(effect: &Effect) -> Option<Event> {
                 } else {
                     "namespace"
                 };
-                Event::new(Kind::InvalidReference(detail), record.regarding).with(owner)
+                Event::new(Kind::InvalidReference(detail), record.regarding).with_other(owner)
             }
             _ => return None,
         },

@@ -15,16 +15,16 @@ use std::sync::Arc;
 /// formats captions only on request.
 #[derive(Clone, Debug, Default)]
 pub struct KeySteps {
-    /// See [`Self::without_background`].
-    skips_earlier_work: bool,
+    /// Whether to ignore the work that was in progress before the run. See [`Self::ignoring_earlier_work`].
+    ignores_earlier_work: bool,
     /// The position and the important event of each key step.
     steps: Vec<(usize, Event)>,
     edges: Arc<EdgeStates>,
     /// The UIDs that the run has affected, each with the position at which it was first affected.
-    involved: Map<Name, usize>,
+    first_affected_at: Map<Name, usize>,
     /// Events already reported as key steps, with their positions, so that a retry does not report them again.
-    reported: Map<(Name, Kind), usize>,
-    /// What the `end` event counts: the position, the change and the object's UID.
+    reported_at: Map<(Name, Kind), usize>,
+    /// The changes that the `end` event counts, each with its position and the object's UID.
     changes: Vec<(usize, end_event::Change, Name)>,
     pub(crate) affected: AffectedObjects,
     pub(crate) attempts: AttemptLog,
@@ -33,9 +33,9 @@ pub struct KeySteps {
 impl KeySteps {
     /// Creates a recorder for a run that starts in a cluster whose controllers have already caught up. It ignores the
     /// retries and deletions that were already in progress, unless the user's actions affect them.
-    pub fn without_background() -> Self {
+    pub fn ignoring_earlier_work() -> Self {
         KeySteps {
-            skips_earlier_work: true,
+            ignores_earlier_work: true,
             ..KeySteps::default()
         }
     }
@@ -52,8 +52,9 @@ impl KeySteps {
 
     /// The caption of the key step at `position`. Node and workload faults have none.
     pub fn caption(&self, position: usize, names: &Names, lang: Lang) -> Option<String> {
-        let (at, event) = &self.steps[self.count(position).checked_sub(1)?];
-        (*at == position && event.kind != Kind::Fault("")).then(|| caption::caption(event, names, lang))
+        let (step_position, event) = &self.steps[self.count(position).checked_sub(1)?];
+        (*step_position == position && event.kind != Kind::Fault(""))
+            .then(|| caption::caption(event, names, lang))
     }
 
     /// The classifications of owner references.
@@ -64,7 +65,9 @@ impl KeySteps {
     /// Whether the run has affected this UID at or before `position`. The informers' initial list and unrelated
     /// retries do not count.
     pub(crate) fn involves(&self, uid: Name, position: usize) -> bool {
-        self.involved.get(&uid).is_some_and(|&since| since <= position)
+        self.first_affected_at
+            .get(&uid)
+            .is_some_and(|&first_position| first_position <= position)
     }
 
     /// Whether the run destroys the data of the volume with this UID.
@@ -74,31 +77,31 @@ impl KeySteps {
     }
 
     /// The `end` event, which states the outcome or names the blocker. `world` is the state at `position`.
-    pub fn closing(&self, world: &World, position: usize) -> KeyEvent {
+    pub fn end_event(&self, world: &World, position: usize) -> KeyEvent {
         let changes = self.changes.iter().take_while(|change| change.0 <= position);
-        let order = |uid| {
-            self.involved
+        let affected_order = |uid| {
+            self.first_affected_at
                 .get(&uid)
                 .copied()
-                .or((!self.skips_earlier_work).then_some(usize::MAX))
+                .or((!self.ignores_earlier_work).then_some(usize::MAX))
         };
         end_event::end_event(
             world,
             position,
             changes.map(|&(_, change, uid)| (change, uid)),
-            order,
+            affected_order,
         )
     }
 
     /// Records a step, and appends all its events to `out`.
     pub(crate) fn record_events(&mut self, step: &RecordedStep<'_>, out: &mut Vec<KeyEvent>) {
         let names = &step.world.cluster().names;
-        let (events, important) = self.observe(step);
+        let (events, important_index) = self.observe(step);
         out.extend(events.iter().enumerate().map(|(index, event)| {
             let (name, detail) = event.name_and_detail(names);
             KeyEvent {
                 uid: Some(event.subject.uid).filter(|&uid| uid != Name::EMPTY),
-                important: important == Some(index),
+                important: important_index == Some(index),
                 ..KeyEvent::new(
                     step.position,
                     step.world.now(),
@@ -115,7 +118,7 @@ impl KeySteps {
     fn observe(&mut self, step: &RecordedStep<'_>) -> (Vec<Event>, Option<usize>) {
         let mut events = extract::events(step);
         events.retain(|event| !self.is_routine(event, step.world));
-        let is_related = !self.skips_earlier_work || events.iter().any(|event| self.is_related(event));
+        let is_related = !self.ignores_earlier_work || events.iter().any(|event| self.is_related(event));
         let mut best: Option<(u8, usize)> = None;
         for (index, event) in events.iter().enumerate() {
             let uid = event.subject.uid;
@@ -123,19 +126,22 @@ impl KeySteps {
                 Kind::Classified(state, _) => {
                     Arc::make_mut(&mut self.edges).set(step.position, uid, event.other.uid, state)
                 }
-                _ => repeat_key(event).is_none_or(|key| !self.reported.contains_key(&key)),
+                _ => repeat_key(event).is_none_or(|key| !self.reported_at.contains_key(&key)),
             };
             // Skip steps that do not follow from the user's actions. Also skip the collector's decision to keep an
             // object that the run has not affected: the informers' initial list can queue an object whose owners all
             // exist.
-            if !is_related || event.consequence == Consequence::Kept && !self.involved.contains_key(&uid) {
+            if !is_related
+                || event.consequence == Consequence::Kept && !self.first_affected_at.contains_key(&uid)
+            {
                 continue;
             }
             if uid != Name::EMPTY {
-                self.involved.entry(uid).or_insert(step.position);
+                self.first_affected_at.entry(uid).or_insert(step.position);
             }
-            self.changes
-                .extend(end_event::Change::of(event.kind).map(|change| (step.position, change, uid)));
+            self.changes.extend(
+                end_event::Change::from_event_kind(event.kind).map(|change| (step.position, change, uid)),
+            );
             if is_new
                 && let Some(rank) = self.rank(event, step)
                 && best.is_none_or(|best| rank < best.0)
@@ -144,13 +150,16 @@ impl KeySteps {
             }
         }
         if let Some((_, index)) = best {
-            let main = events[index];
-            events[index].similar_count = events.iter().filter(|event| is_similar(event, &main)).count();
-            self.reported
-                .extend(repeat_key(&main).map(|key| (key, step.position)));
+            let important_event = events[index];
+            events[index].similar_count = events
+                .iter()
+                .filter(|event| is_similar(event, &important_event))
+                .count();
+            self.reported_at
+                .extend(repeat_key(&important_event).map(|key| (key, step.position)));
             self.steps.push((step.position, events[index]));
         }
-        self.affected.record(step, &self.involved);
+        self.affected.record(step, &self.first_affected_at);
         self.attempts.record(step);
         (events, best.map(|best| best.1))
     }
@@ -165,7 +174,7 @@ impl KeySteps {
             // A worker's GET can also return NotFound for a non-virtual node. Report the removal only if the virtual
             // delete event was a key step.
             Kind::VirtualNode("removed") => {
-                return !self.reported.contains_key(&(
+                return !self.reported_at.contains_key(&(
                     event.subject.uid,
                     Kind::Queued(QueueName::GraphChanges, QueueReason::Gone),
                 ));
@@ -176,16 +185,16 @@ impl KeySteps {
             }
             _ => false,
         };
-        is_sync && !self.involved.contains_key(&event.subject.uid)
+        is_sync && !self.first_affected_at.contains_key(&event.subject.uid)
     }
 
     /// Whether the event follows from the user's actions. A cluster whose controllers have caught up starts no work
     /// of its own: it only retries, and its kubelets and garbage collector finish earlier deletions.
     fn is_related(&self, event: &Event) -> bool {
-        self.involved.contains_key(&event.subject.uid)
+        self.first_affected_at.contains_key(&event.subject.uid)
             || match event.kind {
-                Kind::Removed(by) | Kind::FinalizerRemoved(_, by) => {
-                    !matches!(by, Actor::Kubelet | Actor::GarbageCollector)
+                Kind::Removed(actor) | Kind::FinalizerRemoved(_, actor) => {
+                    !matches!(actor, Actor::Kubelet | Actor::GarbageCollector)
                 }
                 kind => matches!(
                     kind,
@@ -248,8 +257,8 @@ impl Recorder for KeySteps {
     fn truncate(&mut self, _branch: BranchId, length: usize) {
         self.steps.truncate(self.count(length));
         Arc::make_mut(&mut self.edges).truncate(length);
-        self.involved.retain(|_, position| *position <= length);
-        self.reported.retain(|_, position| *position <= length);
+        self.first_affected_at.retain(|_, position| *position <= length);
+        self.reported_at.retain(|_, position| *position <= length);
         self.changes.retain(|change| change.0 <= length);
         self.affected.truncate(length);
         self.attempts.truncate(length);
@@ -274,10 +283,10 @@ fn repeat_key(event: &Event) -> Option<(Name, Kind)> {
     }
 }
 
-/// Whether `event` is the same change as `main`, but to another object.
-fn is_similar(event: &Event, main: &Event) -> bool {
-    event.subject != main.subject
-        && match (event.kind, main.kind) {
+/// Whether `event` is the same change as `important_event`, but to another object.
+fn is_similar(event: &Event, important_event: &Event) -> bool {
+    event.subject != important_event.subject
+        && match (event.kind, important_event.kind) {
             (Kind::Queued(first, _), Kind::Queued(other, _)) => first == other,
             (
                 Kind::Terminating(first) | Kind::Removed(first),

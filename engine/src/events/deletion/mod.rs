@@ -5,15 +5,15 @@
 mod affected;
 mod attempts;
 mod caption;
+mod disabled_controller;
 mod end_event;
 mod event;
 mod extract;
 mod key_steps;
-mod switched_off;
 
 pub(crate) use affected::{ObjectRecord, is_visible_write};
 pub(crate) use attempts::{Check, verb_name};
+pub(crate) use disabled_controller::awaited_disabled_controller;
 pub(super) use event::{NAMES, full_name};
 pub(crate) use extract::finalizers;
 pub use key_steps::KeySteps;
-pub(crate) use switched_off::switched_off_controller;

@@ -89,13 +89,13 @@ pub(super) fn read_queues(
             ..item(change.identity(world.cluster()))?
         })
     });
-    let absent = gc.absent_owners().owners().take(SCAN_LIMIT);
-    let absent = absent.filter(|owner| shows_absent_owner(owner.uid));
+    let absent_owners = gc.absent_owners().owners().take(SCAN_LIMIT);
+    let absent_owners = absent_owners.filter(|owner| shows_absent_owner(owner.uid));
     [
         changes.collect(),
         attempts(QueueName::AttemptToDelete),
         attempts(QueueName::AttemptToOrphan),
-        absent.map(|owner| QueueItem::new(world, owner)).collect(),
+        absent_owners.map(|owner| QueueItem::new(world, owner)).collect(),
     ]
 }
 
@@ -118,11 +118,11 @@ impl Attempt {
     }
 }
 
-/// A request that changes an object, or that is refused.
+/// A request that changes an object, or that is rejected.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct Request {
-    pub by: Actor,
-    /// The name of the built-in controller, where `by` does not identify it.
+    pub sender: Actor,
+    /// The name of the built-in controller, where `sender` does not identify it.
     pub controller: Option<&'static str>,
     /// Whether it is a DELETE without a propagation policy, which kubectl never sends.
     pub omits_policy: bool,
@@ -198,33 +198,35 @@ impl Activity {
         if matches!(call.request.verb, Verb::Get | Verb::List) {
             return;
         }
-        let path = call.request.target.key();
+        let path_key = call.request.target.key();
         // Also match without the name, because the path of a POST or of a collection's DELETE has none.
-        let matches = |key: ObjectKey| {
-            key == path
+        let matches_path = |key: ObjectKey| {
+            key == path_key
                 || ObjectKey {
                     name: Name::EMPTY,
                     ..key
-                } == path
+                } == path_key
         };
-        let written = step.effects.iter().filter_map(|effect| match effect {
+        let written_entities = step.effects.iter().filter_map(|effect| match effect {
             Effect::Written {
                 change,
                 before,
                 after,
                 ..
-            } if matches(after.key()) && is_visible_write(*change, before.as_deref(), after) => {
+            } if matches_path(after.key()) && is_visible_write(*change, before.as_deref(), after) => {
                 model.find(after.meta.uid)
             }
             _ => None,
         });
-        let mut targets: Vec<usize> = written.collect();
+        let mut targets: Vec<usize> = written_entities.collect();
         if targets.is_empty()
             && (call.by == Actor::Client || call.by == Actor::GarbageCollector && self.attempt.is_some())
         {
             let mut entities = model.entities.iter();
             targets.extend(
-                entities.rposition(|entity| entity.key == Some(path) && entity.since <= step.position),
+                entities.rposition(|entity| {
+                    entity.key == Some(path_key) && entity.first_position <= step.position
+                }),
             );
         }
         let controller = match step.action.map(|action| action.kind(&step.world.cluster().names)) {
@@ -244,7 +246,7 @@ impl Activity {
             }
             self.requests.retain(|request| request.target != target);
             self.requests.push(Request {
-                by: call.by,
+                sender: call.by,
                 controller,
                 omits_policy,
                 verb: verb_name(&call.request.verb),
@@ -258,19 +260,19 @@ impl Activity {
 /// The attempt that runs in this step. If there is none, another attempt that is still in progress.
 fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Attempt> {
     let (world, log) = (step.world, &step.key_steps?.attempts);
-    let assemble = |worker, new: Vec<Check>| {
-        let is_taken_now = matches!(new.first(), Some(Check::Take(..)));
-        let mut checks = if is_taken_now {
+    let assemble = |worker, new_checks: Vec<Check>| {
+        let is_dequeued_in_this_step = matches!(new_checks.first(), Some(Check::Take(..)));
+        let mut checks = if is_dequeued_in_this_step {
             Vec::new()
         } else {
             log.checks(worker, step.position)
         };
         let resumed_at = checks.len().checked_sub(1);
-        checks.extend(new);
+        checks.extend(new_checks);
         let Check::Take(queue, identity) = *checks.first()? else {
             return None;
         };
-        let name = |check: &Check| match check {
+        let object_name = |check: &Check| match check {
             Check::Request { key, .. } => {
                 short_name(world, world.cluster().kinds.get(key.kind).kind, key.name)
             }
@@ -286,16 +288,16 @@ fn read_attempt(step: Step<'_>, shows_item: &dyn Fn(Name) -> bool) -> Option<Att
             },
             checks: checks[1..]
                 .iter()
-                .map(|check| (check.clone(), name(check)))
+                .map(|check| (check.clone(), object_name(check)))
                 .collect(),
             resumed_at,
             is_finished: world.gc().item_of(worker).is_none(),
         })
     };
-    let current = step
+    let current_checks = step
         .action
-        .and_then(|action| Check::of_step(action, step.effects));
-    current
+        .and_then(|action| Check::from_step(action, step.effects));
+    current_checks
         .and_then(|(worker, checks)| assemble(worker, checks))
         .or_else(|| {
             let queues = [QueueName::AttemptToDelete, QueueName::AttemptToOrphan].into_iter();

@@ -29,7 +29,7 @@ pub(crate) enum Detail {
 pub(super) struct Annotator<'a> {
     details: &'a [Detail],
     /// The UIDs of the objects that have an `OwnerRefInvalidNamespace` Event.
-    warned: Vec<Name>,
+    warned_uids: Vec<Name>,
     /// The Pods whose kubelet is down, so that nothing confirms that they stopped. Each is an index into
     /// [`Model::entities`], with the name of the Pod's node.
     pods_on_down_nodes: Vec<(usize, Name)>,
@@ -39,7 +39,7 @@ impl<'a> Annotator<'a> {
     pub(super) fn new(details: &'a [Detail]) -> Self {
         Annotator {
             details,
-            warned: Vec::new(),
+            warned_uids: Vec::new(),
             pods_on_down_nodes: Vec::new(),
         }
     }
@@ -49,7 +49,7 @@ impl<'a> Annotator<'a> {
             if let Effect::EventRecorded(record) = effect
                 && matches!(record.reason, EventReason::OwnerRefInvalidNamespace { .. })
             {
-                self.warned.push(record.regarding.uid);
+                self.warned_uids.push(record.regarding.uid);
             }
         }
         let world = step.world;
@@ -63,69 +63,80 @@ impl<'a> Annotator<'a> {
             self.pods_on_down_nodes
                 .retain(|&(_, node)| world.is_silent(node) || !is_stored(node));
         }
-        for (index, (entity, shown)) in model.entities.iter().zip(&mut state.objects).enumerate() {
+        for (index, (entity, object_state)) in model.entities.iter().zip(&mut state.objects).enumerate() {
             let mut edges = model.edges.iter();
             if self.details.contains(&Detail::Uids)
                 && edges.any(|edge| edge.from == index && edge.relation == Relation::Owns)
             {
-                let uid = note("uid", &short_uid(world.cluster().names.text(entity.uid)));
-                if !shown.rows.contains(&uid) {
-                    shown.rows.insert(0, uid);
+                let uid_row = note_row("uid", &short_uid(world.cluster().names.text(entity.uid)));
+                if !object_state.rows.contains(&uid_row) {
+                    object_state.rows.insert(0, uid_row);
                 }
             }
             let Some(key) = entity.key else { continue };
             let object = world.api().get(&key);
-            if let Some(object) = object.filter(|_| shown.presence == Presence::Stored) {
-                self.add_fields(world, object, shown);
-                self.add_node_state(index, world, object, shown);
+            if let Some(object) = object.filter(|_| object_state.presence == Presence::Stored) {
+                self.add_fields(world, object, object_state);
+                self.add_node_state(index, world, object, object_state);
             } else if self.pods_on_down_nodes.iter().any(|&(pod, _)| pod == index) {
-                shown.rows.push(Row::Warning("unconfirmed"));
+                object_state.rows.push(Row::Warning("unconfirmed"));
             }
             let monitor = world.informers().get(InformerId {
                 watcher: Watcher::GarbageCollector,
                 kind: key.kind,
             });
             if monitor.is_some_and(|monitor| monitor.is_broken()) {
-                shown.rows.push(Row::Warning("watch"));
-                if shown.presence == Presence::Deleted && world.gc().graph().find(entity.uid).is_some() {
-                    shown.rows.push(Row::Warning("stale"));
+                object_state.rows.push(Row::Warning("watch"));
+                if object_state.presence == Presence::Deleted && world.gc().graph().find(entity.uid).is_some()
+                {
+                    object_state.rows.push(Row::Warning("stale"));
                 }
             }
-            if self.warned.contains(&entity.uid) {
-                shown.rows.push(Row::Warning("reference"));
+            if self.warned_uids.contains(&entity.uid) {
+                object_state.rows.push(Row::Warning("reference"));
             }
         }
     }
 
-    fn add_fields(&self, world: &World, object: &Object, shown: &mut ObjectState) {
+    fn add_fields(&self, world: &World, object: &Object, object_state: &mut ObjectState) {
         let text = |name| world.cluster().names.text(name);
-        let pair = |&(key, value): &(Name, Name)| format!("{}={}", text(key), text(value));
+        let format_label = |&(key, value): &(Name, Name)| format!("{}={}", text(key), text(value));
         let mut rows = Vec::new();
         for detail in self.details {
             match (detail, &object.facts) {
                 (Detail::Uids, _) => {
                     let owners = object.meta.owner_references.iter();
-                    rows.extend(owners.map(|owner| note("owner", &short_uid(text(owner.uid)))));
+                    rows.extend(owners.map(|owner| note_row("owner", &short_uid(text(owner.uid)))));
                 }
                 (Detail::Controller, _) => {
                     let mut owners = object.meta.owner_references.iter();
-                    shown.controller = owners
+                    object_state.controller = owners
                         .find(|owner| owner.controller == Some(true))
                         .map(|owner| owner.uid);
                 }
                 (Detail::Labels, Facts::Pod(_)) => {
-                    rows.extend(object.meta.labels.iter().map(|label| Row::Note(pair(label))));
+                    rows.extend(
+                        object
+                            .meta
+                            .labels
+                            .iter()
+                            .map(|label| Row::Note(format_label(label))),
+                    );
                 }
-                (Detail::Labels, Facts::ReplicaSet(set)) if set.spec.selector.is_some() => {
-                    let labels = set.spec.selector.iter().flat_map(|selector| &selector.labels);
-                    rows.extend(labels.map(|label| note("selector", &pair(label))));
-                    rows.push(note("replicas", &set.spec.replicas.to_string()));
+                (Detail::Labels, Facts::ReplicaSet(replica_set)) if replica_set.spec.selector.is_some() => {
+                    let labels = replica_set
+                        .spec
+                        .selector
+                        .iter()
+                        .flat_map(|selector| &selector.labels);
+                    rows.extend(labels.map(|label| note_row("selector", &format_label(label))));
+                    rows.push(note_row("replicas", &replica_set.spec.replicas.to_string()));
                 }
                 (Detail::Labels, _) if world.cluster().is_kind(object.kind, SERVICE) => {
                     let fields = world.fields(object);
                     for (key, value) in fields["spec"]["selector"].as_object().into_iter().flatten() {
                         let value = value.as_str().unwrap_or_default();
-                        rows.push(note("selector", &format!("{key}={value}")));
+                        rows.push(note_row("selector", &format!("{key}={value}")));
                     }
                 }
                 (Detail::Status, Facts::Pod(pod)) if !object.meta.is_deleting() => {
@@ -141,34 +152,44 @@ impl<'a> Annotator<'a> {
                 (Detail::Status, Facts::Namespace(namespace)) => {
                     let mut conditions = namespace.conditions.iter();
                     let Some(condition) =
-                        conditions.find(|one| one.kind == Name::NAMESPACE_FINALIZERS_REMAINING)
+                        conditions.find(|condition| condition.kind == Name::NAMESPACE_FINALIZERS_REMAINING)
                     else {
                         continue;
                     };
                     let reason = text(condition.reason).to_owned();
                     if let ConditionMessage::Finalizers(counts) = &condition.message {
-                        shown.rows.push(Row::Note(reason));
+                        object_state.rows.push(Row::Note(reason));
                         let names = counts.iter().map(|count| text(count.finalizer).to_owned());
-                        shown.rows.extend(names.map(Row::Condition));
+                        object_state.rows.extend(names.map(Row::Condition));
                     } else {
-                        shown.rows.push(Row::Condition(reason));
+                        object_state.rows.push(Row::Condition(reason));
                     }
                 }
                 _ => {}
             }
         }
-        let mut others = shown.rows.iter();
-        let after_notes = others.position(|row| !matches!(row, Row::Note(_)));
-        rows.append(&mut shown.rows.split_off(after_notes.unwrap_or(shown.rows.len())));
-        shown.rows.append(&mut rows);
+        let mut existing_rows = object_state.rows.iter();
+        let first_non_note = existing_rows.position(|row| !matches!(row, Row::Note(_)));
+        rows.append(
+            &mut object_state
+                .rows
+                .split_off(first_non_note.unwrap_or(object_state.rows.len())),
+        );
+        object_state.rows.append(&mut rows);
     }
 
     /// Adds a warning to a Node whose kubelet is down, or a countdown to a Pod whose toleration will expire.
-    fn add_node_state(&mut self, index: usize, world: &World, object: &Object, shown: &mut ObjectState) {
+    fn add_node_state(
+        &mut self,
+        index: usize,
+        world: &World,
+        object: &Object,
+        object_state: &mut ObjectState,
+    ) {
         let Some(nodes) = world.nodes() else { return };
         match &object.facts {
             Facts::Node(_) if world.is_silent(object.meta.name) => {
-                shown.rows.insert(0, Row::Warning("silent"))
+                object_state.rows.insert(0, Row::Warning("silent"))
             }
             Facts::Pod(pod) => {
                 if world.is_silent(pod.node) && !self.pods_on_down_nodes.contains(&(index, pod.node)) {
@@ -182,7 +203,7 @@ impl<'a> Annotator<'a> {
                 if let Some((since, end)) = timer.and_then(|timer| timer.waiting)
                     && !object.meta.is_deleting()
                 {
-                    shown.rows.push(Row::Countdown(Countdown {
+                    object_state.rows.push(Row::Countdown(Countdown {
                         purpose: "eviction",
                         end,
                         total: Some(end - since),
@@ -194,6 +215,6 @@ impl<'a> Annotator<'a> {
     }
 }
 
-fn note(field: &str, value: &str) -> Row {
+fn note_row(field: &str, value: &str) -> Row {
     Row::Note(format!("{field}: {value}"))
 }

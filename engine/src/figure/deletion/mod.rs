@@ -50,7 +50,7 @@ pub struct Step<'a> {
 
 impl<'a> Step<'a> {
     /// The step for a world whose playback has not started.
-    pub fn before(world: &'a World) -> Self {
+    pub fn before_playback(world: &'a World) -> Self {
         Step {
             world,
             action: None,
@@ -62,7 +62,7 @@ impl<'a> Step<'a> {
     }
 
     /// The current position of a run.
-    pub fn of<R: Recorder>(run: &'a Run<R>, key_steps: &'a KeySteps, origin: Time) -> Self {
+    pub fn from_run<R: Recorder>(run: &'a Run<R>, key_steps: &'a KeySteps, origin: Time) -> Self {
         Step {
             world: run.world(),
             action: run.last_action(),
@@ -86,7 +86,7 @@ pub trait Playback {
 pub enum Forecast {
     Deleted,
     /// The object is removed even without this deletion.
-    DeletedAnyway,
+    DeletedRegardless,
     Stuck,
     Orphaned,
     /// The object loses an owner, but keeps another.
@@ -97,7 +97,7 @@ pub enum Forecast {
 
 /// What the app draws in addition to the simulation's state, such as the forecast. Objects are identified by UID.
 #[derive(Clone, Copy, Default)]
-pub struct Marks<'a> {
+pub struct Overlays<'a> {
     pub forecast: Option<&'a dyn Fn(Name) -> Option<Forecast>>,
     /// Whether the deletion destroys the data of a volume.
     pub destroys_data: Option<&'a dyn Fn(Name) -> bool>,
@@ -115,8 +115,8 @@ pub struct TooManyObjects;
 #[derive(Clone, Debug, Default)]
 pub struct DeletionPicture {
     /// The objects that were selected before playback, or `None` if there are too many.
-    selected: Option<Model>,
-    /// The objects in `selected`, and the ones that the run affects.
+    selection: Option<Model>,
+    /// The objects in `selection`, and the ones that the run affects.
     model: Model,
     layout: LayoutCache,
 }
@@ -127,14 +127,14 @@ impl DeletionPicture {
     /// Chooses the objects with the UIDs `roots` and those related to them, or the whole cluster if there are no roots.
     /// This scans the cluster. Boxes that were drawn before keep their places. After an error, the picture is empty.
     pub fn select(&mut self, world: &World, roots: &[Name]) -> Result<(), TooManyObjects> {
-        self.selected = select::select(world, roots, Self::MAX_OBJECTS);
-        self.set_model(self.selected.clone())
+        self.selection = select::select(world, roots, Self::MAX_OBJECTS);
+        self.set_model(self.selection.clone())
     }
 
     /// Adds the objects and references that a run affects, and drops those that an earlier run added. After an error,
     /// the picture is empty.
     pub fn include_run(&mut self, world: &World, key_steps: &KeySteps) -> Result<(), TooManyObjects> {
-        let model = self.selected.as_ref();
+        let model = self.selection.as_ref();
         self.set_model(model.and_then(|model| model.with_run(world, key_steps, Self::MAX_OBJECTS)))
     }
 
@@ -149,7 +149,7 @@ impl DeletionPicture {
     }
 
     /// Gives the next drawing a new layout if a dependent is not below its owner.
-    pub fn tidy(&mut self) {
+    pub fn reset_misplaced_layout(&mut self) {
         self.layout.discard_if_misplaced();
     }
 
@@ -158,9 +158,9 @@ impl DeletionPicture {
         self.model.find(uid).is_some()
     }
 
-    pub fn draw(&self, step: Step<'_>, marks: &Marks<'_>, viewport: Viewport, lang: Lang) -> Drawing {
-        let state = State::read(&self.model, step, marks.collector_only);
-        self.scene(marks, viewport, lang).draw(&state)
+    pub fn draw(&self, step: Step<'_>, overlays: &Overlays<'_>, viewport: Viewport, lang: Lang) -> Drawing {
+        let state = State::read(&self.model, step, overlays.collector_only);
+        self.scene(overlays, viewport, lang).draw(&state)
     }
 
     /// Animates the steps from the position `from` to `to`. The clip ends with the drawing of `to`, and `playback` is
@@ -170,7 +170,7 @@ impl DeletionPicture {
         playback: &mut dyn Playback,
         from: usize,
         to: usize,
-        marks: &Marks<'_>,
+        overlays: &Overlays<'_>,
         viewport: Viewport,
         lang: Lang,
     ) -> Clip {
@@ -180,14 +180,14 @@ impl DeletionPicture {
             if playback.step().position != position && !playback.go_to(position) {
                 break;
             }
-            states.push(State::read(&self.model, playback.step(), marks.collector_only));
+            states.push(State::read(&self.model, playback.step(), overlays.collector_only));
         }
         playback.go_to(to);
         let step = playback.step();
-        states.push(State::read(&self.model, step, marks.collector_only));
+        states.push(State::read(&self.model, step, overlays.collector_only));
         let mut clip = Clip::default();
         motion::animate(
-            &self.scene(marks, viewport, lang),
+            &self.scene(overlays, viewport, lang),
             &states,
             step.origin,
             &mut clip,
@@ -195,15 +195,15 @@ impl DeletionPicture {
         clip
     }
 
-    fn scene<'a>(&'a self, marks: &Marks<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
+    fn scene<'a>(&'a self, overlays: &Overlays<'a>, viewport: Viewport, lang: Lang) -> Scene<'a> {
         let parts = CollectorParts {
-            collector_only: marks.collector_only,
+            collector_only: overlays.collector_only,
             ..CollectorParts::ALL
         };
         Scene {
             model: &self.model,
             layout: self.layout.get(&self.model, parts, viewport),
-            marks: *marks,
+            overlays: *overlays,
             lang,
         }
     }

@@ -23,12 +23,12 @@ pub(super) struct Entity {
     /// `None` for an absent owner.
     pub key: Option<ObjectKey>,
     /// The simulation step from which it is drawn.
-    pub since: usize,
+    pub first_position: usize,
     pub is_namespace: bool,
     pub is_volume: bool,
     /// The text rows with its namespace and UID, where the name alone is ambiguous.
     pub notes: Vec<String>,
-    /// The number of rows below the name for which the layout leaves room.
+    /// The number of rows below the name for which the layout reserves space.
     pub row_count: usize,
     /// The width of the longest row at a font size of 1.
     pub row_width: f64,
@@ -50,7 +50,7 @@ pub(super) struct Edge {
     pub to: usize,
     pub relation: Relation,
     /// The simulation step from which it is drawn.
-    pub since: usize,
+    pub first_position: usize,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -69,16 +69,17 @@ impl Model {
         let mut model = Model::default();
         let cluster = world.cluster();
         for ObjectRecord { object, position, .. } in &records {
-            let is = |kind| cluster.is_kind(object.kind, kind);
+            let is_kind = |kind| cluster.is_kind(object.kind, kind);
             let names = finalizers(object).map(|name| cluster.names.text(name));
             // Pods and Namespaces get a countdown, and volumes and Nodes a status.
-            let extra_rows = usize::from(is(POD) || is(NAMESPACE) || is(VOLUME) || is(NODE));
+            let extra_rows =
+                usize::from(is_kind(POD) || is_kind(NAMESPACE) || is_kind(VOLUME) || is_kind(NODE));
             model.add(world, object.meta.uid, || Entity {
                 reference: ObjectRef::of(cluster, object),
                 key: Some(object.key()),
-                since: *position,
-                is_namespace: is(NAMESPACE),
-                is_volume: is(VOLUME),
+                first_position: *position,
+                is_namespace: is_kind(NAMESPACE),
+                is_volume: is_kind(VOLUME),
                 row_count: finalizers(object).count() + extra_rows,
                 row_width: names
                     .map(|name| text_width(name, 1.0))
@@ -114,7 +115,7 @@ impl Model {
     }
 
     /// Omits hidden objects and the references to them. `is_hidden` receives each object as `Kind namespace/name`.
-    pub(super) fn without(
+    pub(super) fn without_hidden(
         &self,
         world: &World,
         is_hidden: &dyn Fn(&str) -> bool,
@@ -171,7 +172,7 @@ impl Model {
         })
     }
 
-    fn add_edge(&mut self, from: usize, relation: Relation, to: usize, since: usize) {
+    fn add_edge(&mut self, from: usize, relation: Relation, to: usize, first_position: usize) {
         if !self
             .edges
             .iter()
@@ -181,13 +182,13 @@ impl Model {
                 from,
                 to,
                 relation,
-                since,
+                first_position,
             });
         }
     }
 
     fn add_owners(&mut self, world: &World, record: &ObjectRecord) {
-        let (meta, since) = (&record.object.meta, record.position);
+        let (meta, first_position) = (&record.object.meta, record.position);
         let Some(dependent) = self.find(meta.uid) else {
             return;
         };
@@ -200,10 +201,10 @@ impl Model {
                     name: text(reference.name),
                     uid: None,
                 },
-                since,
+                first_position,
                 ..Entity::default()
             });
-            self.add_edge(owner, Relation::Owns, dependent, since);
+            self.add_edge(owner, Relation::Owns, dependent, first_position);
             self.has_reference_by_blocking[usize::from(reference.blocks())] = true;
             // Reserve a row for `foregroundDeletion`, which any owner can get.
             let owner = &mut self.entities[owner];
@@ -214,7 +215,7 @@ impl Model {
 
     fn add_other_edges(&mut self, world: &World, record: &ObjectRecord) {
         let (cluster, meta) = (world.cluster(), &record.object.meta);
-        let Some(this) = self.find(meta.uid) else { return };
+        let Some(entity) = self.find(meta.uid) else { return };
         let mut link = |relation, kind, namespace: Name, name: &str| {
             for other in 0..self.entities.len() {
                 let Entity { key, reference, .. } = &self.entities[other];
@@ -222,7 +223,11 @@ impl Model {
                     && key.is_some_and(|key| key.namespace == namespace && cluster.is_kind(key.kind, kind))
                 {
                     let is_incoming = matches!(relation, Relation::Contains | Relation::Runs);
-                    let (from, to) = if is_incoming { (other, this) } else { (this, other) };
+                    let (from, to) = if is_incoming {
+                        (other, entity)
+                    } else {
+                        (entity, other)
+                    };
                     self.add_edge(from, relation, to, record.position);
                 }
             }
@@ -251,11 +256,11 @@ impl Model {
             let Entity { uid, reference, .. } = &self.entities[index];
             let others = || self.entities.iter().map(|other| &other.reference);
             let mut notes = Vec::new();
-            let is_elsewhere =
+            let is_in_other_namespace =
                 |other: &ObjectRef| !other.namespace.is_empty() && other.namespace != reference.namespace;
             let has_namespace_box = (0..self.entities.len())
                 .any(|other| self.entities[other].is_namespace && self.is_in(index, other));
-            if !reference.namespace.is_empty() && !has_namespace_box && others().any(is_elsewhere) {
+            if !reference.namespace.is_empty() && !has_namespace_box && others().any(is_in_other_namespace) {
                 notes.push(format!("ns: {}", reference.namespace));
             }
             if others().filter(|&other| other == reference).count() > 1 {

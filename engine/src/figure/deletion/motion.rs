@@ -1,7 +1,7 @@
 //! Turns a sequence of steps into an animation that goes from cause to effect.
 //!
-//! A step changes the queues and the objects at once. The animation splits it into *beats*: intermediate states, each
-//! with a transition. The durations in this file are real milliseconds.
+//! A step changes the queues and the objects simultaneously. The animation splits it into *keyframes*: intermediate
+//! states, each with a transition. The durations in this file are real milliseconds.
 
 use super::activity::{Activity, Attempt, Request};
 use super::draw::Scene;
@@ -21,9 +21,9 @@ const FADE_OUT_MS: u32 = 180;
 /// The maximum length of the whole animation. `MAX_IDLE_MS` limits the part in which virtual time elapses.
 const MAX_CLIP_MS: u32 = 5_500;
 const MAX_IDLE_MS: u32 = 3_300;
-/// A long clip is sped up by at most this factor. If it is still too long, beats are dropped.
+/// A long clip is sped up by at most this factor. If it is still too long, keyframes are dropped.
 const MAX_SPEED_UP: u32 = 2;
-/// The maximum number of *brief* steps, which are shown as one beat each instead of being split.
+/// The maximum number of *brief* steps, which are shown as one keyframe each instead of being split.
 const MAX_BRIEF_STEPS: usize = 14;
 /// The shortest interval of virtual time between two steps that is animated.
 const MIN_IDLE: Duration = Duration::from_millis(500);
@@ -31,31 +31,32 @@ const MIN_IDLE: Duration = Duration::from_millis(500);
 /// Appends the motion from the first state to the last.
 pub(super) fn animate(scene: &Scene<'_>, states: &[State], origin: Time, clip: &mut Clip) {
     let steps = visible_steps(states);
-    let Some((first, later)) = steps.split_first() else {
+    let Some((first, later_steps)) = steps.split_first() else {
         return;
     };
-    // The last step keeps all its beats, because the caption describes it. The first `brief` steps get at most one
-    // each, and `brief` grows until the clip is short enough.
-    let mut brief = if later.len() > 3 * MAX_BRIEF_STEPS {
-        later.len() - 1
+    // The last step keeps all its keyframes, because the caption describes it. The first `brief_count` steps get at most
+    // one each, and `brief_count` grows until the clip is short enough.
+    let mut brief_count = if later_steps.len() > 3 * MAX_BRIEF_STEPS {
+        later_steps.len() - 1
     } else {
         0
     };
-    let mut plan = Plan::of(scene, first, later, brief);
-    while plan.millis(false) > MAX_SPEED_UP * (MAX_CLIP_MS - plan.millis(true).min(MAX_IDLE_MS) / 2)
-        && brief + 1 < later.len()
+    let mut plan = Plan::new(scene, first, later_steps, brief_count);
+    while plan.total_millis(false)
+        > MAX_SPEED_UP * (MAX_CLIP_MS - plan.total_millis(true).min(MAX_IDLE_MS) / 2)
+        && brief_count + 1 < later_steps.len()
     {
-        brief = (brief + later.len()) / 2;
-        plan = Plan::of(scene, first, later, brief);
+        brief_count = (brief_count + later_steps.len()) / 2;
+        plan = Plan::new(scene, first, later_steps, brief_count);
     }
-    let (action, idle) = (plan.millis(false), plan.millis(true));
+    let (change_ms, idle_ms) = (plan.total_millis(false), plan.total_millis(true));
     let scaled = |millis: u32, total: u32, budget: u32| millis * budget / total.max(budget);
-    let total = action + idle.min(MAX_IDLE_MS);
-    for (state, transition) in plan.beats {
+    let total = change_ms + idle_ms.min(MAX_IDLE_MS);
+    for (state, transition) in plan.keyframes {
         let transition = match transition {
             Transition::Change(millis) => Transition::Change(scaled(millis, total, MAX_CLIP_MS)),
             Transition::Elapse(millis) => {
-                Transition::Elapse(scaled(scaled(millis, idle, MAX_IDLE_MS), total, MAX_CLIP_MS))
+                Transition::Elapse(scaled(scaled(millis, idle_ms, MAX_IDLE_MS), total, MAX_CLIP_MS))
             }
         };
         clip.push(
@@ -82,8 +83,8 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
         if !is_last && state.is_idle_since(previous) {
             continue;
         }
-        let only_queues = state.objects == previous.objects && state.activity.requests.is_empty();
-        let kind = (only_queues && state.activity.attempt.is_none())
+        let changes_only_queues = state.objects == previous.objects && state.activity.requests.is_empty();
+        let kind = (changes_only_queues && state.activity.attempt.is_none())
             .then_some(state.activity.graph_change.is_some());
         if kind.is_some() && kind == last_kind && state.time - previous.time < MIN_IDLE {
             steps.pop();
@@ -94,42 +95,45 @@ fn visible_steps(states: &[State]) -> Vec<&State> {
     steps
 }
 
-/// Collects the beats of one clip.
+/// Collects the keyframes of one clip.
 struct Plan<'a> {
     scene: &'a Scene<'a>,
-    /// The state of the latest beat.
-    shown: State,
-    beats: Vec<(State, Transition)>,
+    /// The state of the latest keyframe.
+    current: State,
+    keyframes: Vec<(State, Transition)>,
 }
 
 impl<'a> Plan<'a> {
-    /// The first `brief` steps get one beat each. If there are too many of them, some are skipped.
-    fn of(scene: &'a Scene<'a>, first: &State, steps: &[&State], brief: usize) -> Self {
+    /// The first `brief_count` steps get one keyframe each. If there are too many of them, some are skipped.
+    fn new(scene: &'a Scene<'a>, first: &State, steps: &[&State], brief_count: usize) -> Self {
         let mut plan = Plan {
             scene,
-            shown: first.clone(),
-            beats: Vec::new(),
+            current: first.clone(),
+            keyframes: Vec::new(),
         };
-        let stride = brief.div_ceil(MAX_BRIEF_STEPS).max(1);
+        let stride = brief_count.div_ceil(MAX_BRIEF_STEPS).max(1);
         for (index, &step) in steps.iter().enumerate() {
-            if index >= brief {
-                plan.wait_for(step);
+            if index >= brief_count {
+                plan.add_idle_keyframes(step);
                 plan.add_step(step);
-            } else if (brief - 1 - index).is_multiple_of(stride) || step.time - plan.shown.time >= MIN_IDLE {
-                plan.wait_for(step);
-                plan.show(step.clone(), MOVE_MS);
+            } else if (brief_count - 1 - index).is_multiple_of(stride)
+                || step.time - plan.current.time >= MIN_IDLE
+            {
+                plan.add_idle_keyframes(step);
+                plan.add_keyframe(step.clone(), MOVE_MS);
             }
         }
         let last = steps.last().copied().unwrap_or(first);
-        if plan.beats.last().is_none_or(|(state, _)| state != last) {
-            plan.beats.push((last.clone(), Transition::Change(FADE_OUT_MS)));
+        if plan.keyframes.last().is_none_or(|(state, _)| state != last) {
+            plan.keyframes
+                .push((last.clone(), Transition::Change(FADE_OUT_MS)));
         }
         plan
     }
 
-    /// The total duration of the beats in which virtual time elapses or, if `idle` is false, of all other beats.
-    fn millis(&self, idle: bool) -> u32 {
-        let millis = self.beats.iter().map(|(_, transition)| match *transition {
+    /// The total duration of the keyframes in which virtual time elapses or, if `idle` is false, of all other keyframes.
+    fn total_millis(&self, idle: bool) -> u32 {
+        let millis = self.keyframes.iter().map(|(_, transition)| match *transition {
             Transition::Change(millis) if !idle => millis,
             Transition::Elapse(millis) if idle => millis,
             _ => 0,
@@ -137,40 +141,40 @@ impl<'a> Plan<'a> {
         millis.sum()
     }
 
-    /// Adds a beat, unless it would change nothing.
-    fn show(&mut self, state: State, millis: u32) {
-        (self.shown.position, self.shown.time) = (state.position, state.time);
-        if state != self.shown {
-            self.shown = state.clone();
-            self.beats.push((state, Transition::Change(millis)));
+    /// Adds a keyframe, unless it would change nothing.
+    fn add_keyframe(&mut self, state: State, millis: u32) {
+        (self.current.position, self.current.time) = (state.position, state.time);
+        if state != self.current {
+            self.current = state.clone();
+            self.keyframes.push((state, Transition::Change(millis)));
         }
     }
 
-    /// Adds the beats in which virtual time elapses before `step`.
-    fn wait_for(&mut self, step: &State) {
-        let idle = step.time - self.shown.time;
-        if idle < MIN_IDLE {
+    /// Adds the keyframes in which virtual time elapses before `step`.
+    fn add_idle_keyframes(&mut self, step: &State) {
+        let idle_time = step.time - self.current.time;
+        if idle_time < MIN_IDLE {
             return;
         }
-        self.show(self.shown.between_steps(), FADE_OUT_MS);
-        let transition = match self.shown.has_countdown() {
-            true => Transition::elapse(idle),
+        self.add_keyframe(self.current.between_steps(), FADE_OUT_MS);
+        let transition = match self.current.has_countdown() {
+            true => Transition::elapse(idle_time),
             false => Transition::Elapse(TRAVEL_MS),
         };
-        self.shown.time = step.time;
-        self.beats.push((self.shown.clone(), transition));
+        self.current.time = step.time;
+        self.keyframes.push((self.current.clone(), transition));
     }
 
     fn add_step(&mut self, step: &State) {
         // Several events can belong to one simulation step. If this step was already animated for an earlier event,
         // only show the new state.
-        if step.position == self.shown.position {
-            return self.show(step.clone(), CHANGE_MS);
+        if step.position == self.current.position {
+            return self.add_keyframe(step.clone(), CHANGE_MS);
         }
         let mut state = State {
             position: step.position,
             time: step.time,
-            ..self.shown.between_steps()
+            ..self.current.between_steps()
         };
         let Activity {
             graph_change,
@@ -185,18 +189,18 @@ impl<'a> Plan<'a> {
             // The builder has taken its events, but has not queued anything yet.
             state.queues[0].clone_from(&step.queues[0]);
             state.activity.graph_change = Some(event.clone());
-            self.show(state, MOVE_MS);
+            self.add_keyframe(state, MOVE_MS);
         } else if !requests.is_empty() {
             self.add_requests(&mut state, step, requests);
         }
-        let has_new_event = step.queues[0].len() > self.shown.queues[0].len();
-        self.show(step.clone(), if has_new_event { TRAVEL_MS } else { MOVE_MS });
+        let has_new_event = step.queues[0].len() > self.current.queues[0].len();
+        self.add_keyframe(step.clone(), if has_new_event { TRAVEL_MS } else { MOVE_MS });
     }
 
     /// The queue item moves into the worker's box, where its requests and decisions appear one by one.
     fn add_attempt(&mut self, state: &mut State, step: &State, attempt: &Attempt) {
         let (model, has_worker) = (self.scene.model, self.scene.layout.collector.parts.has_worker());
-        let up_to = |count: usize| Attempt {
+        let with_first_checks = |count: usize| Attempt {
             checks: attempt.checks[..count].to_vec(),
             ..attempt.clone()
         };
@@ -205,39 +209,41 @@ impl<'a> Plan<'a> {
             state.queues[attempt.lane as usize]
                 .retain(|item| item.uid != attempt.item.uid || item.due.is_some());
         }
-        state.activity.attempt = Some(up_to(count));
+        state.activity.attempt = Some(with_first_checks(count));
         state.activity.focus = Vec::from_iter(model.find(attempt.item.uid));
         if has_worker {
-            self.show(state.clone(), MOVE_MS);
+            self.add_keyframe(state.clone(), MOVE_MS);
         }
         // Similar requests, such as the patches that orphan dependents, travel together.
-        let write = |check: &Check| match *check {
+        let as_write = |check: &Check| match *check {
             Check::Request { verb, detail, .. } if verb != "GET" => Some((verb, detail)),
             _ => None,
         };
-        let is_similar =
-            |a: &(Check, String), b: &(Check, String)| write(&a.0).is_some() && write(&a.0) == write(&b.0);
+        let is_similar = |a: &(Check, String), b: &(Check, String)| {
+            as_write(&a.0).is_some() && as_write(&a.0) == as_write(&b.0)
+        };
         for batch in attempt.checks[count..].chunk_by(is_similar) {
             count += batch.len();
-            state.activity.attempt = Some(up_to(count));
+            state.activity.attempt = Some(with_first_checks(count));
             let is_sent = |request: &&Request| {
                 let target = model.entities[request.target].key;
                 batch.iter().any(|(check, _)| {
                     matches!(*check, Check::Request { verb, key, .. } if verb == request.verb && Some(key) == target)
                 })
             };
-            let sent: Vec<Request> = step.activity.requests.iter().filter(is_sent).copied().collect();
-            if !sent.is_empty() {
-                self.add_requests(state, step, &sent);
+            let sent_requests: Vec<Request> =
+                step.activity.requests.iter().filter(is_sent).copied().collect();
+            if !sent_requests.is_empty() {
+                self.add_requests(state, step, &sent_requests);
             } else if let Check::Classified(owner, class, _) = batch[0].0 {
                 let ends = (model.find(owner.uid), model.find(attempt.item.uid));
                 let edges = model.edges.iter().zip(&mut state.classes);
-                for (_, shown) in edges.filter(|(edge, _)| (Some(edge.from), Some(edge.to)) == ends) {
-                    *shown = class.into();
+                for (_, edge_state) in edges.filter(|(edge, _)| (Some(edge.from), Some(edge.to)) == ends) {
+                    *edge_state = class.into();
                 }
-                self.show(state.clone(), MOVE_MS);
+                self.add_keyframe(state.clone(), MOVE_MS);
             } else if has_worker {
-                self.show(state.clone(), CHANGE_MS);
+                self.add_keyframe(state.clone(), CHANGE_MS);
             }
         }
     }
@@ -246,12 +252,12 @@ impl<'a> Plan<'a> {
     fn add_requests(&mut self, state: &mut State, step: &State, requests: &[Request]) {
         state.activity.requests.extend(requests);
         state.activity.in_flight = true;
-        self.show(state.clone(), TRAVEL_MS);
+        self.add_keyframe(state.clone(), TRAVEL_MS);
         state.activity.in_flight = false;
         state.activity.focus.clone_from(&step.activity.focus);
         for request in requests {
             state.objects[request.target] = step.objects[request.target].clone();
         }
-        self.show(state.clone(), CHANGE_MS);
+        self.add_keyframe(state.clone(), CHANGE_MS);
     }
 }

@@ -27,11 +27,11 @@ pub(super) fn select(world: &World, roots: &[Name], limit: usize) -> Option<Mode
     if roots.is_empty() && objects.len() <= limit {
         let references = objects.iter().flat_map(|object| &object.meta.owner_references);
         let owners: Set<Name> = references.map(|owner| owner.uid).collect();
-        let background = world
+        let omitted_objects = world
             .api()
             .objects()
             .filter(|object| is_omitted_by_default(world, object));
-        objects.extend(background.filter(|object| owners.contains(&object.meta.uid)));
+        objects.extend(omitted_objects.filter(|object| owners.contains(&object.meta.uid)));
     }
     let records: Vec<_> = objects
         .iter()
@@ -66,38 +66,41 @@ impl<'a> Index<'a> {
     /// The roots, the objects that they contain, own or use, and the owners of all of these. `with_siblings` adds the
     /// other dependents of the roots' owners.
     fn related(&self, roots: &[Name], with_siblings: bool, limit: usize) -> Option<Vec<&'a Arc<Object>>> {
-        let mut chosen: Set<Name> = roots.iter().copied().collect();
+        let mut selected_uids: Set<Name> = roots.iter().copied().collect();
         if with_siblings {
-            self.add_owners(&mut chosen);
+            self.add_owners(&mut selected_uids);
         }
         for root in roots
             .iter()
             .take(limit + 1)
             .filter_map(|uid| self.by_uid.get(uid))
         {
-            chosen.extend(self.contents(root).into_iter().take(limit + 1));
+            selected_uids.extend(self.contents(root).into_iter().take(limit + 1));
         }
 
         // Each pass adds at least one level of dependents.
         let mut count = 0;
-        while count < chosen.len() {
-            count = chosen.len();
+        while count < selected_uids.len() {
+            count = selected_uids.len();
             for (&uid, object) in self.by_uid.iter() {
                 if object
                     .meta
                     .owner_references
                     .iter()
-                    .any(|owner| chosen.contains(&owner.uid))
+                    .any(|owner| selected_uids.contains(&owner.uid))
                 {
-                    chosen.insert(uid);
+                    selected_uids.insert(uid);
                 }
-                if chosen.len() > limit {
+                if selected_uids.len() > limit {
                     return None;
                 }
             }
         }
         for kind in [CLAIM, VOLUME] {
-            let users: Vec<_> = chosen.iter().filter_map(|uid| self.by_uid.get(uid)).collect();
+            let users: Vec<_> = selected_uids
+                .iter()
+                .filter_map(|uid| self.by_uid.get(uid))
+                .collect();
             for user in users {
                 let namespace = if kind == CLAIM {
                     user.meta.namespace
@@ -107,20 +110,24 @@ impl<'a> Index<'a> {
                 let is_pod = self.world.cluster().is_kind(user.kind, POD);
                 if is_pod == (kind == CLAIM) {
                     let names = ObjectRecord::new(self.world, user, 0).storage;
-                    chosen.extend(names.iter().filter_map(|name| self.named(kind, namespace, name)));
+                    selected_uids.extend(
+                        names
+                            .iter()
+                            .filter_map(|name| self.find_uid(kind, namespace, name)),
+                    );
                 }
             }
         }
-        self.add_owners(&mut chosen);
+        self.add_owners(&mut selected_uids);
         let objects = self
             .by_uid
             .values()
-            .filter(|object| chosen.contains(&object.meta.uid));
-        (chosen.len() <= limit).then(|| objects.copied().collect())
+            .filter(|object| selected_uids.contains(&object.meta.uid));
+        (selected_uids.len() <= limit).then(|| objects.copied().collect())
     }
 
-    fn add_owners(&self, chosen: &mut Set<Name>) {
-        let mut pending: Vec<Name> = chosen.iter().copied().collect();
+    fn add_owners(&self, selected_uids: &mut Set<Name>) {
+        let mut pending: Vec<Name> = selected_uids.iter().copied().collect();
         while let Some(uid) = pending.pop() {
             let owners = self
                 .by_uid
@@ -130,12 +137,12 @@ impl<'a> Index<'a> {
             pending.extend(
                 owners
                     .map(|owner| owner.uid)
-                    .filter(|&owner| chosen.insert(owner)),
+                    .filter(|&owner| selected_uids.insert(owner)),
             );
         }
     }
 
-    fn named(&self, kind: (&str, &str), namespace: Name, name: &str) -> Option<Name> {
+    fn find_uid(&self, kind: (&str, &str), namespace: Name, name: &str) -> Option<Name> {
         let cluster = self.world.cluster();
         let key = ObjectKey {
             kind: cluster.kind_named(kind)?,

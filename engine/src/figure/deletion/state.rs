@@ -56,7 +56,7 @@ pub(super) struct ObjectState {
     pub waits_for_dependents: bool,
     pub rows: Vec<Row>,
     /// What a volume's reclaim policy means for its data, once the claim is gone.
-    reclaim: Option<Row>,
+    reclaim_row: Option<Row>,
     /// The UID of each owner, and whether the reference blocks its deletion.
     pub owners: Vec<(Name, bool)>,
     /// The owner whose reference is labelled `controller`.
@@ -140,14 +140,14 @@ impl State {
 
 impl ObjectState {
     fn read(entity: &Entity, step: Step<'_>) -> Self {
-        let stored = entity.key.and_then(|key| step.world.api().get(&key));
+        let stored_object = entity.key.and_then(|key| step.world.api().get(&key));
         let mut state = ObjectState {
             rows: entity.notes.iter().cloned().map(Row::Note).collect(),
             ..ObjectState::default()
         };
-        match stored.filter(|object| object.meta.uid == entity.uid) {
+        match stored_object.filter(|object| object.meta.uid == entity.uid) {
             Some(object) => state.read_stored(entity, step.world, object),
-            None if step.position < entity.since => {}
+            None if step.position < entity.first_position => {}
             None if entity.key.is_none() => (state.presence, state.tone) = (Presence::Absent, Tone::Virtual),
             None => {
                 (state.presence, state.tone) = (Presence::Deleted, Tone::Gone);
@@ -192,7 +192,7 @@ impl ObjectState {
                 &fields["spec"]["persistentVolumeReclaimPolicy"],
             ];
             let parts: Vec<&str> = parts.iter().filter_map(|part| part.as_str()).collect();
-            self.reclaim = match parts.last() {
+            self.reclaim_row = match parts.last() {
                 Some(&"Delete") => Some(Row::DataLoss),
                 Some(&"Retain") => Some(Row::DataKept),
                 _ => None,
@@ -234,7 +234,7 @@ fn mark_released_volumes(model: &Model, objects: &mut [ObjectState]) {
         };
         if has_claim(Presence::Deleted) && !has_claim(Presence::Stored) {
             let volume = &mut objects[volume];
-            volume.rows.extend(volume.reclaim.clone());
+            volume.rows.extend(volume.reclaim_row.clone());
         }
     }
 }

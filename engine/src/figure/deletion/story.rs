@@ -6,7 +6,7 @@ use super::draw::Scene;
 use super::layout::{CollectorParts, LayoutCache};
 use super::model::Model;
 use super::state::{Row, State};
-use super::{Marks, Step, motion, select};
+use super::{Overlays, Step, motion, select};
 use crate::events::KeyEvent;
 use crate::figure::painter::{FinishedRun, Painter};
 use crate::figure::{FigureError, StoryOptions, Viewport};
@@ -29,18 +29,18 @@ struct StoryPainter {
 }
 
 pub(in crate::figure) fn painter(
-    mut finished: FinishedRun<'_>,
+    mut finished_run: FinishedRun<'_>,
     details: &[Detail],
 ) -> Result<impl Painter + use<>, FigureError> {
-    if finished.scenario.config.nodes.lifecycle {
-        add_node_events(&mut finished)?;
+    if finished_run.scenario.config.nodes.lifecycle {
+        add_node_events(&mut finished_run)?;
     }
-    let mut model = read_model(&mut finished)?;
+    let mut model = read_model(&mut finished_run)?;
     let mut states: Vec<State> = Vec::new();
-    let (run, mut annotator) = (&mut *finished.run, Annotator::new(details));
+    let (run, mut annotator) = (&mut *finished_run.run, Annotator::new(details));
     for position in 0..=run.length() {
         run.seek(position)?;
-        let step = Step::of(run, run.recorder.key_steps(), Time::START);
+        let step = Step::from_run(run, run.recorder.key_steps(), Time::START);
         let mut state = State::read(&model, step, false);
         annotator.annotate(&model, step, &mut state);
         if states.last().is_none_or(|last| !state.is_idle_since(last)) {
@@ -48,7 +48,7 @@ pub(in crate::figure) fn painter(
         }
     }
     reserve_rows(&mut model, &states);
-    let parts = used_parts(&states, finished.options);
+    let parts = used_parts(&states, finished_run.options);
     states.iter_mut().for_each(|state| parts.hide_unused(state));
     Ok(StoryPainter {
         parts,
@@ -58,28 +58,31 @@ pub(in crate::figure) fn painter(
     })
 }
 
-fn read_model(finished: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
-    let (run, listed) = (&mut *finished.run, &finished.scenario.objects);
+fn read_model(finished_run: &mut FinishedRun<'_>) -> Result<Model, FigureError> {
+    let (run, scenario_objects) = (&mut *finished_run.run, &finished_run.scenario.objects);
     run.seek(0)?;
-    let too_many = || FigureError::TooManyObjects(MAX_BOXES);
-    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many)?;
-    let uids: Vec<_> = listed.iter().map(|object| object.meta.uid).collect();
-    for (index, object) in listed.iter().enumerate() {
-        if let Some(first) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
-            let name = |object| ObjectRef::of(&finished.scenario.cluster, object).to_string();
-            return Err(FigureError::SharedUid(name(&listed[first]), name(object)));
+    let too_many_error = || FigureError::TooManyObjects(MAX_BOXES);
+    let mut model = select::select(run.world(), &[], 4 * MAX_BOXES).ok_or_else(too_many_error)?;
+    let uids: Vec<_> = scenario_objects.iter().map(|object| object.meta.uid).collect();
+    for (index, object) in scenario_objects.iter().enumerate() {
+        if let Some(first_index) = uids[..index].iter().position(|&uid| uid == object.meta.uid) {
+            let name = |object| ObjectRef::of(&finished_run.scenario.cluster, object).to_string();
+            return Err(FigureError::SharedUid(
+                name(&scenario_objects[first_index]),
+                name(object),
+            ));
         }
     }
     model.sort_records(&uids);
-    let is_hidden = |subject: &str| finished.appearance.hides(subject);
-    for event in finished.events.iter_mut().filter(|event| event.name != "end") {
+    let is_hidden = |subject: &str| finished_run.appearance.hides(subject);
+    for event in finished_run.events.iter_mut().filter(|event| event.name != "end") {
         event.important &= !is_hidden(&event.subject);
     }
     run.seek(run.length())?;
     match model
         .with_run(run.world(), run.recorder.key_steps(), 4 * MAX_BOXES)
-        .and_then(|model| model.without(run.world(), &is_hidden, MAX_BOXES))
-        .ok_or_else(too_many)?
+        .and_then(|model| model.without_hidden(run.world(), &is_hidden, MAX_BOXES))
+        .ok_or_else(too_many_error)?
     {
         model if model.entities.is_empty() => Err(FigureError::NothingToShow(Lens::Deletion)),
         model if model.edges.len() > MAX_EDGES => Err(FigureError::TooManyEdges(MAX_EDGES)),
@@ -116,12 +119,13 @@ fn reserve_rows(model: &mut Model, states: &[State]) {
 /// The parts of the garbage collector to draw: those that are enabled in `options` and used during the run.
 fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
     let is_used = |lane: Lane| states.iter().any(|state| !state.queues[lane as usize].is_empty());
-    let [delete, orphan] = [Lane::Delete, Lane::Orphan].map(|lane| options.queues && is_used(lane));
+    let [shows_delete, shows_orphan] =
+        [Lane::Delete, Lane::Orphan].map(|lane| options.queues && is_used(lane));
     CollectorParts {
         lanes: [
-            delete || orphan,
-            delete,
-            orphan,
+            shows_delete || shows_orphan,
+            shows_delete,
+            shows_orphan,
             options.cache && is_used(Lane::Cache),
         ],
         collector_only: false,
@@ -129,7 +133,7 @@ fn used_parts(states: &[State], options: StoryOptions) -> CollectorParts {
 }
 
 /// Adds the events that explain an eviction. They replace the generic `fault` event of the same step.
-fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
+fn add_node_events(finished_run: &mut FinishedRun<'_>) -> Result<(), FigureError> {
     const NAMES: [&str; 8] = [
         "nodeDown",
         "nodeUp",
@@ -141,17 +145,21 @@ fn add_node_events(finished: &mut FinishedRun<'_>) -> Result<(), FigureError> {
         "evictionCancelled",
     ];
     let mut log = NodeEvents::default();
-    finished.replay(|step| log.record(step))?;
-    let added: Vec<KeyEvent> = log
+    finished_run.replay(|step| log.record(step))?;
+    let node_events: Vec<KeyEvent> = log
         .timeline
         .events()
         .filter(|event| NAMES.contains(&event.name))
         .collect();
-    let is_replaced =
-        |event: &KeyEvent| event.name == "fault" && added.iter().any(|new| new.position == event.position);
-    finished.events.retain(|event| !is_replaced(event));
-    finished.events.extend(added);
-    finished
+    let is_replaced = |event: &KeyEvent| {
+        event.name == "fault"
+            && node_events
+                .iter()
+                .any(|node_event| node_event.position == event.position)
+    };
+    finished_run.events.retain(|event| !is_replaced(event));
+    finished_run.events.extend(node_events);
+    finished_run
         .events
         .sort_by_key(|event| (event.position, event.name == "end"));
     Ok(())
@@ -162,19 +170,19 @@ impl StoryPainter {
         Scene {
             model: &self.model,
             layout: self.layout.get(&self.model, self.parts, viewport),
-            marks: Marks::default(),
+            overlays: Overlays::default(),
             lang,
         }
     }
 
     /// The number of states up to and including `position`.
-    fn states_up_to(&self, position: usize) -> usize {
+    fn state_count_up_to(&self, position: usize) -> usize {
         self.states.partition_point(|state| state.position <= position)
     }
 
     /// The state at an event, with the event's object highlighted.
     fn state_at(&self, event: &KeyEvent) -> State {
-        let latest = &self.states[self.states_up_to(event.position) - 1];
+        let latest = &self.states[self.state_count_up_to(event.position) - 1];
         let is_current = latest.position == event.position && event.name != "end";
         let mut state = if is_current {
             latest.clone()
@@ -217,7 +225,7 @@ impl Painter for StoryPainter {
         let (from, to) = (&events[from], &events[to]);
         let mut states = vec![self.state_at(from)];
         states.extend_from_slice(
-            &self.states[self.states_up_to(from.position)..self.states_up_to(to.position)],
+            &self.states[self.state_count_up_to(from.position)..self.state_count_up_to(to.position)],
         );
         if to.name != "end" && states.len() > 1 {
             states.pop_if(|last| last.position == to.position);

@@ -2,7 +2,7 @@
 //! `SafeEncodeString`).
 
 use super::layout::{DIGITS, Layout};
-use super::shapes::{Style, card, label};
+use super::shapes::{Style, add_card, label};
 use super::steps::{Progress, RADIUS, Steps};
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use kubeloupe_core::hash::safe_encode;
@@ -12,7 +12,7 @@ const ALL_DIGITS: &str = "0123456789";
 impl Steps<'_> {
     /// Draws the digits of the sum and, below them, the characters of the hash. Each is in a small box (a tile). A
     /// tile's key includes its text, so that a changed tile is animated as a new one.
-    pub(super) fn tiles(&self, drawing: &mut Drawing) {
+    pub(super) fn draw_tiles(&self, drawing: &mut Drawing) {
         let (layout, lang) = (self.layout, self.lang);
         let sum = self.pipeline.sum.to_string();
         let hash = safe_encode(&sum);
@@ -33,28 +33,28 @@ impl Steps<'_> {
             ),
         ];
         for (key, row, text, step, heading) in rows {
-            let pen = drawing.group(key, 0.0, 0.0);
+            let group = drawing.group(key, 0.0, 0.0);
             if self.progress < step {
                 for index in 0..DIGITS {
-                    pen.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
+                    group.rect(Layout::tile(row, index), 6.0, None, Some(Style::EMPTY.border));
                 }
                 continue;
             }
-            pen.describe("", format!("{heading}: {text}"));
+            group.describe("", format!("{heading}: {text}"));
             // Add an invisible rectangle, because the row's accessible description needs a shape to attach to.
-            pen.rect(row, 0.0, None, None);
+            group.rect(row, 0.0, None, None);
             for index in 0..text.len() {
                 let (rect, character) = (Layout::tile(row, index), &text[index..=index]);
                 let (style, source) = match step {
                     Progress::Hashed => (self.style(step), "text".to_owned()),
                     _ => (Style::ACCENT, format!("sum {index} {}", &sum[index..=index])),
                 };
-                let tile = card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
+                let tile = add_card(drawing, &format!("{key} {index} {character}"), rect, 6.0, style);
                 let line = label(
                     character,
                     rect.width / 2.0,
                     rect.height / 2.0,
-                    layout.large_size,
+                    layout.large_font_size,
                     style.ink,
                 );
                 tile.enter_from(source).text(line.mono().bold().centred());
@@ -62,9 +62,9 @@ impl Steps<'_> {
         }
     }
 
-    /// Draws the table that maps each digit to its character, if there is room.
-    pub(super) fn digit_table(&self, drawing: &mut Drawing) {
-        let (layout, size) = (self.layout, self.layout.size);
+    /// Draws the table that maps each digit to its character, if it fits.
+    pub(super) fn draw_digit_table(&self, drawing: &mut Drawing) {
+        let (layout, size) = (self.layout, self.layout.font_size);
         let right = layout.text.x + layout.text.width;
         let width = (right - layout.sum.x - layout.sum.width - 16.0).min(size * 17.0);
         if width < size * 12.5 {
@@ -73,24 +73,24 @@ impl Steps<'_> {
         let height = layout.hash.y + layout.hash.height - layout.sum.y;
         let rect = Rect::new(right - width, layout.sum.y, width, height);
         let (heading, characters) = (tr!(self.lang, hash_figure_mapping), safe_encode(ALL_DIGITS));
-        let pen = card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
-        pen.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
-        let row = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
-        pen.text(label(heading, width / 2.0, row(-1.0), size, Ink::Kind).centred());
+        let group = add_card(drawing, "mapping", rect, RADIUS, Style::PLAIN);
+        group.describe("", format!("{heading}: {ALL_DIGITS} → {characters}"));
+        let row_y = |index: f64| height / 2.0 + index * (height / 4.0).max(layout.line_height);
+        group.text(label(heading, width / 2.0, row_y(-1.0), size, Ink::Kind).centred());
         for index in 0..ALL_DIGITS.len() {
             let x = width * (index as f64 + 1.0) / 11.0;
-            pen.text(
-                label(&ALL_DIGITS[index..=index], x, row(0.1), size, Ink::Text)
+            group.text(
+                label(&ALL_DIGITS[index..=index], x, row_y(0.1), size, Ink::Text)
                     .mono()
                     .centred(),
             );
-            pen.text(
-                label(&characters[index..=index], x, row(1.0), size, Ink::Accent)
+            group.text(
+                label(&characters[index..=index], x, row_y(1.0), size, Ink::Accent)
                     .mono()
                     .bold()
                     .centred(),
             );
         }
-        self.card_control(drawing, "encoding", rect, heading);
+        self.add_card_control(drawing, "encoding", rect, heading);
     }
 }

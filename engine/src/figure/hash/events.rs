@@ -21,7 +21,7 @@ pub(super) struct Frame {
     pub(super) deployment: String,
     pub(super) pipeline: HashPipeline,
     pub(super) progress: Progress,
-    pub(super) sets: Vec<ReplicaSet>,
+    pub(super) replica_sets: Vec<ReplicaSet>,
 }
 
 #[derive(Clone)]
@@ -49,7 +49,7 @@ pub(super) struct HashEvents {
     deployment: Option<ObjectKey>,
     previous: Option<Arc<DeploymentFacts>>,
     /// Whether a `rolledOut` event is still to come.
-    is_rolling: bool,
+    is_rolling_out: bool,
 }
 
 /// A number of steps, and the world after them.
@@ -57,13 +57,13 @@ type WorldAt<'w> = (usize, &'w World);
 
 impl HashEvents {
     pub(super) fn record(&mut self, step: &RecordedStep<'_>) {
-        let at = (step.position, step.world);
+        let world_at = (step.position, step.world);
         if step
             .effects
             .iter()
             .any(|effect| matches!(effect, Effect::Written { .. }))
         {
-            self.observe(at);
+            self.observe(world_at);
         }
         for effect in step.effects {
             if let Effect::Written {
@@ -72,11 +72,16 @@ impl HashEvents {
                 ..
             } = effect
                 && let subject = subject_of(step.world.cluster(), after)
-                && let Some(set) = self.frame.sets.iter().find(|set| set.subject == subject).cloned()
+                && let Some(replica_set) = self
+                    .frame
+                    .replica_sets
+                    .iter()
+                    .find(|replica_set| replica_set.subject == subject)
+                    .cloned()
             {
                 self.frame.progress = Progress::Created;
-                self.add(at, "created", "", |lang| {
-                    tr!(lang, hash_event_created, name = set.name)
+                self.add(world_at, "created", "", |lang| {
+                    tr!(lang, hash_event_created, name = replica_set.name)
                 })
                 .subject = subject;
             }
@@ -84,23 +89,28 @@ impl HashEvents {
     }
 
     /// Adds events for the changes to the Deployment since the previous call.
-    pub(super) fn observe(&mut self, at @ (_, world): WorldAt<'_>) -> Option<()> {
-        let first = || {
+    pub(super) fn observe(&mut self, world_at @ (_, world): WorldAt<'_>) -> Option<()> {
+        let first_deployment = || {
             world
                 .api()
                 .objects()
                 .find(|object| matches!(object.facts, Facts::Deployment(_)))
         };
-        self.deployment = self.deployment.or_else(|| Some(first()?.key()));
-        self.frame.sets.clear();
+        self.deployment = self.deployment.or_else(|| Some(first_deployment()?.key()));
+        self.frame.replica_sets.clear();
         let object = world.api().get(&self.deployment?)?;
         let Facts::Deployment(new) = &object.facts else {
             return None;
         };
         self.frame.deployment = subject_of(world.cluster(), object);
-        self.frame.sets = self.replica_sets(world, object, new);
+        self.frame.replica_sets = self.replica_sets(world, object, new);
         let old = self.previous.replace(new.clone());
-        let current = self.frame.sets.iter().find(|set| set.is_current).cloned();
+        let current = self
+            .frame
+            .replica_sets
+            .iter()
+            .find(|replica_set| replica_set.is_current)
+            .cloned();
         let (count, replicas) = (new.status.collision_count, new.spec.replicas);
         match old {
             Some(old) if old.spec.template == new.spec.template => {
@@ -108,23 +118,29 @@ impl HashEvents {
                     let name = self.frame.pipeline.name.clone();
                     self.frame.progress = Progress::Collided;
                     self.frame.pipeline.collision_count = Some(count);
-                    self.add(at, "collision", count, |lang| {
+                    self.add(world_at, "collision", count, |lang| {
                         tr!(lang, hash_event_collision, name = name, count = count)
                     });
-                    self.add_hash_events(at, object, new);
+                    self.add_hash_events(world_at, object, new);
                 } else if replicas != old.spec.replicas {
-                    self.is_rolling = true;
-                    self.add(at, "scaled", replicas, |lang| {
+                    self.is_rolling_out = true;
+                    self.add(world_at, "scaled", replicas, |lang| {
                         tr!(lang, hash_event_scaled, count = replicas)
                     });
                 }
             }
             old => {
-                let previous = old.as_ref().and_then(|old| self.find(&old.spec.template));
-                let previous = previous.map(|known| &known.template);
-                let pipeline = self
-                    .find(&new.spec.template)
-                    .map(|known| HashPipeline::new(&known.template, previous, &known.prepared.dump()));
+                let previous = old
+                    .as_ref()
+                    .and_then(|old| self.find_template(&old.spec.template));
+                let previous = previous.map(|known_template| &known_template.template);
+                let pipeline = self.find_template(&new.spec.template).map(|known_template| {
+                    HashPipeline::new(
+                        &known_template.template,
+                        previous,
+                        &known_template.prepared.dump(),
+                    )
+                });
                 self.frame.progress = Progress::Template;
                 self.frame.pipeline = HashPipeline {
                     collision_count: count,
@@ -133,45 +149,53 @@ impl HashEvents {
                     ..pipeline.unwrap_or_default()
                 };
                 let changed = old.is_some();
-                self.is_rolling = changed;
-                self.add(at, "template", "", |lang| {
+                self.is_rolling_out = changed;
+                self.add(world_at, "template", "", |lang| {
                     tr!(lang, hash_event_template, changed = changed)
                 })
-                .important = at.0 > 0;
-                if let Some(set) = current.clone().filter(|_| changed) {
-                    self.add(at, "reused", "", |lang| {
-                        tr!(lang, hash_event_reused, name = set.name)
+                .important = world_at.0 > 0;
+                if let Some(replica_set) = current.clone().filter(|_| changed) {
+                    self.add(world_at, "reused", "", |lang| {
+                        tr!(lang, hash_event_reused, name = replica_set.name)
                     })
-                    .subject = set.subject;
+                    .subject = replica_set.subject;
                 } else {
                     self.frame.progress = Progress::Serialized;
-                    self.add(at, "serialized", "", |lang| {
+                    self.add(world_at, "serialized", "", |lang| {
                         tr!(lang, hash_event_serialized).into()
                     })
                     .important = !changed;
-                    self.add_hash_events(at, object, new);
+                    self.add_hash_events(world_at, object, new);
                 }
             }
         }
-        let (set, total) = (
+        let (replica_set, total) = (
             current?,
             self.frame
-                .sets
+                .replica_sets
                 .iter()
-                .map(|set| i64::from(set.replicas))
+                .map(|replica_set| i64::from(replica_set.replicas))
                 .sum::<i64>(),
         );
-        if set.replicas == replicas && total == i64::from(replicas) && std::mem::take(&mut self.is_rolling) {
-            self.add(at, "rolledOut", "", |lang| {
-                tr!(lang, hash_event_rolled_out, name = set.name)
+        if replica_set.replicas == replicas
+            && total == i64::from(replicas)
+            && std::mem::take(&mut self.is_rolling_out)
+        {
+            self.add(world_at, "rolledOut", "", |lang| {
+                tr!(lang, hash_event_rolled_out, name = replica_set.name)
             })
-            .subject = set.subject;
+            .subject = replica_set.subject;
         }
         Some(())
     }
 
     /// Adds the events that compute the sum and the name.
-    fn add_hash_events(&mut self, at @ (_, world): WorldAt<'_>, object: &Object, facts: &DeploymentFacts) {
+    fn add_hash_events(
+        &mut self,
+        world_at @ (_, world): WorldAt<'_>,
+        object: &Object,
+        facts: &DeploymentFacts,
+    ) {
         let count = facts.status.collision_count;
         let hash = with_collision_count(Fnv1a(facts.spec.template.hash_state), count);
         let deployment = world.cluster().names.text(object.meta.name);
@@ -182,12 +206,12 @@ impl HashEvents {
         );
         (self.frame.progress, self.frame.pipeline.sum) = (Progress::Hashed, hash.sum);
         let sum = hash.sum.to_string();
-        self.add(at, "hashed", &sum, |lang| {
+        self.add(world_at, "hashed", &sum, |lang| {
             tr!(lang, hash_event_hashed, counted = count.is_some(), sum = sum)
         });
         (self.frame.progress, self.frame.pipeline.name) = (Progress::Named, name.clone());
         self.frame.pipeline.note = format!("{HASH_LABEL}: {}", hash.label(world.config().minor));
-        self.add(at, "named", &name, |lang| {
+        self.add(world_at, "named", &name, |lang| {
             tr!(lang, hash_event_named, name = name)
         });
     }
@@ -205,44 +229,46 @@ impl HashEvents {
         &mut self.events[index].0
     }
 
-    fn find(&self, stored: &PodTemplate) -> Option<&KnownTemplate> {
-        let mut equal = self
+    fn find_template(&self, stored: &PodTemplate) -> Option<&KnownTemplate> {
+        let mut same_digest = self
             .templates
             .iter()
-            .filter(|known| known.digest == stored.content);
-        equal.find(|known| known.prepared.dump_state().0 == stored.hash_state)
+            .filter(|known_template| known_template.digest == stored.content);
+        same_digest.find(|known_template| known_template.prepared.dump_state().0 == stored.hash_state)
     }
 
     /// The Deployment's ReplicaSets, oldest first.
     fn replica_sets(&self, world: &World, owner: &Object, facts: &DeploymentFacts) -> Vec<ReplicaSet> {
         let names = &world.cluster().names;
         let label = names.find(HASH_LABEL).unwrap_or(Name::EMPTY);
-        let owned = world
-            .api()
-            .objects()
-            .filter(|set| controller_of(set).is_some_and(|reference| reference.uid == owner.meta.uid));
-        let mut owned: Vec<_> = owned.collect();
-        owned.sort_by_key(|set| set.meta.creation_timestamp);
-        let image = |set: &ReplicaSetFacts| {
+        let owned_objects = world.api().objects().filter(|replica_set| {
+            controller_of(replica_set).is_some_and(|reference| reference.uid == owner.meta.uid)
+        });
+        let mut owned_objects: Vec<_> = owned_objects.collect();
+        owned_objects.sort_by_key(|replica_set| replica_set.meta.creation_timestamp);
+        let image = |replica_set: &ReplicaSetFacts| {
             let containers = self
-                .find(&set.spec.template)?
+                .find_template(&replica_set.spec.template)?
                 .template
                 .value()
                 .at(&["spec", "containers"])?;
             Some(containers.elements().first()?.get("image")?.as_text()?.to_owned())
         };
-        let sets = owned.into_iter().filter_map(|object| {
-            let Facts::ReplicaSet(set) = &object.facts else {
+        let replica_sets = owned_objects.into_iter().filter_map(|object| {
+            let Facts::ReplicaSet(replica_set) = &object.facts else {
                 return None;
             };
             Some(ReplicaSet {
                 subject: subject_of(world.cluster(), object),
                 name: names.text(object.meta.name).to_owned(),
-                image: image(set).unwrap_or_default(),
-                replicas: set.spec.replicas,
-                is_current: set.spec.template.equals_ignoring(&facts.spec.template, label),
+                image: image(replica_set).unwrap_or_default(),
+                replicas: replica_set.spec.replicas,
+                is_current: replica_set
+                    .spec
+                    .template
+                    .equals_ignoring(&facts.spec.template, label),
             })
         });
-        sets.collect()
+        replica_sets.collect()
     }
 }

@@ -8,7 +8,7 @@ pub(super) const DIGITS: usize = 10;
 /// In a viewport at least this wide, headings have a column of their own.
 const MIN_WIDTH_FOR_HEADING_COLUMN: f64 = 540.0;
 const MAX_ZOOM: f64 = 1.8;
-const MIN_SET_WIDTH: f64 = 200.0;
+const MIN_REPLICA_SET_WIDTH: f64 = 200.0;
 
 /// The places and text sizes of everything in the picture. They do not depend on the content.
 pub(super) struct Layout {
@@ -17,9 +17,9 @@ pub(super) struct Layout {
     pub is_wide: bool,
     pub interactive: bool,
     /// The font size of labels and excerpts.
-    pub size: f64,
+    pub font_size: f64,
     /// The font size of digits and of the name.
-    pub large_size: f64,
+    pub large_font_size: f64,
     pub line_height: f64,
     /// The space between the border of a step's box and its text.
     pub padding: f64,
@@ -37,27 +37,28 @@ pub(super) struct Layout {
     pub hash: Rect,
     pub name: Rect,
     /// The box of each ReplicaSet.
-    pub sets: Vec<Rect>,
+    pub replica_sets: Vec<Rect>,
 }
 
 impl Layout {
-    /// The largest layout that fits. If `sets` is given, it has room for that many ReplicaSets and for a title.
-    pub(super) fn new(viewport: Viewport, sets: Option<usize>) -> Self {
+    /// The largest layout that fits. If `replica_set_count` is given, it reserves space for that many ReplicaSets and
+    /// for a title.
+    pub(super) fn new(viewport: Viewport, replica_set_count: Option<usize>) -> Self {
         let Some(height) = viewport.height else {
-            return Self::zoomed(viewport, sets, 0.0, 0.0);
+            return Self::zoomed(viewport, replica_set_count, 0.0, 0.0);
         };
         let mut zoom = (viewport.width / 560.0).min(MAX_ZOOM);
-        while zoom > 0.0 && Self::zoomed(viewport, sets, zoom, 0.0).height > height {
+        while zoom > 0.0 && Self::zoomed(viewport, replica_set_count, zoom, 0.0).height > height {
             zoom = (zoom - 0.05).max(0.0);
         }
-        let spare = (height - Self::zoomed(viewport, sets, zoom, 0.0).height).max(0.0);
-        let mut layout = Self::zoomed(viewport, sets, zoom, spare);
+        let spare_height = (height - Self::zoomed(viewport, replica_set_count, zoom, 0.0).height).max(0.0);
+        let mut layout = Self::zoomed(viewport, replica_set_count, zoom, spare_height);
         layout.height = layout.height.max(height);
         layout
     }
 
-    /// `zoom` is 0 for the compact layout. The `spare` height widens the gaps, and then the panel's margins.
-    fn zoomed(viewport: Viewport, sets: Option<usize>, zoom: f64, spare: f64) -> Self {
+    /// `zoom` is 0 for the compact layout. `spare_height` widens the gaps, and then the panel's margins.
+    fn zoomed(viewport: Viewport, replica_set_count: Option<usize>, zoom: f64, spare_height: f64) -> Self {
         let grow = |base: f64, rate: f64| (base + rate * zoom).round();
         let (width, is_wide) = (viewport.width, viewport.width >= MIN_WIDTH_FOR_HEADING_COLUMN);
         let margin = match (viewport.interactive, is_wide) {
@@ -65,24 +66,25 @@ impl Layout {
             (true, false) => 12.0,
             (true, true) => 20.0,
         };
-        let size = grow(if viewport.height.is_some() { 13.0 } else { 12.0 }, 1.8);
-        let (line_height, padding, pill_height) = ((size * 1.4).round(), grow(5.0, 6.0), grow(20.0, 6.0));
-        let extra_gap = (spare / 5.0).min(24.0).floor();
+        let font_size = grow(if viewport.height.is_some() { 13.0 } else { 12.0 }, 1.8);
+        let (line_height, padding, pill_height) =
+            ((font_size * 1.4).round(), grow(5.0, 6.0), grow(20.0, 6.0));
+        let extra_gap = (spare_height / 5.0).min(24.0).floor();
         let gap = pill_height + grow(6.0, 14.0) + extra_gap;
         let inset = if is_wide { grow(12.0, 10.0) } else { grow(7.0, 6.0) };
-        let vertical_inset = grow(8.0, 12.0) + ((spare - 4.0 * extra_gap) / 2.0).floor();
+        let vertical_inset = grow(8.0, 12.0) + ((spare_height - 4.0 * extra_gap) / 2.0).floor();
 
         let heading_x = margin + inset;
-        let x = heading_x + if is_wide { size * 10.5 } else { 0.0 };
+        let x = heading_x + if is_wide { font_size * 10.5 } else { 0.0 };
         let card_width = width - heading_x - x;
-        let top = match sets {
+        let top = match replica_set_count {
             Some(_) => line_height + grow(4.0, 6.0),
             None => 4.0,
         };
         let mut y = top + vertical_inset;
-        let mut place = |before: f64, width: f64, height: f64| {
-            let rect = Rect::new(x, y + before, width, height);
-            y += before + height;
+        let mut place = |gap_above: f64, width: f64, height: f64| {
+            let rect = Rect::new(x, y + gap_above, width, height);
+            y += gap_above + height;
             rect
         };
         let template = match is_wide {
@@ -92,25 +94,29 @@ impl Layout {
         let text_rows = 2.0 + (2.0 * zoom + 0.2).floor();
         let text = place(gap, card_width, text_rows * line_height + 2.0 * padding);
         // The tiles leave room for the table of digits, unless that would make them too small.
-        let beside_table = (card_width - size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
-        let max_tile_size = if beside_table >= size * 2.0 {
-            beside_table
+        let tile_size_beside_table = (card_width - font_size * 14.0 - 16.0) / DIGITS as f64 - 4.0;
+        let max_tile_size = if tile_size_beside_table >= font_size * 2.0 {
+            tile_size_beside_table
         } else {
             card_width / DIGITS as f64
         };
-        let tile = grow(24.0, 22.0).min(max_tile_size.floor());
+        let tile_size = grow(24.0, 22.0).min(max_tile_size.floor());
         let row_width = match is_wide {
-            true => card_width.min((tile + 4.0) * DIGITS as f64),
+            true => card_width.min((tile_size + 4.0) * DIGITS as f64),
             false => card_width,
         };
-        let sum = place(gap, row_width, tile);
-        let hash = place(if is_wide { (gap * 0.65).round() } else { gap }, row_width, tile);
+        let sum = place(gap, row_width, tile_size);
+        let hash = place(
+            if is_wide { (gap * 0.65).round() } else { gap },
+            row_width,
+            tile_size,
+        );
         let name = place(gap, card_width, grow(30.0, 28.0));
         let panel = Rect::new(margin, top, width - 2.0 * margin, y + vertical_inset - top);
 
-        let count = sets.unwrap_or(0);
+        let count = replica_set_count.unwrap_or(0);
         let columns = match is_wide {
-            true => ((panel.width / MIN_SET_WIDTH) as usize).min(count.max(2)),
+            true => ((panel.width / MIN_REPLICA_SET_WIDTH) as usize).min(count.max(2)),
             false => 1,
         };
         let (spacing, lines) = if is_wide { (12.0, 3.0) } else { (4.0, 2.0) };
@@ -122,15 +128,15 @@ impl Layout {
             let y = sets_top + (index / columns) as f64 * (set_height + spacing);
             Rect::new(x, y, set_width, set_height)
         };
-        let sets: Vec<_> = (0..count).map(place_set).collect();
-        let last = sets.last().unwrap_or(&panel);
+        let replica_sets: Vec<_> = (0..count).map(place_set).collect();
+        let last = replica_sets.last().unwrap_or(&panel);
         Layout {
             width,
             height: last.y + last.height + if viewport.interactive { 12.0 } else { 2.0 },
             is_wide,
             interactive: viewport.interactive,
-            size,
-            large_size: grow(14.0, if is_wide { 11.0 } else { 8.0 }).min((tile * 0.65).round()),
+            font_size,
+            large_font_size: grow(14.0, if is_wide { 11.0 } else { 8.0 }).min((tile_size * 0.65).round()),
             line_height,
             padding,
             pill_height,
@@ -142,7 +148,7 @@ impl Layout {
             sum,
             hash,
             name,
-            sets,
+            replica_sets,
         }
     }
 

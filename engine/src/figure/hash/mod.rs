@@ -25,40 +25,40 @@ use painter::HashPainter;
 pub fn scenario_objects(source: Source<'_>) -> Option<String> {
     let scenario = with_actions(source, Vec::new())?;
     let list = |field| scenario[field].as_array().into_iter().flatten();
-    let written = list("actions").filter_map(|action| action.get("create").or(action.get("update")));
-    serde_json::to_string(&list("objects").chain(written).collect::<Vec<_>>()).ok()
+    let written_objects = list("actions").filter_map(|action| action.get("create").or(action.get("update")));
+    serde_json::to_string(&list("objects").chain(written_objects).collect::<Vec<_>>()).ok()
 }
 
-pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    let (file, mut log) = (finished.file, HashEvents::default());
+pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    let (file, mut log) = (finished_run.file, HashEvents::default());
     let source = |text| Source {
         name: &file.name,
         bytes: String::as_bytes(text),
     };
-    let inline = scenario_objects(source(&file.text));
-    let objects = inline
+    let inline_objects = scenario_objects(source(&file.text));
+    let objects = inline_objects
         .iter()
         .chain(file.files.values())
         .flat_map(|text| read_templates(&[source(text)], Limits::default()));
     log.templates.extend(objects.flatten().filter_map(|object| {
         let template = object.template.ok()?.without_hash_label();
-        let prepared = prepare(&template, form_of(&template), finished.scenario.config.minor).ok()?;
+        let prepared = prepare(&template, form_of(&template), finished_run.scenario.config.minor).ok()?;
         Some(KnownTemplate {
             digest: prepared.content_digest(),
             template,
             prepared,
         })
     }));
-    finished.run.seek(0)?;
-    log.observe((0, finished.run.world()));
-    finished.replay(|step| log.record(step))?;
+    finished_run.run.seek(0)?;
+    log.observe((0, finished_run.run.world()));
+    finished_run.replay(|step| log.record(step))?;
     let (events, mut frames): (Vec<_>, Vec<_>) = log.events.into_iter().unzip();
     let first = frames.first().ok_or(FigureError::NothingToShow(Lens::Hash))?;
     frames.insert(0, first.clone());
-    finished.replace_events(
+    finished_run.replace_events(
         |lang| tr!(lang, hash_event_start).into(),
         events.into_iter(),
-        |lang| tr!(lang, hash_event_end, count = log.frame.sets.len()),
+        |lang| tr!(lang, hash_event_end, count = log.frame.replica_sets.len()),
     );
     frames.push(log.frame);
     Ok(HashPainter { frames })

@@ -3,7 +3,7 @@
 use super::events::Frame;
 use super::layout::Layout;
 use super::replica_sets::draw_replica_sets;
-use super::shapes::{Style, label, pill};
+use super::shapes::{Style, add_pill, label};
 use super::steps::{NAME_KEY, Progress, draw_steps};
 use crate::events::KeyEvent;
 use crate::figure::Viewport;
@@ -26,7 +26,10 @@ pub(super) struct HashPainter {
 
 impl HashPainter {
     fn layout(&self, viewport: Viewport) -> Layout {
-        Layout::new(viewport, self.frames.iter().map(|frame| frame.sets.len()).max())
+        Layout::new(
+            viewport,
+            self.frames.iter().map(|frame| frame.replica_sets.len()).max(),
+        )
     }
 
     /// Draws the state before the event `index`, with a CREATE label over the ReplicaSet that has the computed name.
@@ -39,23 +42,27 @@ impl HashPainter {
     ) -> Option<Drawing> {
         let (frame, layout) = (&self.frames[index], self.layout(viewport));
         let target = frame
-            .sets
+            .replica_sets
             .iter()
-            .position(|set| set.name == frame.pipeline.name)?;
-        let (set, width, height) = (layout.sets[target], layout.size * 6.5, layout.pill_height);
+            .position(|replica_set| replica_set.name == frame.pipeline.name)?;
+        let (target_rect, width, height) = (
+            layout.replica_sets[target],
+            layout.font_size * 6.5,
+            layout.pill_height,
+        );
         let rect = Rect::new(
-            set.x + (set.width - width) / 2.0,
-            set.y + (set.height - height) / 2.0,
+            target_rect.x + (target_rect.width - width) / 2.0,
+            target_rect.y + (target_rect.height - height) / 2.0,
             width,
             height,
         );
         let mut drawing = self.draw(index - 1, &events[index - 1], viewport, lang);
-        pill(
+        add_pill(
             &mut drawing,
             "request",
             rect,
             "CREATE",
-            layout.size,
+            layout.font_size,
             Style::REQUEST,
         )
         .enter_from(NAME_KEY);
@@ -67,7 +74,7 @@ impl Painter for HashPainter {
     fn draw(&self, index: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
         let (frame, layout) = (&self.frames[index], self.layout(viewport));
         let mut drawing = Drawing::new(layout.width, layout.height);
-        let (panel, size, middle) = (layout.panel, layout.size + 1.0, layout.line_height / 2.0);
+        let (panel, size, middle) = (layout.panel, layout.font_size + 1.0, layout.line_height / 2.0);
         let title = fit(&frame.deployment, size * 1.14, panel.width - 7.0 * size);
         drawing
             .group("title", panel.x, 0.0)
@@ -77,7 +84,7 @@ impl Painter for HashPainter {
             .group("clock", panel.x + panel.width - 2.0, 0.0)
             .describe("", tr!(lang, figure_time, time = time))
             .text(
-                label(&time, 0.0, middle, layout.size, Ink::Heading)
+                label(&time, 0.0, middle, layout.font_size, Ink::Heading)
                     .bold()
                     .right(),
             );

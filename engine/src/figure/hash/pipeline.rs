@@ -8,8 +8,8 @@ use kubeloupe_core::hash::{Template, Value};
 use kubeloupe_formats::text::Lang;
 use std::collections::BTreeSet;
 
-/// How many template fields are kept, and how many characters of each excerpt of the hashed text. No picture has room
-/// for more.
+/// How many template fields are kept, and how many characters of each excerpt of the hashed text. No picture can show
+/// more.
 const MAX_FIELDS: usize = 12;
 const MAX_EXCERPT_CHARS: usize = 600;
 /// The most occurrences of a field's value that are checked when searching the hashed text for that field.
@@ -26,7 +26,7 @@ pub struct HashPipeline {
     /// The part of the hashed text to highlight, and the text that follows it. That part is a changed field or, if no
     /// field changed, the first image.
     pub(super) focus: Option<(String, String)>,
-    pub(super) bytes: usize,
+    pub(super) byte_count: usize,
     /// `status.collisionCount`.
     pub collision_count: Option<i32>,
     /// The 32-bit FNV sum of the hashed text.
@@ -37,7 +37,7 @@ pub struct HashPipeline {
     pub kind: Option<&'static str>,
     /// The Kubernetes version `1.minor` that computes the hash.
     pub minor: Option<u32>,
-    /// A remark beside the name.
+    /// Text that is shown beside the name.
     pub note: String,
 }
 
@@ -61,7 +61,7 @@ impl HashPipeline {
             field_count,
             head: excerpt(text),
             focus: focus.map(|(start, end)| (excerpt(&text[start..end]), excerpt(&text[end..]))),
-            bytes: text.len(),
+            byte_count: text.len(),
             ..HashPipeline::default()
         }
     }
@@ -72,7 +72,7 @@ impl HashPipeline {
     }
 
     /// Like [`Self::drawing`], for any viewport. An interactive drawing has the controls `versions`, `input`,
-    /// `collision` and, if there is room, `encoding`.
+    /// `collision` and, if it fits, `encoding`.
     pub fn draw_in(&self, viewport: Viewport, lang: Lang) -> Drawing {
         let layout = Layout::new(viewport, None);
         let mut drawing = Drawing::new(layout.width, layout.height);
@@ -111,8 +111,8 @@ fn find_field(text: &str, key: &str, value: &str) -> Option<(usize, usize)> {
             let start = text[..index]
                 .rfind([' ', '{', ','])
                 .map_or(0, |delimiter| delimiter + 1);
-            let is_named = text[start..index].to_ascii_lowercase().contains(&key);
-            is_named.then_some((start, index + value.len()))
+            let has_key = text[start..index].to_ascii_lowercase().contains(&key);
+            has_key.then_some((start, index + value.len()))
         })
 }
 

@@ -40,7 +40,7 @@ impl Style {
 }
 
 /// Adds a group at the corner of `rect`, with a rounded box of its size.
-pub(super) fn card<'d>(
+pub(super) fn add_card<'d>(
     drawing: &'d mut Drawing,
     key: &str,
     rect: Rect,
@@ -54,7 +54,7 @@ pub(super) fn card<'d>(
 }
 
 /// Adds a card with fully rounded ends and centred text.
-pub(super) fn pill<'d>(
+pub(super) fn add_pill<'d>(
     drawing: &'d mut Drawing,
     key: &str,
     rect: Rect,
@@ -62,7 +62,7 @@ pub(super) fn pill<'d>(
     size: f64,
     style: Style,
 ) -> &'d mut Group {
-    let group = card(drawing, key, rect, rect.height / 2.0, style);
+    let group = add_card(drawing, key, rect, rect.height / 2.0, style);
     group.text(label(text, rect.width / 2.0, rect.height / 2.0, size, style.ink).centred());
     group
 }
@@ -73,11 +73,11 @@ pub(super) fn label(text: &str, x: f64, middle: f64, size: f64, ink: Ink) -> Lin
 }
 
 /// Draws a downward arrow from `from` to `to`.
-pub(super) fn arrow(pen: &mut Group, from: Point, to: Point, ink: Ink) {
+pub(super) fn draw_arrow(group: &mut Group, from: Point, to: Point, ink: Ink) {
     let base = Point::new(to.x, to.y - 6.0);
     let middle = (from.y + base.y) / 2.0;
     let shaft = PathSegment::Curve(Point::new(from.x, middle), Point::new(to.x, middle), base);
-    pen.path(
+    group.path(
         &[PathSegment::Move(from), shaft],
         None,
         Some(Stroke::new(ink, 1.5)),
@@ -89,7 +89,7 @@ pub(super) fn arrow(pen: &mut Group, from: Point, to: Point, ink: Ink) {
         corner(4.0),
         PathSegment::Close,
     ];
-    pen.path(&head, Some(ink), None);
+    group.path(&head, Some(ink), None);
 }
 
 pub(super) fn mono_width(text: &str, size: f64) -> f64 {
@@ -98,10 +98,10 @@ pub(super) fn mono_width(text: &str, size: f64) -> f64 {
 
 /// Splits off as much monospaced text as fits into `width`.
 pub(super) fn split_mono(text: &str, size: f64, width: f64) -> (&str, &str) {
-    let mut used = 0.0;
+    let mut used_width = 0.0;
     let overflow = text.char_indices().find(|(_, character)| {
-        used += character.width().unwrap_or(1) as f64 * size * MONO_ADVANCE;
-        used > width + 0.01
+        used_width += character.width().unwrap_or(1) as f64 * size * MONO_ADVANCE;
+        used_width > width + 0.01
     });
     text.split_at(overflow.map_or(text.len(), |(index, _)| index))
 }
@@ -109,7 +109,7 @@ pub(super) fn split_mono(text: &str, size: f64, width: f64) -> (&str, &str) {
 /// Truncates monospaced text to `width`, with an ellipsis.
 pub(super) fn truncate_mono(text: &str, size: f64, width: f64) -> String {
     match split_mono(text, size, width) {
-        (all, "") => all.to_owned(),
+        (full_text, "") => full_text.to_owned(),
         _ => format!("{}…", split_mono(text, size, width - size * MONO_ADVANCE).0),
     }
 }

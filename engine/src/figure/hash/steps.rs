@@ -3,7 +3,7 @@
 
 use super::HashPipeline;
 use super::layout::Layout;
-use super::shapes::{Style, arrow, card, label, mono_width, pill, split_mono, truncate_mono};
+use super::shapes::{Style, add_card, add_pill, draw_arrow, label, mono_width, split_mono, truncate_mono};
 use crate::picture::{Drawing, Group, Ink, Pen, Point, Rect, text_width};
 use kubeloupe_formats::text::Lang;
 use std::cmp::Ordering;
@@ -42,13 +42,13 @@ pub(super) fn draw_steps(
     drawing
         .group("panel", 0.0, 0.0)
         .rect(layout.panel, 14.0, Some(Ink::Sunk), None);
-    steps.headings(drawing);
-    steps.template(drawing);
-    steps.text(drawing);
-    steps.digit_table(drawing);
-    steps.name(drawing);
-    steps.tiles(drawing);
-    steps.parameters(drawing);
+    steps.draw_headings(drawing);
+    steps.draw_template(drawing);
+    steps.draw_text(drawing);
+    steps.draw_digit_table(drawing);
+    steps.draw_name(drawing);
+    steps.draw_tiles(drawing);
+    steps.draw_parameters(drawing);
 }
 
 pub(super) struct Steps<'a> {
@@ -75,10 +75,10 @@ impl Steps<'_> {
     }
 
     /// Draws each step's heading and the arrow that leads to it.
-    fn headings(&self, drawing: &mut Drawing) {
-        let (layout, lang, size) = (self.layout, self.lang, self.layout.size);
+    fn draw_headings(&self, drawing: &mut Drawing) {
+        let (layout, lang, size) = (self.layout, self.lang, self.layout.font_size);
         let bytes = match self.progress >= Progress::Serialized {
-            true => tr!(lang, hash_figure_bytes, count = self.pipeline.bytes),
+            true => tr!(lang, hash_figure_bytes, count = self.pipeline.byte_count),
             false => String::new(),
         };
         // In the wide layout, the kind goes on a second line of the heading, because it can be long.
@@ -94,7 +94,7 @@ impl Steps<'_> {
             (layout.hash, tr!(lang, hash_figure_hash), ""),
             (layout.name, name, kind),
         ];
-        let pen = drawing.group("headings", 0.0, 0.0);
+        let group = drawing.group("headings", 0.0, 0.0);
         let mut previous_bottom = None;
         for (rect, heading, note) in steps {
             let (x, middle) = match (layout.is_wide, previous_bottom) {
@@ -106,17 +106,17 @@ impl Steps<'_> {
                 (false, None) => (rect.x, rect.y - layout.line_height / 2.0 - 4.0),
                 (false, Some(_)) => (rect.x + 20.0, rect.y - layout.gap / 2.0),
             };
-            pen.text(label(heading, x, middle, size + 1.0, Ink::Text).bold());
+            group.text(label(heading, x, middle, size + 1.0, Ink::Text).bold());
             if layout.is_wide && !note.is_empty() {
-                pen.text(label(note, x, middle + layout.line_height, size, Ink::Kind));
+                group.text(label(note, x, middle + layout.line_height, size, Ink::Kind));
             }
             if let Some(top) = previous_bottom.replace(rect.y + rect.height) {
                 let digits = self.pipeline.sum.to_string().len();
                 let is_per_digit = layout.is_wide && rect == layout.hash && self.progress >= Progress::Named;
                 for index in 0..if is_per_digit { digits } else { 1 } {
                     let x = layout.arrow_x() + Layout::tile(layout.sum, index).x - layout.sum.x;
-                    arrow(
-                        pen,
+                    draw_arrow(
+                        group,
                         Point::new(x, top + 4.0),
                         Point::new(x, rect.y - 4.0),
                         Ink::Kind,
@@ -127,12 +127,12 @@ impl Steps<'_> {
     }
 
     /// Draws as many template fields as fit, and the number of omitted fields.
-    fn template(&self, drawing: &mut Drawing) {
-        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
+    fn draw_template(&self, drawing: &mut Drawing) {
+        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.font_size);
         let (rect, padding, height) = (layout.template, layout.padding, layout.pill_height);
-        let pen = card(drawing, "template", rect, RADIUS, self.style(Progress::Template));
+        let group = add_card(drawing, "template", rect, RADIUS, self.style(Progress::Template));
         let right = rect.width - padding - 2.5 * size;
-        let (mut x, mut y, mut shown) = (padding, padding, Vec::new());
+        let (mut x, mut y, mut visible_fields) = (padding, padding, Vec::new());
         for (field, is_changed) in &pipeline.fields {
             let text = truncate_mono(field, size, right - padding - size);
             let width = mono_width(&text, size) + size;
@@ -147,29 +147,33 @@ impl Steps<'_> {
             } else {
                 (Ink::Sunk, Ink::Text)
             };
-            pen.rect(Rect::new(x, y, width, height), 6.0, Some(fill), None);
-            pen.text(
+            group.rect(Rect::new(x, y, width, height), 6.0, Some(fill), None);
+            group.text(
                 label(&text, x + width / 2.0, y + height / 2.0, size, ink)
                     .mono()
                     .centred(),
             );
             x += width + 6.0;
-            shown.push(text);
+            visible_fields.push(text);
         }
-        if pipeline.field_count > shown.len() {
-            let more = format!("+{}", pipeline.field_count - shown.len());
-            pen.text(label(&more, x, y + height / 2.0, size, Ink::Kind));
+        if pipeline.field_count > visible_fields.len() {
+            let overflow_label = format!("+{}", pipeline.field_count - visible_fields.len());
+            group.text(label(&overflow_label, x, y + height / 2.0, size, Ink::Kind));
         }
-        pen.describe(
+        group.describe(
             "",
-            format!("{}: {}", tr!(self.lang, hash_figure_template), shown.join(", ")),
+            format!(
+                "{}: {}",
+                tr!(self.lang, hash_figure_template),
+                visible_fields.join(", ")
+            ),
         );
     }
 
     /// Draws the start of the text, and below it the part with the highlighted field.
-    fn text(&self, drawing: &mut Drawing) {
-        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.size);
-        let pen = card(
+    fn draw_text(&self, drawing: &mut Drawing) {
+        let (layout, pipeline, size) = (self.layout, self.pipeline, self.layout.font_size);
+        let group = add_card(
             drawing,
             "text",
             layout.text,
@@ -179,18 +183,18 @@ impl Steps<'_> {
         if self.progress < Progress::Serialized {
             return;
         }
-        let bytes = tr!(self.lang, hash_figure_bytes, count = pipeline.bytes);
-        pen.describe("", format!("{}: {bytes}", tr!(self.lang, hash_figure_text)));
+        let bytes = tr!(self.lang, hash_figure_bytes, count = pipeline.byte_count);
+        group.describe("", format!("{}: {bytes}", tr!(self.lang, hash_figure_text)));
         let rows = ((layout.text.height - 2.0 * layout.padding) / layout.line_height).round() as usize;
         let focus_row = if pipeline.focus.is_some() { rows / 2 } else { rows };
         let (left, mut rest) = (layout.padding + 4.0, pipeline.head.as_str());
         for row in 0..rows {
             let (mut x, middle) = (left, layout.padding + (row as f64 + 0.5) * layout.line_height);
             let remaining_width = |x: f64| layout.text.width - left - x;
-            if let Some((field, after)) = pipeline.focus.as_ref().filter(|_| row == focus_row) {
+            if let Some((field, following_text)) = pipeline.focus.as_ref().filter(|_| row == focus_row) {
                 let field = truncate_mono(field, size, remaining_width(x) - size);
-                pen.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
-                (x, rest) = (x + mono_width(&field, size), after.as_str());
+                group.text(label(&field, x, middle, size, Ink::Accent).mono().bold());
+                (x, rest) = (x + mono_width(&field, size), following_text.as_str());
             }
             let (line, remainder) = split_mono(rest, size, remaining_width(x));
             let is_last = row + 1 == rows || row + 1 == focus_row;
@@ -199,14 +203,14 @@ impl Steps<'_> {
             } else {
                 line.to_owned()
             };
-            pen.text(label(&line, x, middle, size, Ink::Kind).mono());
+            group.text(label(&line, x, middle, size, Ink::Kind).mono());
             rest = remainder;
         }
-        self.card_control(drawing, "input", layout.text, tr!(self.lang, hash_figure_text));
+        self.add_card_control(drawing, "input", layout.text, tr!(self.lang, hash_figure_text));
     }
 
-    fn name(&self, drawing: &mut Drawing) {
-        let (layout, name, size) = (self.layout, &self.pipeline.name, self.layout.large_size);
+    fn draw_name(&self, drawing: &mut Drawing) {
+        let (layout, name, size) = (self.layout, &self.pipeline.name, self.layout.large_font_size);
         let (style, ink, note) = match self.progress {
             Progress::Collided => (Style::ERROR, Ink::Deleted, tr!(self.lang, hash_figure_taken)),
             _ => (
@@ -215,32 +219,32 @@ impl Steps<'_> {
                 self.pipeline.note.as_str(),
             ),
         };
-        let pen = card(drawing, NAME_KEY, layout.name, RADIUS, style);
+        let group = add_card(drawing, NAME_KEY, layout.name, RADIUS, style);
         if self.progress < Progress::Named {
             return;
         }
-        pen.describe("", format!("{}: {name}", self.name_heading()));
+        group.describe("", format!("{}: {name}", self.name_heading()));
         let (prefix, hash) = name.split_at(name.rfind('-').map_or(0, |dash| dash + 1));
         let (left, middle) = (layout.padding + 4.0, layout.name.height / 2.0);
         let right = layout.name.width - left;
         let prefix = truncate_mono(prefix, size, right - left - mono_width(hash, size));
         // The name's prefix and the hash are both anchored at the point where they meet, so that they join in any font.
         let join_x = left + mono_width(&prefix, size);
-        pen.text(
+        group.text(
             label(&prefix, join_x, middle, size, Ink::Text)
                 .mono()
                 .bold()
                 .right(),
         );
-        pen.text(label(hash, join_x, middle, size, ink).mono().bold());
-        if join_x + mono_width(hash, size) + 12.0 + text_width(note, layout.size) <= right {
+        group.text(label(hash, join_x, middle, size, ink).mono().bold());
+        if join_x + mono_width(hash, size) + 12.0 + text_width(note, layout.font_size) <= right {
             let ink = if style == Style::ERROR { ink } else { Ink::Kind };
-            pen.text(label(note, right, middle, layout.size, ink).right());
+            group.text(label(note, right, middle, layout.font_size, ink).right());
         }
     }
 
     /// Draws the Kubernetes version and `collisionCount` beside the arrows that they affect.
-    fn parameters(&self, drawing: &mut Drawing) {
+    fn draw_parameters(&self, drawing: &mut Drawing) {
         let (pipeline, lang) = (self.pipeline, self.lang);
         let (format, function) = match pipeline.is_revision_data() {
             true => (tr!(lang, hash_figure_json), "FNV-1"),
@@ -248,7 +252,7 @@ impl Steps<'_> {
         };
         if let Some(minor) = pipeline.minor {
             let version = format!("Kubernetes 1.{minor}");
-            let pen = self.parameter(
+            let group = self.draw_parameter(
                 drawing,
                 "version",
                 self.layout.text,
@@ -256,7 +260,7 @@ impl Steps<'_> {
                 format,
                 Style::PLAIN,
             );
-            self.pill_control(pen, "versions", version);
+            self.add_pill_control(group, "versions", version);
         }
         let (count, explanation) = match pipeline.collision_count {
             Some(count) if self.progress == Progress::Collided => {
@@ -277,15 +281,15 @@ impl Steps<'_> {
         } else {
             Style::PLAIN
         };
-        let pen = self.parameter(drawing, &count, self.layout.sum, &count, &explanation, style);
+        let group = self.draw_parameter(drawing, &count, self.layout.sum, &count, &explanation, style);
         if self.progress == Progress::Collided {
-            pen.enter_from(NAME_KEY);
+            group.enter_from(NAME_KEY);
         }
-        self.pill_control(pen, "collision", count);
+        self.add_pill_control(group, "collision", count);
     }
 
-    /// Adds a rounded label above `step`, and an explanation beside it if there is room.
-    fn parameter<'d>(
+    /// Adds a rounded label above `step`, and an explanation beside it if that fits.
+    fn draw_parameter<'d>(
         &self,
         drawing: &'d mut Drawing,
         key: &str,
@@ -294,7 +298,7 @@ impl Steps<'_> {
         explanation: &str,
         style: Style,
     ) -> &'d mut Group {
-        let (layout, size) = (self.layout, self.layout.size);
+        let (layout, size) = (self.layout, self.layout.font_size);
         let (width, right) = (
             (text_width(text, size) + 1.5 * size).round(),
             layout.text.x + layout.text.width,
@@ -306,8 +310,8 @@ impl Steps<'_> {
         };
         let middle = step.y - layout.gap / 2.0;
         if layout.is_wide && x + width + 10.0 + text_width(explanation, size) <= right {
-            let pen = drawing.group(format!("about {key}"), x + width + 10.0, middle);
-            pen.text(label(explanation, 0.0, 0.0, size, Ink::Heading));
+            let group = drawing.group(format!("about {key}"), x + width + 10.0, middle);
+            group.text(label(explanation, 0.0, 0.0, size, Ink::Heading));
         }
         let rect = Rect::new(x, middle - layout.pill_height / 2.0, width, layout.pill_height);
         // A label that can be clicked has the colour of a link.
@@ -316,12 +320,12 @@ impl Steps<'_> {
         } else {
             style.ink
         };
-        pill(drawing, key, rect, text, size, Style { ink, ..style })
+        add_pill(drawing, key, rect, text, size, Style { ink, ..style })
     }
 
     /// Adds a button on top of a step's box. The box itself is not the button, because its accessible name would have
     /// to include all of its text.
-    pub(super) fn card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
+    pub(super) fn add_card_control(&self, drawing: &mut Drawing, id: &str, rect: Rect, name: &str) {
         if self.layout.interactive {
             let button = drawing.group(format!("open {id}"), 0.0, 0.0);
             button
@@ -331,7 +335,7 @@ impl Steps<'_> {
         }
     }
 
-    fn pill_control(&self, group: &mut Group, id: &str, label: String) {
+    fn add_pill_control(&self, group: &mut Group, id: &str, label: String) {
         group.describe("", label);
         if self.layout.interactive {
             group.control(id);

@@ -40,7 +40,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
             .describe("", tr!(lang, figure_time, time = time))
             .text(
                 Line::new(&time, 0.0, 0.0, Ink::Text)
-                    .size(layout.text + 1.0)
+                    .size(layout.font_size + 1.0)
                     .bold()
                     .right(),
             );
@@ -58,30 +58,30 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing) {
         tr!(lang, node_cache, stalled = cache.is_stalled),
         tr!(lang, node_breaker, state = state),
     );
-    let pen = drawing.group("cache", layout.margin, 2.0);
-    pen.describe("cache", cache_text.clone());
+    let group = drawing.group("cache", layout.margin, 2.0);
+    group.describe("cache", cache_text.clone());
     let (is_one_row, mut x) = (layout.width - 2.0 * layout.margin >= ONE_ROW_WIDTH, 0.0);
     if is_one_row {
-        x += scene.pill(pen, x, tr!(lang, node_api_server), NEUTRAL);
-        arrow(pen, x, cache.is_stalled);
+        x += scene.draw_pill(group, x, tr!(lang, node_api_server), NEUTRAL);
+        draw_arrow(group, x, cache.is_stalled);
         x += ARROW_WIDTH;
     }
-    x += scene.pill(pen, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
+    x += scene.draw_pill(group, x, &cache_text, if cache.is_stalled { BAD } else { GOOD });
     if is_one_row {
-        arrow(pen, x, false);
+        draw_arrow(group, x, false);
     }
     let (x, y) = if is_one_row {
         (x + ARROW_WIDTH, 0.0)
     } else {
         (0.0, ROW_HEIGHT)
     };
-    let pen = drawing.group("breaker", layout.margin + x, 2.0 + y);
-    scene.pill(pen.describe("", breaker.clone()), 0.0, &breaker, colours);
+    let group = drawing.group("breaker", layout.margin + x, 2.0 + y);
+    scene.draw_pill(group.describe("", breaker.clone()), 0.0, &breaker, colours);
 }
 
 /// An arrow from `x` to the next label, crossed out if `is_broken` is set.
-fn arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
-    let point = |right: f64, down: f64| Point::new(x + right, 11.0 + down);
+fn draw_arrow(pen: &mut impl Pen, x: f64, is_broken: bool) {
+    let point = |dx: f64, dy: f64| Point::new(x + dx, 11.0 + dy);
     let line = |from: Point, to: Point| [PathSegment::Move(from), PathSegment::Line(to)];
     let tip = point(ARROW_WIDTH - 5.0, 0.0);
     let shaft = [

@@ -19,15 +19,15 @@ pub(super) enum Density {
     /// For three or more stacked zones that would not fit otherwise.
     Tight,
     Compact,
-    /// Zones have room for labels, and for a sentence that explains their eviction rate.
-    Roomy,
+    /// Zones have space for labels, and for a sentence that explains their eviction rate.
+    Spacious,
 }
 
 pub(super) struct Layout {
     pub width: f64,
     pub height: f64,
     /// The smallest font size.
-    pub text: f64,
+    pub font_size: f64,
     pub is_interactive: bool,
     /// Whether the viewport has no fixed height, as in a static figure.
     pub is_figure: bool,
@@ -36,7 +36,7 @@ pub(super) struct Layout {
     /// The space between a zone's border and its content.
     pub padding: f64,
     /// The size of every zone.
-    pub zone: Size,
+    pub zone_size: Size,
     /// The area of a zone's nodes, relative to the zone.
     pub body: Rect,
     /// `None` if there are too many nodes to draw, so that each zone shows a count for each state.
@@ -54,7 +54,7 @@ impl Layout {
         let has_enough_detail = |&(detail, ref layout): &(Detail, Layout)| {
             layout.tiles.as_ref().is_none_or(|tiles| tiles.detail >= detail)
         };
-        let layouts = [Detail::Named, Detail::Card].into_iter();
+        let layouts = [Detail::Labelled, Detail::Card].into_iter();
         layouts
             .map(|detail| (detail, Layout::with_legend(history, viewport, lang, detail)))
             .find(has_enough_detail)
@@ -67,13 +67,13 @@ impl Layout {
     /// The top left corner of a zone.
     pub(super) fn origin(&self, zone: usize) -> Point {
         Point::new(
-            self.margin + (zone % self.columns) as f64 * (self.zone.width + self.gap),
-            self.top + (zone / self.columns) as f64 * (self.zone.height + self.gap),
+            self.margin + (zone % self.columns) as f64 * (self.zone_size.width + self.gap),
+            self.top + (zone / self.columns) as f64 * (self.zone_size.height + self.gap),
         )
     }
 
-    pub(super) fn is_roomy(&self) -> bool {
-        self.density == Density::Roomy
+    pub(super) fn is_spacious(&self) -> bool {
+        self.density == Density::Spacious
     }
 
     /// The width of a zone's content.
@@ -83,79 +83,88 @@ impl Layout {
 
     fn with_legend(history: &NodeHistory, viewport: Viewport, lang: Lang, detail: Detail) -> Self {
         let (width, is_interactive, roster) = (viewport.width, viewport.interactive, &history.roster);
-        let text = if viewport.height.is_some() { 13.0 } else { 12.0 };
+        let font_size = if viewport.height.is_some() { 13.0 } else { 12.0 };
         let (margin, gap, min_width) = match (is_interactive, viewport.is_narrow()) {
             (true, false) => (20.0, 16.0, 290.0),
             (true, true) => (12.0, 8.0, 290.0),
             (false, _) => (1.0, 8.0, if viewport.height.is_some() { 260.0 } else { 200.0 }),
         };
-        let (count, inner) = (roster.zones.len().max(1), width - 2.0 * margin);
-        let rows = count.div_ceil((((inner + gap) / (min_width + gap)) as usize).max(1));
+        let (count, inner_width) = (roster.zones.len().max(1), width - 2.0 * margin);
+        let rows = count.div_ceil((((inner_width + gap) / (min_width + gap)) as usize).max(1));
         let columns = count.div_ceil(rows);
-        let zone_width = ((inner + gap) / columns as f64 - gap).floor();
+        let zone_width = ((inner_width + gap) / columns as f64 - gap).floor();
 
-        let largest = roster
+        let max_zone_nodes = roster
             .zones
             .iter()
             .map(|zone| zone.nodes.len())
             .max()
             .unwrap_or(1);
-        let has_tiles = largest <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
-        let detail = if has_tiles { detail } else { Detail::Named };
-        let legend = |drawn| Legend::new(history, lang, detail, drawn, text, inner);
-        let top = header::height(history, is_interactive, inner);
+        let has_tiles = max_zone_nodes <= MAX_TILES.0 && roster.nodes.len() <= MAX_TILES.1;
+        let detail = if has_tiles { detail } else { Detail::Labelled };
+        let legend = |has_leases_and_pods| {
+            Legend::new(history, lang, detail, has_leases_and_pods, font_size, inner_width)
+        };
+        let top = header::height(history, is_interactive, inner_width);
         let bottom = if is_interactive { 6.0 } else { 1.0 };
-        let available = viewport
+        let available_height = viewport
             .height
             .map_or(0.0, |height| height - top - legend((true, true)).height - bottom);
-        let zone_max_height = ((available + gap) / rows as f64 - gap).floor();
+        let zone_max_height = ((available_height + gap) / rows as f64 - gap).floor();
 
         let arrange = |density: Density| {
-            let (padding, above, below) = match density {
+            let (padding, header_height, footer_height) = match density {
                 Density::Tight => (8.0, 47.0, 49.0),
                 Density::Compact => (8.0, 54.0, 64.0),
-                Density::Roomy => (14.0, 88.0, 146.0),
+                Density::Spacious => (14.0, 88.0, 146.0),
             };
             let body_width = zone_width - 2.0 * padding;
-            let tile = TileLayout::min_size(history, largest, body_width, viewport.height.is_none(), density);
-            let needed = match has_tiles {
-                true => TileLayout::min_height(largest, body_width, tile),
+            let min_tile_size = TileLayout::min_size(
+                history,
+                max_zone_nodes,
+                body_width,
+                viewport.height.is_none(),
+                density,
+            );
+            let required_height = match has_tiles {
+                true => TileLayout::min_height(max_zone_nodes, body_width, min_tile_size),
                 false => occurring_marks(history).count() as f64 * COUNT_ROW_HEIGHT,
             };
             let body = Rect::new(
                 padding,
-                above,
+                header_height,
                 body_width,
-                needed.max(zone_max_height - above - below),
+                required_height.max(zone_max_height - header_height - footer_height),
             );
-            (body, tile, above + body.height + below)
+            (body, min_tile_size, header_height + body.height + footer_height)
         };
         let fits = |density| arrange(density).2 <= zone_max_height;
-        let density = if zone_width >= 290.0 && zone_max_height >= 410.0 && fits(Density::Roomy) {
-            Density::Roomy
+        let density = if zone_width >= 290.0 && zone_max_height >= 410.0 && fits(Density::Spacious) {
+            Density::Spacious
         } else if columns == 1 && rows >= 3 && !fits(Density::Compact) {
             Density::Tight
         } else {
             Density::Compact
         };
-        let (body, tile, zone_height) = arrange(density);
+        let (body, min_tile_size, zone_height) = arrange(density);
         let end = top + rows as f64 * (zone_height + gap) - gap;
-        let tiles = has_tiles.then(|| TileLayout::new(history, largest, body, tile, text));
-        let drawn = tiles
+        let tiles =
+            has_tiles.then(|| TileLayout::new(history, max_zone_nodes, body, min_tile_size, font_size));
+        let has_leases_and_pods = tiles
             .as_ref()
             .map(|tiles| (!tiles.leases.is_empty(), tiles.pods.is_some()));
-        let mut legend = legend(drawn.unwrap_or_default());
+        let mut legend = legend(has_leases_and_pods.unwrap_or_default());
         legend.origin = Point::new(margin + 2.0, end);
         Layout {
             width,
             height: (end + legend.height + bottom).max(viewport.height.unwrap_or(0.0)),
-            text,
+            font_size,
             is_interactive,
             is_figure: viewport.height.is_none(),
             density,
             margin,
             padding: body.x,
-            zone: Size {
+            zone_size: Size {
                 width: zone_width,
                 height: zone_height,
             },

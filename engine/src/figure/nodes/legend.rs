@@ -1,6 +1,6 @@
 //! The legend for the symbols in the nodes' boxes, shown if the boxes are too small for labels.
 
-use super::scene::{bar, circle, mark_colours, occurring_marks};
+use super::scene::{draw_bar, draw_circle, mark_colours, occurring_marks};
 use super::tile_layout::Detail;
 use super::{pods, tile};
 use crate::nodes::{Mark, NodeHistory};
@@ -12,7 +12,7 @@ const ROW_HEIGHT: f64 = 19.0;
 pub(super) struct Legend {
     pub origin: Point,
     pub height: f64,
-    size: f64,
+    font_size: f64,
     entries: Vec<(Point, Symbol, &'static str)>,
 }
 
@@ -39,10 +39,10 @@ impl Legend {
         lang: Lang,
         detail: Detail,
         (has_leases, has_pods): (bool, bool),
-        size: f64,
+        font_size: f64,
         width: f64,
     ) -> Self {
-        let has_leases = has_leases && !history.leases.is_empty();
+        let has_leases = has_leases && !history.lease_renewals.is_empty();
         let pods = if has_pods { &history.pods[..] } else { &[] };
         let parts = [
             (has_leases, Symbol::Lease(Ink::Kept), tr!(lang, node_tile_lease)),
@@ -59,43 +59,45 @@ impl Legend {
             ),
         ];
         let marks = occurring_marks(history).filter(|mark| detail == Detail::Small && *mark != Mark::Ready);
-        let all = parts
+        let candidates = parts
             .into_iter()
             .chain(marks.map(|mark| (true, Symbol::Mark(mark), mark.label(lang))));
-        let (mut entries, mut at) = (Vec::new(), Point::new(0.0, 5.0));
-        for (_, symbol, label) in all.filter(|entry| entry.0 && detail != Detail::Named) {
-            let length = (symbol.width() + text_width(label, size)).ceil();
-            if at.x + length > width - 2.0 {
-                at = Point::new(0.0, at.y + ROW_HEIGHT);
+        let (mut entries, mut position) = (Vec::new(), Point::new(0.0, 5.0));
+        for (_, symbol, label) in candidates.filter(|entry| entry.0 && detail != Detail::Labelled) {
+            let length = (symbol.width() + text_width(label, font_size)).ceil();
+            if position.x + length > width - 2.0 {
+                position = Point::new(0.0, position.y + ROW_HEIGHT);
             }
-            entries.push((at, symbol, label));
-            at.x += length + 10.0;
+            entries.push((position, symbol, label));
+            position.x += length + 10.0;
         }
         Legend {
             origin: Point::default(),
             height: if entries.is_empty() {
                 0.0
             } else {
-                at.y + ROW_HEIGHT - 2.0
+                position.y + ROW_HEIGHT - 2.0
             },
-            size,
+            font_size,
             entries,
         }
     }
 
     pub(super) fn draw(&self, drawing: &mut Drawing) {
-        let pen = drawing.group("legend", self.origin.x, self.origin.y);
+        let group = drawing.group("legend", self.origin.x, self.origin.y);
         for &(Point { x, y }, symbol, label) in &self.entries {
             match symbol {
-                Symbol::Lease(ink) => bar(pen, Rect::new(x, y + 6.0, 24.0, 5.0), 0.5, (ink, Ink::Line)),
+                Symbol::Lease(ink) => {
+                    draw_bar(group, Rect::new(x, y + 6.0, 24.0, 5.0), 0.5, (ink, Ink::Line))
+                }
                 Symbol::Pod { is_new } => {
                     let (fill, ink) = if is_new {
                         (pods::NEW_POD_INK, pods::NEW_POD_INK)
                     } else {
                         (Ink::Panel, Ink::Kept)
                     };
-                    circle(
-                        pen,
+                    draw_circle(
+                        group,
                         Point::new(x + 8.0, y + 8.5),
                         6.0,
                         Some(fill),
@@ -104,21 +106,21 @@ impl Legend {
                 }
                 Symbol::Mark(mark) => {
                     let (ink, fill) = mark_colours(mark);
-                    pen.rect(
+                    group.rect(
                         Rect::new(x, y + 1.0, 15.0, 15.0),
                         3.0,
                         Some(fill),
                         Some(Stroke::new(ink, 1.0)),
                     );
-                    pen.text(
+                    group.text(
                         Line::new(mark.symbol(), x + 7.5, y + 13.0, ink)
-                            .size(self.size)
+                            .size(self.font_size)
                             .bold()
                             .centred(),
                     );
                 }
             }
-            pen.text(Line::new(label, x + symbol.width(), y + 13.0, Ink::Heading).size(self.size));
+            group.text(Line::new(label, x + symbol.width(), y + 13.0, Ink::Heading).size(self.font_size));
         }
     }
 }

@@ -2,7 +2,7 @@
 //! *gate*. Each token lets one queued node pass through the gate.
 
 use super::layout::Density;
-use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, circle};
+use super::scene::{BOLD_WIDTH_FACTOR, Scene, WARNING, draw_circle};
 use super::{pods, tile, zone};
 use crate::nodes::{Mark, ZoneSample, describe_rate, taint_rate, whole_seconds};
 use crate::picture::{Drawing, Group, Ink, Line, PathSegment, Pen, Point, Rect, Stroke, fit, text_width};
@@ -10,25 +10,30 @@ use kubeloupe_core::nodes::{Limiter, ZoneState};
 
 /// The rectangle of the queue and the circle of the gate, in the drawing's coordinates.
 struct Geometry {
-    lane: Rect,
+    queue_rect: Rect,
     gate: Point,
     radius: f64,
 }
 
 impl Geometry {
-    fn of(scene: &Scene<'_>, zone: usize) -> Self {
+    fn new(scene: &Scene<'_>, zone: usize) -> Self {
         let (layout, origin) = (scene.layout, scene.layout.origin(zone));
-        let (above, height, radius, arrow) = match layout.density {
+        let (top_margin, height, radius, arrow_width) = match layout.density {
             Density::Tight => (5.0, 26.0, 14.0, 16.0),
             Density::Compact => (8.0, 32.0, 18.0, 16.0),
-            Density::Roomy => (34.0, 48.0, 29.0, 24.0),
+            Density::Spacious => (34.0, 48.0, 29.0, 24.0),
         };
         let (x, y) = (
             origin.x + layout.padding,
-            origin.y + layout.body.y + layout.body.height + above,
+            origin.y + layout.body.y + layout.body.height + top_margin,
         );
         Geometry {
-            lane: Rect::new(x, y, layout.inner_width() - 2.0 * radius - arrow - 2.0, height),
+            queue_rect: Rect::new(
+                x,
+                y,
+                layout.inner_width() - 2.0 * radius - arrow_width - 2.0,
+                height,
+            ),
             gate: Point::new(x + layout.inner_width() - radius - 2.0, y + height / 2.0),
             radius,
         }
@@ -36,11 +41,18 @@ impl Geometry {
 }
 
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
-    let (layout, lang, Geometry { lane, gate, radius }) =
-        (scene.layout, scene.lang, Geometry::of(scene, zone));
-    let (sample, queued) = (
-        scene.zone(zone, scene.frame.zones),
-        scene.zone(zone, scene.frame.queues).queued,
+    let (
+        layout,
+        lang,
+        Geometry {
+            queue_rect,
+            gate,
+            radius,
+        },
+    ) = (scene.layout, scene.lang, Geometry::new(scene, zone));
+    let (sample, queued_count) = (
+        scene.zone_sample(zone, scene.frame.zones),
+        scene.zone_sample(zone, scene.frame.queues).queued,
     );
     // Until the controller has seen the zone, draw the limiter that the controller will create for it.
     let limiter = sample
@@ -48,26 +60,26 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         .clone()
         .unwrap_or_else(|| Limiter::bucket(scene.history.flags.eviction_rate.get()));
 
-    let pen = drawing.group(format!("queue:{zone}"), lane.x, lane.y);
-    pen.describe("", tr!(lang, node_queue_described, count = queued));
-    pen.rect(
-        Rect::new(0.0, 0.0, lane.width, lane.height),
+    let group = drawing.group(format!("queue:{zone}"), queue_rect.x, queue_rect.y);
+    group.describe("", tr!(lang, node_queue_described, count = queued_count));
+    group.rect(
+        Rect::new(0.0, 0.0, queue_rect.width, queue_rect.height),
         9.0,
         Some(Ink::Sunk),
         Some(Stroke::new(Ink::Line, 1.0)),
     );
-    let (tip, middle) = (gate.x - radius - lane.x - 5.0, lane.height / 2.0);
+    let (tip, middle) = (gate.x - radius - queue_rect.x - 5.0, queue_rect.height / 2.0);
     let arrow = [
         PathSegment::Move(Point::new(tip - 8.0, middle - 4.5)),
         PathSegment::Line(Point::new(tip, middle)),
         PathSegment::Line(Point::new(tip - 8.0, middle + 4.5)),
         PathSegment::Close,
     ];
-    pen.path(&arrow, Some(Ink::Border), None);
-    if layout.is_roomy() {
-        pen.text(scene.text(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
-    } else if queued == 0 {
-        pen.text(scene.text(tr!(lang, node_queue_short_title), 9.0, middle + 4.5, Ink::Kind));
+    group.path(&arrow, Some(Ink::Border), None);
+    if layout.is_spacious() {
+        group.text(scene.text_line(tr!(lang, node_queue_title), 0.0, -8.0, Ink::Heading));
+    } else if queued_count == 0 {
+        group.text(scene.text_line(tr!(lang, node_queue_short_title), 9.0, middle + 4.5, Ink::Kind));
     }
     draw_gate(
         scene,
@@ -84,66 +96,78 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     };
     let width = layout.inner_width();
     let (size, y) = match layout.density {
-        Density::Tight => (layout.text, 13.5),
-        Density::Compact => (layout.text, 17.0),
-        Density::Roomy => (17.0, 29.0),
+        Density::Tight => (layout.font_size, 13.5),
+        Density::Compact => (layout.font_size, 17.0),
+        Density::Spacious => (17.0, 29.0),
     };
-    let pen = drawing.group(format!("rate:{zone}"), lane.x, lane.y + lane.height + y);
-    pen.describe("", title.clone());
-    pen.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
-    if layout.is_roomy() {
-        let reason = explain_rate(scene, &sample, rate, queued);
-        pen.describe("", tr!(lang, nodes_described, name = title, marks = reason));
-        pen.text(scene.text(&fit(&reason, layout.text * 0.94, width), 0.0, 20.0, Ink::Heading));
+    let group = drawing.group(
+        format!("rate:{zone}"),
+        queue_rect.x,
+        queue_rect.y + queue_rect.height + y,
+    );
+    group.describe("", title.clone());
+    group.text(Line::new(&title, 0.0, 0.0, Ink::Text).size(size).bold());
+    if layout.is_spacious() {
+        let reason = explain_rate(scene, &sample, rate, queued_count);
+        group.describe("", tr!(lang, nodes_described, name = title, marks = reason));
+        group.text(scene.text_line(
+            &fit(&reason, layout.font_size * 0.94, width),
+            0.0,
+            20.0,
+            Ink::Heading,
+        ));
     }
     let evictions = describe_evictions(scene, zone);
-    let has_room = |text: &String| {
-        text_width(&title, size * BOLD_WIDTH_FACTOR) + text_width(text, layout.text) <= width + 12.0
+    let fits = |text: &String| {
+        text_width(&title, size * BOLD_WIDTH_FACTOR) + text_width(text, layout.font_size) <= width + 12.0
     };
-    if let Some(text) = evictions.into_iter().flatten().find(has_room) {
+    if let Some(text) = evictions.into_iter().flatten().find(fits) {
         drawing
             .group(
                 format!("evicted:{zone}"),
-                lane.x + width,
-                lane.y + lane.height + y,
+                queue_rect.x + width,
+                queue_rect.y + queue_rect.height + y,
             )
             .describe("", text.clone())
-            .text(scene.text(&text, 0.0, 0.0, Ink::Deleted).right());
+            .text(scene.text_line(&text, 0.0, 0.0, Ink::Deleted).right());
     }
 }
 
 /// Draws the nodes in the queue, from right to left, starting with its head next to the gate.
 pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
-    let (layout, Geometry { lane, gate, .. }) = (scene.layout, Geometry::of(scene, zone));
-    let (sample, roster) = (scene.zone(zone, scene.frame.queues), &scene.history.roster);
-    let is_admitting = scene.zone(zone, scene.frame.admitting).tainted > sample.tainted;
+    let (layout, Geometry { queue_rect, gate, .. }) = (scene.layout, Geometry::new(scene, zone));
+    let (sample, roster) = (scene.zone_sample(zone, scene.frame.queues), &scene.history.roster);
+    let is_admitting = scene.zone_sample(zone, scene.frame.admitting).tainted > sample.tainted;
     let label = |node: usize| {
         let tile = layout.tiles.as_ref().map(|tiles| tiles.labels[node].as_str());
         let name = &roster.nodes[node].name;
         let host = name.split('.').next().unwrap_or(name);
-        let short = tile
+        let short_name = tile
             .filter(|label| !label.is_empty())
             .or_else(|| host.rsplit('-').next());
-        fit(short.unwrap_or(name), layout.text, 90.0)
+        fit(short_name.unwrap_or(name), layout.font_size, 90.0)
     };
     let labels: Vec<String> = sample.queue.iter().map(|&node| label(node)).collect();
     let width = labels
         .iter()
         .map(|label| scene.pill_width(label) - 2.0)
         .fold(0.0, f64::max);
-    let (height, pitch) = ((lane.height - 8.0).clamp(20.0, 28.0), width + 4.0);
-    let mut shown = sample.queue.len().min(((lane.width - 6.0) / pitch) as usize);
-    if shown < sample.queued {
-        let counter = text_width(&format!("+{}", sample.queued), layout.text);
-        shown = shown.min(((lane.width - 14.0 - counter) / pitch) as usize);
-        let text = format!("+{}", sample.queued - shown);
-        let pen = drawing.group(format!("more:{zone}"), lane.x + 8.0, gate.y + 4.5);
-        pen.text(scene.text(&text, 0.0, 0.0, WARNING.0).bold());
+    let (height, pitch) = ((queue_rect.height - 8.0).clamp(20.0, 28.0), width + 4.0);
+    let mut visible_count = sample
+        .queue
+        .len()
+        .min(((queue_rect.width - 6.0) / pitch) as usize);
+    if visible_count < sample.queued {
+        let counter_width = text_width(&format!("+{}", sample.queued), layout.font_size);
+        visible_count = visible_count.min(((queue_rect.width - 14.0 - counter_width) / pitch) as usize);
+        let text = format!("+{}", sample.queued - visible_count);
+        let group = drawing.group(format!("more:{zone}"), queue_rect.x + 8.0, gate.y + 4.5);
+        group.text(scene.text_line(&text, 0.0, 0.0, WARNING.0).bold());
     }
-    for (place, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(shown) {
-        let x = match place {
+    for (queue_index, (&node, label)) in sample.queue.iter().zip(&labels).enumerate().take(visible_count) {
+        let x = match queue_index {
             0 if is_admitting => gate.x,
-            _ => lane.x + lane.width - 5.0 - width / 2.0 - place as f64 * pitch,
+            _ => queue_rect.x + queue_rect.width - 5.0 - width / 2.0 - queue_index as f64 * pitch,
         };
         let (from, to) = match layout.tiles {
             Some(_) => (tile::key(scene, node), tile::key(scene, node)),
@@ -152,28 +176,28 @@ pub(super) fn draw_queued_nodes(scene: &Scene<'_>, drawing: &mut Drawing, zone: 
                 zone::count_key(zone, Mark::Tainted),
             ),
         };
-        let pen = drawing
+        let group = drawing
             .group(format!("queued:{node}"), x, gate.y)
             .enter_from(from)
             .exit_to(to);
         let rect = Rect::new(-width / 2.0, -height / 2.0, width, height);
-        pen.rect(
+        group.rect(
             rect,
             height / 2.0,
             Some(WARNING.1),
             Some(Stroke::new(WARNING.0, 1.5)),
         );
-        pen.text(scene.text(label, 0.0, 4.5, Ink::Text).centred());
+        group.text(scene.text_line(label, 0.0, 4.5, Ink::Text).centred());
     }
 }
 
 /// Draws the rate limiter as a ring that fills up as the next token approaches. An available token is drawn inside the
 /// ring.
-fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64) {
+fn draw_gate(scene: &Scene<'_>, group: &mut Group, limiter: &Limiter, radius: f64) {
     let (lang, time, centre) = (scene.lang, scene.frame.moment.time, Point::default());
-    let width = if scene.layout.is_roomy() { 5.0 } else { 3.5 };
-    circle(
-        pen,
+    let width = if scene.layout.is_spacious() { 5.0 } else { 3.5 };
+    draw_circle(
+        group,
         centre,
         radius,
         Some(Ink::Panel),
@@ -181,25 +205,25 @@ fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64)
     );
     let wait = limiter.next_token(time).map(whole_seconds);
     let level = wait.map_or(0.0, |_| limiter.level(time).unwrap_or(1.0));
-    pen.dial(centre, radius, level, Stroke::new(Ink::Accent, width));
+    group.dial(centre, radius, level, Stroke::new(Ink::Accent, width));
     let text = match wait {
         None => tr!(lang, node_gate_closed).to_owned(),
         Some(_) if level >= 0.999 => tr!(lang, node_gate_token).to_owned(),
         Some(seconds) if scene.layout.density == Density::Tight => seconds.to_string(),
         Some(seconds) => tr!(lang, node_seconds, seconds = seconds.to_string()),
     };
-    pen.describe("", tr!(lang, node_gate_described, state = text));
+    group.describe("", tr!(lang, node_gate_described, state = text));
     match wait {
-        None if !scene.layout.is_roomy() => {
-            pen.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
+        None if !scene.layout.is_spacious() => {
+            group.rect(Rect::new(-8.0, -2.0, 16.0, 4.0), 2.0, Some(Ink::Heading), None)
         }
-        Some(_) if level >= 0.999 && !scene.layout.is_roomy() => {
-            circle(pen, centre, 7.0, Some(Ink::Accent), None)
+        Some(_) if level >= 0.999 && !scene.layout.is_spacious() => {
+            draw_circle(group, centre, 7.0, Some(Ink::Accent), None)
         }
-        _ => pen.text(
+        _ => group.text(
             Line {
-                bold: scene.layout.is_roomy(),
-                ..scene.text(&text, 0.0, 4.5, Ink::Text)
+                bold: scene.layout.is_spacious(),
+                ..scene.text_line(&text, 0.0, 4.5, Ink::Text)
             }
             .centred(),
         ),
@@ -207,7 +231,7 @@ fn draw_gate(scene: &Scene<'_>, pen: &mut Group, limiter: &Limiter, radius: f64)
 }
 
 /// A sentence that explains the zone's eviction rate (ZN-3, ZN-4, ZN-7, ZN-8, RQ-6).
-fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize) -> String {
+fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued_count: usize) -> String {
     let (flags, counts) = (scene.history.flags, sample.counts);
     let states = scene
         .history
@@ -215,7 +239,8 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize
         .iter()
         .filter_map(|zone| zone.at(scene.frame.zones)?.state);
     let is_large = counts.counted as i64 > i64::from(flags.large_cluster_size_threshold);
-    let is_below = (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted as f32;
+    let is_below_threshold =
+        (counts.unhealthy as f32) < flags.unhealthy_zone_threshold.get() * counts.counted as f32;
     let cause = match sample.state {
         Some(ZoneState::FullDisruption) if states.clone().all(|state| state == ZoneState::FullDisruption) => {
             "all"
@@ -224,8 +249,8 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize
         Some(ZoneState::PartialDisruption) => "small",
         _ if rate <= 0.0 => "stopped",
         Some(ZoneState::FullDisruption) => "full",
-        _ if counts.unhealthy == 0 && queued == 0 => "idle",
-        _ if is_below => "below",
+        _ if counts.unhealthy == 0 && queued_count == 0 => "idle",
+        _ if is_below_threshold => "below",
         _ if counts.unhealthy < 3 => "few",
         _ => "pending",
     };
@@ -240,17 +265,24 @@ fn explain_rate(scene: &Scene<'_>, sample: &ZoneSample, rate: f32, queued: usize
 /// A long and a short text with the number of evicted Pods. The long one also counts their replacements that cannot
 /// be scheduled.
 fn describe_evictions(scene: &Scene<'_>, zone: usize) -> [Option<String>; 2] {
-    let (history, count) = (scene.history, scene.zone(zone, scene.frame.pods).evicted);
+    let (history, count) = (scene.history, scene.zone_sample(zone, scene.frame.pods).evicted);
     let unscheduled = history
         .pods
         .iter()
-        .filter(|pod| pod.place.is_none() && pods::sample(scene, pod).is_some());
-    let origins = unscheduled.filter_map(|pod| history.pods[pod.replaces?].place);
-    let pending = origins
-        .filter(|place| history.roster.nodes[place.0].zone == zone)
+        .filter(|pod| pod.slot.is_none() && pods::sample(scene, pod).is_some());
+    let origins = unscheduled.filter_map(|pod| history.pods[pod.replaces?].slot);
+    let pending_count = origins
+        .filter(|node_slot| history.roster.nodes[node_slot.0].zone == zone)
         .count();
     [
-        (pending > 0).then(|| tr!(scene.lang, node_zone_pending, count = count, pending = pending)),
+        (pending_count > 0).then(|| {
+            tr!(
+                scene.lang,
+                node_zone_pending,
+                count = count,
+                pending = pending_count
+            )
+        }),
         (count > 0).then(|| tr!(scene.lang, node_zone_evicted, count = count)),
     ]
 }

@@ -119,21 +119,24 @@ impl<'a> ZonePicture<'a> {
 
 struct NodePainter(NodeHistory);
 
-pub(super) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
-    let mut recorder = NodeRecorder::new(Roster::new(finished.scenario).into(), &finished.scenario.config);
+pub(super) fn painter(mut finished_run: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
+    let mut recorder = NodeRecorder::new(
+        Roster::new(finished_run.scenario).into(),
+        &finished_run.scenario.config,
+    );
     recorder.events = NodeEvents::default();
-    finished.run.seek(0)?;
-    recorder.sample(finished.run.world());
-    finished.replay(|step| {
+    finished_run.run.seek(0)?;
+    recorder.sample(finished_run.run.world());
+    finished_run.replay(|step| {
         recorder.record(step);
         if recorder.events.timeline.has_event_at(step.position) {
             recorder.sample(step.world);
         }
     })?;
-    recorder.sample(finished.run.world());
+    recorder.sample(finished_run.run.world());
     let timeline = &recorder.events.timeline;
     let (taints, pods) = (timeline.count("tainted"), timeline.count("evicted"));
-    finished.replace_events(
+    finished_run.replace_events(
         |lang| tr!(lang, node_event_start).into(),
         timeline.events(),
         |lang| recorder.history.end_caption(taints, pods, lang),

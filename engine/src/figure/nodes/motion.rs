@@ -1,5 +1,5 @@
 //! Plans the animation between two moments: time elapses, and then each change is shown from cause to effect. The
-//! plan consists of *beats*, each a drawing with its transition. A change affects one or more of the picture's
+//! plan consists of *keyframes*, each a drawing with its transition. A change affects one or more of the picture's
 //! [`layer`]s: nodes, zones, queues and Pods.
 
 use super::ZonePicture;
@@ -13,16 +13,16 @@ use kubeloupe_core::object::{Duration, Time};
 const MAX_MILLIS: u32 = 6_000;
 /// If an animation has more changes than this, only the last one is shown layer by layer.
 const MAX_LAYERED_CHANGES: usize = 4;
-/// Of the changes that are not shown layer by layer, at most this many get a beat.
-const MAX_SINGLE_BEAT_CHANGES: usize = 8;
+/// Of the changes that are not shown layer by layer, at most this many get a keyframe.
+const MAX_SINGLE_KEYFRAME_CHANGES: usize = 8;
 /// The shortest interval of virtual time that is animated.
 const MIN_ELAPSED: Duration = Duration::from_millis(300);
 /// The longest interval in which each Lease renewal is shown. In a longer interval, the renewals would only flicker.
-const MAX_RENEWALS_SHOWN: Duration = Duration::from_secs(65);
+const MAX_INTERVAL_WITH_RENEWALS: Duration = Duration::from_secs(65);
 
 struct Plan<'a> {
     history: &'a NodeHistory,
-    beats: Vec<(Frame, Transition)>,
+    keyframes: Vec<(Frame, Transition)>,
     frame: Frame,
     /// The least real time between two drawings while time elapses.
     min_drawing_millis: u32,
@@ -37,12 +37,12 @@ pub(super) fn animate(
 ) {
     let mut plan = Plan {
         history: picture.history,
-        beats: Vec::new(),
+        keyframes: Vec::new(),
         frame: Frame::at(from),
         min_drawing_millis: min_drawing_millis(picture),
     };
     let changes = changes_between(picture.history, from, to);
-    let stride = changes.len().div_ceil(MAX_SINGLE_BEAT_CHANGES);
+    let stride = changes.len().div_ceil(MAX_SINGLE_KEYFRAME_CHANGES);
     for (index, &(moment, layers)) in changes.iter().enumerate() {
         if changes.len() <= MAX_LAYERED_CHANGES || index + 1 == changes.len() {
             plan.elapse(moment);
@@ -55,17 +55,17 @@ pub(super) fn animate(
     plan.elapse(to);
     plan.push(Frame::at(to), Transition::CHANGE);
 
-    let (mut beats, mut previous) = (
+    let (mut keyframes, mut previous) = (
         Vec::<(Drawing, Transition, Moment)>::new(),
         picture.draw_frame(Frame::at(from)),
     );
-    let count = plan.beats.len();
-    for (index, (frame, transition)) in plan.beats.into_iter().enumerate() {
+    let count = plan.keyframes.len();
+    for (index, (frame, transition)) in plan.keyframes.into_iter().enumerate() {
         let drawing = picture.draw_frame(frame);
         let is_visible = drawing != previous || matches!(transition, Transition::Elapse(_));
         if is_visible || index + 1 == count {
             previous.clone_from(&drawing);
-            beats.push((
+            keyframes.push((
                 drawing,
                 if is_visible {
                     transition
@@ -76,8 +76,8 @@ pub(super) fn animate(
             ));
         }
     }
-    let total: u32 = beats.iter().map(|beat| millis(beat.1)).sum();
-    for (drawing, transition, moment) in beats {
+    let total: u32 = keyframes.iter().map(|keyframe| millis(keyframe.1)).sum();
+    for (drawing, transition, moment) in keyframes {
         let scaled = millis(transition) * MAX_MILLIS / total.max(MAX_MILLIS);
         let transition = match transition {
             Transition::Change(_) => Transition::Change(scaled),
@@ -92,7 +92,7 @@ fn millis(transition: Transition) -> u32 {
     millis
 }
 
-/// The minimum real time between two drawings. It is longer, which means fewer beats, if there are many nodes and Pods.
+/// The minimum real time between two drawings. It is longer, which means fewer keyframes, if there are many nodes and Pods.
 /// It is also longer in figures and lessons, whose animations are precomputed and downloaded.
 fn min_drawing_millis(picture: &ZonePicture<'_>) -> u32 {
     let (history, layout) = (picture.history, &picture.layout);
@@ -126,7 +126,7 @@ fn changes_between(history: &NodeHistory, from: Moment, to: Moment) -> Vec<(Mome
 impl Plan<'_> {
     fn push(&mut self, frame: Frame, transition: Transition) {
         self.frame = frame;
-        self.beats.push((frame, transition));
+        self.keyframes.push((frame, transition));
     }
 
     /// Runs the clock up to `end`. Leases age and are renewed, token buckets refill, and tolerations count down.
@@ -137,7 +137,7 @@ impl Plan<'_> {
             return;
         }
         let total = millis(Transition::elapse(duration));
-        let max_count = if duration > MAX_RENEWALS_SHOWN {
+        let max_count = if duration > MAX_INTERVAL_WITH_RENEWALS {
             10
         } else {
             duration.0 / Duration::from_secs(1).0
@@ -158,7 +158,7 @@ impl Plan<'_> {
     /// Shows the layers of a change one after the other.
     fn show_layers(&mut self, moment: Moment, layers: u8) {
         let (position, is_admission) = (moment.position, layers & layer::ADMISSION != 0);
-        let mut beat = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
+        let mut add_keyframe = |applies: bool, transition: Transition, change: fn(&mut Frame, usize)| {
             let mut frame = self.frame;
             change(&mut frame, position);
             if applies {
@@ -167,35 +167,35 @@ impl Plan<'_> {
         };
         // A queued node enters the rate limiter's ring, takes the token and returns to its box, which then shows the
         // taint.
-        beat(is_admission, Transition::Change(450), |frame, position| {
+        add_keyframe(is_admission, Transition::Change(450), |frame, position| {
             frame.admitting = position
         });
-        beat(is_admission, Transition::TRAVEL, |frame, position| {
+        add_keyframe(is_admission, Transition::TRAVEL, |frame, position| {
             (frame.zones, frame.queues) = (position, position)
         });
-        beat(
+        add_keyframe(
             layers & layer::NODES != 0,
             Transition::Change(450),
             |frame, position| frame.nodes = position,
         );
-        beat(
+        add_keyframe(
             layers & layer::ZONES != 0,
             Transition::Change(550),
             |frame, position| frame.zones = position,
         );
-        beat(
+        add_keyframe(
             layers & layer::QUEUES != 0,
             Transition::Change(900),
             |frame, position| {
                 (frame.queues, frame.admitting) = (position, position);
             },
         );
-        beat(
+        add_keyframe(
             layers & layer::PODS != 0,
             Transition::CHANGE,
             |frame, position| frame.pods = position,
         );
-        beat(
+        add_keyframe(
             layers & layer::PODS != 0,
             Transition::Change(1_000),
             |frame, position| frame.new_pods = position,

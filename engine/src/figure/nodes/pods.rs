@@ -1,7 +1,7 @@
 //! Draws the Pods of a node as circles. A ring shows how much of a Pod's `tolerationSeconds` remains, and a new Pod
 //! moves in from the Pod that it replaces.
 
-use super::scene::{Scene, circle};
+use super::scene::{Scene, draw_circle};
 use super::tile::Tile;
 use super::tile_layout::{Detail, TileLayout};
 use crate::nodes::history::{PodHistory, PodSample};
@@ -14,17 +14,17 @@ pub(super) const NEW_POD_INK: Ink = Ink::Accent;
 
 /// The state of a Pod, if it is drawn.
 pub(super) fn sample(scene: &Scene<'_>, pod: &PodHistory) -> Option<PodSample> {
-    let &(created, _) = pod
+    let &(created_at, _) = pod
         .samples
         .iter()
         .next()
         .filter(|first| first.0 <= scene.frame.new_pods)?;
-    let sample = pod.samples.at(scene.frame.pods.max(created)).copied();
+    let sample = pod.samples.at(scene.frame.pods.max(created_at)).copied();
     sample.filter(|sample| *sample != PodSample::Removed)
 }
 
 /// The time until an eviction, in whole seconds so that the number can be animated.
-pub(super) fn countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String {
+pub(super) fn format_countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String {
     let seconds = whole_seconds(due - scene.frame.moment.time).to_string();
     match is_short {
         true => tr!(scene.lang, node_seconds, seconds = seconds),
@@ -34,35 +34,35 @@ pub(super) fn countdown(scene: &Scene<'_>, due: Time, is_short: bool) -> String 
 
 pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
     let Some(grid) = &layout.pods else { return };
-    let all = &scene.history.pods;
+    let all_pods = &scene.history.pods;
     let pods = tile.pods.iter().map(|&(index, sample)| {
-        let place = all[index].place.map_or(0, |place| place.1);
-        (index, sample, grid.centre(place))
+        let slot = all_pods[index].slot.map_or(0, |slot| slot.1);
+        (index, sample, grid.centre(slot))
     });
     if !grid.has_groups {
-        let pen = drawing.group(format!("pods:{node}"), tile.origin.x, tile.origin.y);
+        let group = drawing.group(format!("pods:{node}"), tile.origin.x, tile.origin.y);
         return pods.for_each(|(index, sample, centre)| {
-            draw_circle(
+            draw_pod(
                 scene,
-                pen,
+                group,
                 (centre, grid.radius),
-                (&all[index], sample),
+                (&all_pods[index], sample),
                 tile.colours.0,
             );
         });
     }
     for (index, sample, centre) in pods {
-        let (pod, origin) = (&all[index], Point::default());
-        let pen = drawing.group(
+        let (pod, origin) = (&all_pods[index], Point::default());
+        let group = drawing.group(
             format!("pod:{index}"),
             tile.origin.x + centre.x,
             tile.origin.y + centre.y,
         );
-        if let Some(old) = pod.replaces {
-            pen.enter_from(format!("pod:{old}"));
+        if let Some(replaced_pod) = pod.replaces {
+            group.enter_from(format!("pod:{replaced_pod}"));
         }
-        if layout.detail != Detail::Named {
-            draw_circle(scene, pen, (origin, grid.radius), (pod, sample), tile.colours.0);
+        if layout.detail != Detail::Labelled {
+            draw_pod(scene, group, (origin, grid.radius), (pod, sample), tile.colours.0);
             continue;
         }
         let (state, ink) = match sample {
@@ -72,23 +72,26 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
             PodSample::Failed => ("Failed".to_owned(), Ink::Stuck),
             PodSample::NotReady => (tr!(scene.lang, node_pod_not_ready).to_owned(), Ink::Stuck),
             PodSample::Tolerating { due, .. } => (
-                countdown(scene, due, grid.cell.width < 8.0 * layout.text),
+                format_countdown(scene, due, grid.cell.width < 8.0 * layout.font_size),
                 Ink::Deleted,
             ),
             PodSample::Terminating | PodSample::Removed => ("Terminating".to_owned(), Ink::Deleted),
         };
-        pen.describe(
+        group.describe(
             format!("Pod {}/{}", pod.namespace, pod.name),
             format!("Pod {}: {state}", pod.name),
         );
-        draw_circle(scene, pen, (origin, grid.radius), (pod, sample), ink);
-        let (size, name) = (layout.text, fit(&pod.name, layout.text, grid.cell.width - 4.0));
-        pen.text(
+        draw_pod(scene, group, (origin, grid.radius), (pod, sample), ink);
+        let (size, name) = (
+            layout.font_size,
+            fit(&pod.name, layout.font_size, grid.cell.width - 4.0),
+        );
+        group.text(
             Line::new(&name, 0.0, grid.radius + 1.25 * size, Ink::Text)
                 .size(size)
                 .centred(),
         );
-        pen.text(
+        group.text(
             Line::new(&state, 0.0, grid.radius + 2.4 * size, ink)
                 .size(size)
                 .centred(),
@@ -96,9 +99,9 @@ pub(super) fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing
     }
 }
 
-fn draw_circle(
+fn draw_pod(
     scene: &Scene<'_>,
-    pen: &mut Group,
+    group: &mut Group,
     (centre, radius): (Point, f64),
     (pod, sample): (&PodHistory, PodSample),
     ink: Ink,
@@ -109,15 +112,15 @@ fn draw_circle(
         PodSample::Tolerating { since, due } => {
             let (remaining, total) = ((due - scene.frame.moment.time).0, (due - since).0.max(1));
             let width = (radius * 0.8).round() / 2.0;
-            circle(
-                pen,
+            draw_circle(
+                group,
                 centre,
                 radius,
                 Some(Ink::Panel),
                 Some(Stroke::new(Ink::Deleted, 0.5)),
             );
             let stroke = Stroke::new(Ink::Deleted, width);
-            pen.dial(
+            group.dial(
                 centre,
                 radius + (outline - width) / 2.0,
                 remaining as f64 / total as f64,
@@ -126,7 +129,7 @@ fn draw_circle(
         }
         PodSample::Terminating | PodSample::Removed => {
             let stroke = Stroke::new(Ink::Deleted, outline);
-            circle(pen, centre, radius, None, Some(stroke.dashed(2.0 * outline)));
+            draw_circle(group, centre, radius, None, Some(stroke.dashed(2.0 * outline)));
             let corner =
                 |x: f64, y: f64| Point::new(centre.x + 0.4 * radius * x, centre.y + 0.4 * radius * y);
             let cross = [
@@ -135,15 +138,15 @@ fn draw_circle(
                 PathSegment::Move(corner(1.0, -1.0)),
                 PathSegment::Line(corner(-1.0, 1.0)),
             ];
-            pen.path(if radius < 6.0 { &[] } else { &cross }, None, Some(stroke));
+            group.path(if radius < 6.0 { &[] } else { &cross }, None, Some(stroke));
         }
         PodSample::Pending
         | PodSample::Ready
         | PodSample::NotReady
         | PodSample::Succeeded
         | PodSample::Failed => {
-            circle(
-                pen,
+            draw_circle(
+                group,
                 centre,
                 radius,
                 fill,

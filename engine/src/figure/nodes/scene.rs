@@ -55,25 +55,25 @@ pub(super) struct Scene<'a> {
 }
 
 impl Scene<'_> {
-    pub(super) fn zone(&self, zone: usize, position: usize) -> ZoneSample {
+    pub(super) fn zone_sample(&self, zone: usize, position: usize) -> ZoneSample {
         self.history.zones[zone].at(position).cloned().unwrap_or_default()
     }
 
     /// A line of text in the smallest font size.
-    pub(super) fn text<'t>(&self, text: &'t str, x: f64, y: f64, ink: Ink) -> Line<'t> {
-        Line::new(text, x, y, ink).size(self.layout.text)
+    pub(super) fn text_line<'t>(&self, text: &'t str, x: f64, y: f64, ink: Ink) -> Line<'t> {
+        Line::new(text, x, y, ink).size(self.layout.font_size)
     }
 
     /// Draws a label with round ends, and returns its width.
-    pub(super) fn pill(&self, pen: &mut impl Pen, x: f64, text: &str, (ink, fill): Colours) -> f64 {
+    pub(super) fn draw_pill(&self, pen: &mut impl Pen, x: f64, text: &str, (ink, fill): Colours) -> f64 {
         let width = self.pill_width(text);
         pen.rect(Rect::new(x, 0.0, width, 22.0), 11.0, Some(fill), None);
-        pen.text(self.text(text, x + width / 2.0, 15.5, ink).centred());
+        pen.text(self.text_line(text, x + width / 2.0, 15.5, ink).centred());
         width
     }
 
     pub(super) fn pill_width(&self, text: &str) -> f64 {
-        (text_width(text, self.layout.text) + 14.0).ceil()
+        (text_width(text, self.layout.font_size) + 14.0).ceil()
     }
 }
 
@@ -95,13 +95,13 @@ pub(super) fn occurring_marks(history: &NodeHistory) -> impl Iterator<Item = Mar
 }
 
 /// Draws a progress bar that is filled to `fraction`.
-pub(super) fn bar(pen: &mut impl Pen, track: Rect, fraction: f64, (ink, background): Colours) {
+pub(super) fn draw_bar(pen: &mut impl Pen, track: Rect, fraction: f64, (ink, background): Colours) {
     let width = track.width * fraction.clamp(0.0, 1.0);
     pen.rect(track, track.height / 2.0, Some(background), None);
     pen.rect(Rect { width, ..track }, track.height / 2.0, Some(ink), None);
 }
 
-pub(super) fn circle(
+pub(super) fn draw_circle(
     pen: &mut impl Pen,
     centre: Point,
     radius: f64,

@@ -1,6 +1,6 @@
 //! Draws a node's box, its *tile*: its name, its state and the age of its Lease.
 
-use super::scene::{Colours, Scene, bar, mark_colours};
+use super::scene::{Colours, Scene, draw_bar, mark_colours};
 use super::tile_layout::{Detail, TileLayout};
 use super::{ZoneControl, pods};
 use crate::nodes::history::PodSample;
@@ -25,13 +25,16 @@ pub(super) fn key(scene: &Scene<'_>, node: usize) -> String {
 pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing) {
     let (roster, body) = (&scene.history.roster, scene.layout.body);
     let tiles = roster.nodes.iter().enumerate().map(|(index, node)| {
-        let (zone, offset) = (
+        let (zone_origin, offset) = (
             scene.layout.origin(node.zone),
             layout.origin(index - roster.zones[node.zone].nodes.start),
         );
         let flags = scene.history.node(index, scene.frame.nodes);
         Tile {
-            origin: Point::new(zone.x + body.x + offset.x, zone.y + body.y + offset.y),
+            origin: Point::new(
+                zone_origin.x + body.x + offset.x,
+                zone_origin.y + body.y + offset.y,
+            ),
             flags,
             colours: mark_colours(flags.mark()),
             pods: Vec::new(),
@@ -39,38 +42,38 @@ pub(super) fn draw_all(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Dra
     });
     let mut tiles: Vec<Tile> = tiles.collect();
     for (index, pod) in scene.history.pods.iter().enumerate() {
-        if let (Some((node, _)), Some(sample)) = (pod.place, pods::sample(scene, pod)) {
+        if let (Some((node, _)), Some(sample)) = (pod.slot, pods::sample(scene, pod)) {
             tiles[node].pods.push((index, sample));
         }
     }
-    let existing = || {
+    let existing_tiles = || {
         tiles
             .iter()
             .enumerate()
             .filter(|(_, tile)| tile.flags.mark() != Mark::Absent)
     };
-    for (node, tile) in existing() {
+    for (node, tile) in existing_tiles() {
         draw(scene, layout, drawing, node, tile);
         if !layout.leases.is_empty() {
-            let pen = drawing.group(format!("lease:{node}"), tile.origin.x, tile.origin.y);
-            draw_leases(scene, layout, pen, node, tile);
+            let group = drawing.group(format!("lease:{node}"), tile.origin.x, tile.origin.y);
+            draw_leases(scene, layout, group, node, tile);
         }
     }
     // Draw the Pods last, so that they move in front of the tiles.
-    for (node, tile) in existing() {
+    for (node, tile) in existing_tiles() {
         pods::draw(scene, layout, drawing, node, tile);
     }
 }
 
 fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usize, tile: &Tile) {
     let (key, flags, (ink, fill)) = (key(scene, node), tile.flags, tile.colours);
-    let pen = drawing.group(key.clone(), tile.origin.x, tile.origin.y);
-    pen.describe(
+    let group = drawing.group(key.clone(), tile.origin.x, tile.origin.y);
+    group.describe(
         key,
         flags.describe(scene.lang, &scene.history.roster.nodes[node].name),
     );
     if scene.layout.is_interactive {
-        pen.control(ZoneControl::Node(node).id());
+        group.control(ZoneControl::Node(node).id());
     }
     let (width, height, left) = (layout.size.width, layout.size.height, layout.padding);
     let dash = if flags.has(NodeStateFlags::SILENT) && flags.is_ready() {
@@ -84,7 +87,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         (9.0, 1.5)
     };
     let stroke = Stroke::new(ink, outline).dashed(dash);
-    pen.rect(
+    group.rect(
         Rect::new(0.0, 0.0, width, height),
         radius,
         Some(fill),
@@ -93,7 +96,7 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
 
     // Put the text in a separate group. If it were inside the tile's button, it would have to be part of the button's
     // accessible name.
-    let pen = drawing.group(format!("label:{node}"), tile.origin.x, tile.origin.y);
+    let group = drawing.group(format!("label:{node}"), tile.origin.x, tile.origin.y);
     let ((size, baseline), label) = (layout.title, &layout.labels[node]);
     let mut title = Line::new(label, left, baseline, Ink::Text).size(size);
     title.bold = layout.detail != Detail::Small;
@@ -102,19 +105,19 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
         _ if flags.has(NodeStateFlags::TAINTED) => "NoExecute",
         _ => flags.status().label(scene.lang),
     };
-    let state_line = Line::new(state, width - left, baseline, ink).size(layout.text);
+    let state_line = Line::new(state, width - left, baseline, ink).size(layout.font_size);
     if layout.detail == Detail::Small && !layout.has_state_beside {
-        let at = Point::new(width / 2.0, baseline);
+        let centre = Point::new(width / 2.0, baseline);
         let line = if state.is_empty() {
             title
         } else {
             state_line.bold()
         };
-        return pen.text(Line { at, ..line }.centred());
+        return group.text(Line { at: centre, ..line }.centred());
     }
-    pen.text(title);
+    group.text(title);
     if layout.has_state_beside {
-        pen.text(
+        group.text(
             Line {
                 bold: layout.detail == Detail::Small,
                 ..state_line
@@ -125,10 +128,10 @@ fn draw(scene: &Scene<'_>, layout: &TileLayout, drawing: &mut Drawing, node: usi
     if layout.detail != Detail::Small {
         let note = footer(scene, layout, tile)
             .unwrap_or_else(|| if layout.has_state_beside { "" } else { state }.into());
-        let note = fit(&note, layout.text * 0.94, width - 4.0);
-        pen.text(
-            Line::new(&note, width / 2.0, height - 0.55 * layout.text, ink)
-                .size(layout.text)
+        let note = fit(&note, layout.font_size * 0.94, width - 4.0);
+        group.text(
+            Line::new(&note, width / 2.0, height - 0.55 * layout.font_size, ink)
+                .size(layout.font_size)
                 .centred(),
         );
     }
@@ -141,20 +144,20 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
         tile.pods
             .iter()
             .map(|pod| pod.1)
-            .filter(|_| layout.detail != Detail::Named)
+            .filter(|_| layout.detail != Detail::Labelled)
     };
-    let due = samples().filter_map(|sample| match sample {
+    let due_times = samples().filter_map(|sample| match sample {
         PodSample::Tolerating { due, .. } => Some(due),
         _ => None,
     });
-    let terminating = samples()
+    let terminating_count = samples()
         .filter(|sample| *sample == PodSample::Terminating)
         .count();
-    let is_named = layout.detail == Detail::Named;
-    Some(match due.min() {
-        Some(due) => pods::countdown(scene, due, false),
-        None if terminating > 0 => tr!(lang, node_tile_terminating, count = terminating),
-        None if flags.has(NodeStateFlags::SILENT) && (is_named || flags.is_ready()) => {
+    let has_labels = layout.detail == Detail::Labelled;
+    Some(match due_times.min() {
+        Some(due) => pods::format_countdown(scene, due, false),
+        None if terminating_count > 0 => tr!(lang, node_tile_terminating, count = terminating_count),
+        None if flags.has(NodeStateFlags::SILENT) && (has_labels || flags.is_ready()) => {
             tr!(lang, node_tile_silent).into()
         }
         None if flags.has(NodeStateFlags::SKIPPED) => tr!(lang, node_tile_skipped).into(),
@@ -166,7 +169,7 @@ fn footer(scene: &Scene<'_>, layout: &TileLayout, tile: &Tile) -> Option<String>
 
 /// Draws the ages of the node's Lease and its cached copy as bars. A bar is full when its Lease is as old as the grace
 /// period.
-fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: usize, tile: &Tile) {
+fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, group: &mut Group, node: usize, tile: &Tile) {
     let (lang, moment, grace) = (
         scene.lang,
         scene.frame.moment,
@@ -176,20 +179,24 @@ fn draw_leases(scene: &Scene<'_>, layout: &TileLayout, pen: &mut Group, node: us
         (tr!(lang, node_tile_lease), tile.colours.0),
         (tr!(lang, node_tile_cached), CACHED_LEASE_INK),
     ];
-    for ((&track, renewals), (label, ink)) in layout.leases.iter().zip(&scene.history.leases[node]).zip(rows)
+    for ((&track, renewals), (label, ink)) in layout
+        .leases
+        .iter()
+        .zip(&scene.history.lease_renewals[node])
+        .zip(rows)
     {
         let age = moment.time - scene.history.renewal(node, renewals, moment).unwrap_or_default();
-        bar(pen, track, age.0 as f64 / grace.0.max(1) as f64, (ink, Ink::Bg));
-        if layout.detail == Detail::Named {
+        draw_bar(group, track, age.0 as f64 / grace.0.max(1) as f64, (ink, Ink::Bg));
+        if layout.detail == Detail::Labelled {
             let (age, grace) = (whole_seconds(age).to_string(), whole_seconds(grace).to_string());
             let (value, y) = (
                 tr!(lang, node_tile_age, age = age, grace = grace),
-                track.y + track.height / 2.0 + 0.35 * layout.text,
+                track.y + track.height / 2.0 + 0.35 * layout.font_size,
             );
-            pen.text(Line::new(label, layout.padding, y, Ink::Heading).size(layout.text));
-            pen.text(
+            group.text(Line::new(label, layout.padding, y, Ink::Heading).size(layout.font_size));
+            group.text(
                 Line::new(&value, layout.size.width - layout.padding, y, ink)
-                    .size(layout.text)
+                    .size(layout.font_size)
                     .right(),
             );
         }

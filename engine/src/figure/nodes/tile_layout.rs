@@ -19,10 +19,10 @@ const LABELLED_POD_SIZE: (f64, f64) = (76.0, 60.0);
 pub(super) enum Detail {
     /// A symbol shows the node's state.
     Small,
-    /// Words show the node's state.
+    /// Text shows the node's state.
     Card,
     /// Leases and Pods have labels too.
-    Named,
+    Labelled,
 }
 
 /// All coordinates are relative to a tile.
@@ -33,7 +33,7 @@ pub(super) struct TileLayout {
     /// The font size and baseline of the node's name.
     pub title: (f64, f64),
     /// The font size of other text.
-    pub text: f64,
+    pub font_size: f64,
     /// For each node, as much of its name as fits. It can be empty.
     pub labels: Vec<String>,
     /// Whether the node's state fits beside its name.
@@ -51,18 +51,18 @@ pub(super) struct PodGrid {
     pub cell: Size,
     /// Whether each Pod has its own group in the drawing, so that it can move.
     pub has_groups: bool,
-    first: Point,
+    first_centre: Point,
     columns: usize,
 }
 
 fn lease_count(history: &NodeHistory) -> usize {
-    usize::from(!history.leases.is_empty())
-        + usize::from(!history.leases.is_empty() && history.has_stale_cache())
+    usize::from(!history.lease_renewals.is_empty())
+        + usize::from(!history.lease_renewals.is_empty() && history.has_stale_cache())
 }
 
 fn max_pods_per_node(history: &NodeHistory) -> usize {
-    let places = history.pods.iter().filter_map(|pod| pod.place);
-    places.map(|place| place.1 + 1).max().unwrap_or(0)
+    let slots = history.pods.iter().filter_map(|pod| pod.slot);
+    slots.map(|slot| slot.1 + 1).max().unwrap_or(0)
 }
 
 /// The number of columns that gives `count` cells the best score, and the cells' size.
@@ -75,21 +75,21 @@ fn best_grid(count: usize, area: Rect, gap: f64, score: &dyn Fn(Size) -> f64) ->
     (columns.unwrap_or(1), cell(columns.unwrap_or(1)))
 }
 
-fn gap_for(nodes: usize) -> f64 {
-    if nodes <= 12 { 6.0 } else { 3.0 }
+fn gap_for(node_count: usize) -> f64 {
+    if node_count <= 12 { 6.0 } else { 3.0 }
 }
 
 impl TileLayout {
-    /// The minimum width and height of a tile in a zone of `nodes` nodes.
+    /// The minimum width and height of a tile in a zone of `node_count` nodes.
     pub(super) fn min_size(
         history: &NodeHistory,
-        nodes: usize,
+        node_count: usize,
         width: f64,
         is_figure: bool,
         density: Density,
     ) -> (f64, f64) {
         let (leases, pods) = (lease_count(history) as f64, max_pods_per_node(history));
-        match (nodes, is_figure, density) {
+        match (node_count, is_figure, density) {
             _ if history.roster.nodes.len() <= 4 && pods <= 6 && width >= 240.0 => {
                 let rows = pods.div_ceil(3) as f64;
                 (
@@ -106,50 +106,50 @@ impl TileLayout {
     }
 
     /// The minimum height for the tiles of a zone.
-    pub(super) fn min_height(nodes: usize, width: f64, (min_width, min_height): (f64, f64)) -> f64 {
-        let gap = gap_for(nodes);
+    pub(super) fn min_height(node_count: usize, width: f64, (min_width, min_height): (f64, f64)) -> f64 {
+        let gap = gap_for(node_count);
         let columns = (((width + gap) / (min_width + gap)) as usize).max(1);
-        nodes.div_ceil(columns) as f64 * (min_height + gap) - gap
+        node_count.div_ceil(columns) as f64 * (min_height + gap) - gap
     }
 
-    /// Fills `body` with the tiles of the largest zone, which has `nodes` nodes.
+    /// Fills `body` with the tiles of the largest zone, which has `node_count` nodes.
     pub(super) fn new(
         history: &NodeHistory,
-        nodes: usize,
+        node_count: usize,
         body: Rect,
         (min_width, min_height): (f64, f64),
-        text: f64,
+        font_size: f64,
     ) -> Self {
-        let gap = gap_for(nodes);
+        let gap = gap_for(node_count);
         let score = |Size { width, height }| {
             let fits = width + 0.01 >= min_width && height + 0.01 >= min_height;
             (width / 1.2).min(height) + if fits { 1000.0 } else { 0.0 }
         };
-        let (columns, cell) = best_grid(nodes, body, gap, &score);
+        let (columns, cell) = best_grid(node_count, body, gap, &score);
         let (width, height) = (cell.width.floor(), cell.height.min(1.3 * cell.width).floor());
         let leases = if height < MIN_LEASE_HEIGHT {
             0
         } else {
             lease_count(history)
         };
-        let places = max_pods_per_node(history);
+        let slot_count = max_pods_per_node(history);
 
-        let named_rows = places.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
-        let named_height = 54.0 + 20.0 * leases as f64 + LABELLED_POD_SIZE.1 * named_rows as f64;
+        let labelled_rows = slot_count.div_ceil((((width - 20.0) / LABELLED_POD_SIZE.0) as usize).max(1));
+        let labelled_height = 54.0 + 20.0 * leases as f64 + LABELLED_POD_SIZE.1 * labelled_rows as f64;
         let detail = match () {
-            () if width >= 240.0 && height >= named_height => Detail::Named,
+            () if width >= 240.0 && height >= labelled_height => Detail::Labelled,
             () if width >= 92.0 && height >= 76.0 => Detail::Card,
             () => Detail::Small,
         };
-        let scale = (width / 280.0).min(height / named_height).clamp(1.0, 1.4);
-        let text = if detail == Detail::Named {
-            (text * scale.min(1.2)).round()
+        let scale = (width / 280.0).min(height / labelled_height).clamp(1.0, 1.4);
+        let font_size = if detail == Detail::Labelled {
+            (font_size * scale.min(1.2)).round()
         } else {
-            text
+            font_size
         };
         // The padding, the title, the first bar's top, its thickness, the distance between bars, and the footer.
         let (padding, title, bar_top, thickness, pitch, footer) = match detail {
-            Detail::Named => (
+            Detail::Labelled => (
                 10.0 * scale,
                 (15.0 * scale, 22.0 * scale),
                 36.0 * scale,
@@ -159,32 +159,32 @@ impl TileLayout {
             ),
             Detail::Card if width < 140.0 => (6.0, (13.0, 20.0), 28.0, 5.0, 8.0, 20.0),
             Detail::Card => (9.0, (15.0, 22.0), 31.0, 6.0, 9.0, 20.0),
-            Detail::Small if height >= 40.0 => (4.0, (text, 16.0), 21.0, 3.0, 5.0, 3.0),
+            Detail::Small if height >= 40.0 => (4.0, (font_size, 16.0), 21.0, 3.0, 5.0, 3.0),
             Detail::Small if height < MIN_LEASE_HEIGHT => {
-                (1.0, (text, height / 2.0 + 4.5), height, 0.0, 0.0, 0.0)
+                (1.0, (font_size, height / 2.0 + 4.5), height, 0.0, 0.0, 0.0)
             }
-            Detail::Small => (3.0, (text, 14.5), 18.0, 3.0, 5.0, 2.0),
+            Detail::Small => (3.0, (font_size, 14.5), 18.0, 3.0, 5.0, 2.0),
         };
-        let inner = width - 2.0 * padding;
-        let (before, after) = if detail == Detail::Named {
-            (6.0 * text, 5.8 * text)
+        let inner_width = width - 2.0 * padding;
+        let (label_width, value_width) = if detail == Detail::Labelled {
+            (6.0 * font_size, 5.8 * font_size)
         } else {
             (0.0, 0.0)
         };
         let bar = |row: usize| {
             Rect::new(
-                padding + before,
+                padding + label_width,
                 bar_top + row as f64 * pitch,
-                inner - before - after,
+                inner_width - label_width - value_width,
                 thickness,
             )
         };
-        let pods_top = bar_top + leases as f64 * pitch - if detail == Detail::Named { 2.0 } else { 0.0 };
-        let pod_area = Rect::new(padding, pods_top, inner, height - footer - pods_top);
+        let pods_top = bar_top + leases as f64 * pitch - if detail == Detail::Labelled { 2.0 } else { 0.0 };
+        let pod_area = Rect::new(padding, pods_top, inner_width, height - footer - pods_top);
 
         let state_width = match detail {
-            Detail::Small => text * 0.75,
-            _ => text_width("NoExecute", text) * 0.96,
+            Detail::Small => font_size * 0.75,
+            _ => text_width("NoExecute", font_size) * 0.96,
         };
         let (labels, has_state_beside) = labels(
             history,
@@ -194,7 +194,7 @@ impl TileLayout {
                 } else {
                     BOLD_WIDTH_FACTOR
                 },
-            inner,
+            inner_width,
             state_width,
         );
         TileLayout {
@@ -202,15 +202,15 @@ impl TileLayout {
             size: Size { width, height },
             padding,
             title: (title.0.round(), title.1),
-            text,
+            font_size,
             labels,
             has_state_beside,
             leases: (0..leases).map(bar).collect(),
             pods: PodGrid::new(
                 history,
-                places,
+                slot_count,
                 pod_area,
-                (detail == Detail::Named).then_some(text),
+                (detail == Detail::Labelled).then_some(font_size),
             ),
             columns,
             gap,
@@ -228,39 +228,42 @@ impl TileLayout {
 
 impl PodGrid {
     /// `label_size` is the font size of the two lines below each Pod, if it has them.
-    fn new(history: &NodeHistory, places: usize, area: Rect, label_size: Option<f64>) -> Option<Self> {
-        let labels = label_size.map_or(0.0, |size| 2.5 * size);
+    fn new(history: &NodeHistory, slot_count: usize, area: Rect, label_size: Option<f64>) -> Option<Self> {
+        let labels_height = label_size.map_or(0.0, |size| 2.5 * size);
         let score = |Size { width, height }| {
             let is_too_narrow = label_size.is_some() && width < LABELLED_POD_SIZE.0;
-            width.min(height - labels) - if is_too_narrow { 1000.0 } else { 0.0 }
+            width.min(height - labels_height) - if is_too_narrow { 1000.0 } else { 0.0 }
         };
-        let (columns, cell) = best_grid(places, area, 0.0, &score);
+        let (columns, cell) = best_grid(slot_count, area, 0.0, &score);
         let radius = (score(cell) * if score(cell) > 24.0 { 0.72 } else { 0.8 })
             .floor()
             .min(if label_size.is_some() { 64.0 } else { 32.0 })
             / 2.0;
         // Pods that are created during the run can crowd a tile. If the initial Pods fit, allow a smaller radius
         // instead of omitting all Pods.
-        let initial = history.pods.iter().filter(|pod| !pod.is_new);
-        let initial = initial.filter_map(|pod| Some(pod.place?.1 + 1)).max();
-        let has_room = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
-        let min_radius = match initial.is_some_and(has_room) {
+        let initial_pods = history.pods.iter().filter(|pod| !pod.is_new);
+        let initial_slot_count = initial_pods.filter_map(|pod| Some(pod.slot?.1 + 1)).max();
+        let fits = |count| 0.8 * score(best_grid(count, area, 0.0, &score).1) >= 2.0 * MIN_POD_RADIUS;
+        let min_radius = match initial_slot_count.is_some_and(fits) {
             true => MIN_POD_RADIUS / 2.0,
             false => MIN_POD_RADIUS,
         };
-        (places > 0 && radius >= min_radius).then(|| PodGrid {
+        (slot_count > 0 && radius >= min_radius).then(|| PodGrid {
             radius,
             cell,
             has_groups: history.pods.len() <= MAX_POD_GROUPS,
-            first: Point::new(area.x + cell.width / 2.0, area.y + (cell.height - labels) / 2.0),
+            first_centre: Point::new(
+                area.x + cell.width / 2.0,
+                area.y + (cell.height - labels_height) / 2.0,
+            ),
             columns,
         })
     }
 
-    pub(super) fn centre(&self, place: usize) -> Point {
+    pub(super) fn centre(&self, slot: usize) -> Point {
         Point::new(
-            self.first.x + (place % self.columns) as f64 * self.cell.width,
-            self.first.y + (place / self.columns) as f64 * self.cell.height,
+            self.first_centre.x + (slot % self.columns) as f64 * self.cell.width,
+            self.first_centre.y + (slot / self.columns) as f64 * self.cell.height,
         )
     }
 }
@@ -269,11 +272,11 @@ impl PodGrid {
 /// the names.
 fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Vec<String>, bool) {
     let roster = &history.roster;
-    let by_zone = roster.zones.iter().map(|zone| &roster.nodes[zone.nodes.clone()]);
+    let nodes_by_zone = roster.zones.iter().map(|zone| &roster.nodes[zone.nodes.clone()]);
     let forms: [Vec<&str>; 3] = [
         roster.nodes.iter().map(|node| node.name.as_str()).collect(),
         short_names(&roster.nodes),
-        by_zone.flat_map(short_names).collect(),
+        nodes_by_zone.flat_map(short_names).collect(),
     ];
     for (has_state, form) in [true, false]
         .into_iter()
@@ -290,20 +293,20 @@ fn labels(history: &NodeHistory, size: f64, width: f64, state_width: f64) -> (Ve
             );
         }
     }
-    let shortened = forms[2].iter().map(|name| fit(name, size, width));
-    let fitting = shortened.map(|name| {
+    let shortened_names = forms[2].iter().map(|name| fit(name, size, width));
+    let fitting_names = shortened_names.map(|name| {
         if text_width(&name, size) <= width {
             name
         } else {
             String::new()
         }
     });
-    (fitting.collect(), false)
+    (fitting_names.collect(), false)
 }
 
 /// The nodes' names without their domains, and without the leading words that all the names share.
-fn short_names(nodes: &[RosterNode]) -> Vec<&str> {
-    let names = nodes.iter().map(|node| match node.name.split_once('.') {
+fn short_names(roster_nodes: &[RosterNode]) -> Vec<&str> {
+    let names = roster_nodes.iter().map(|node| match node.name.split_once('.') {
         Some((host, _)) if host.starts_with(char::is_alphabetic) => host,
         _ => node.name.as_str(),
     });

@@ -3,7 +3,7 @@
 
 use super::layout::{COUNT_ROW_HEIGHT, Density};
 use super::scene::{
-    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, bar, mark_colours,
+    BAD, BOLD_WIDTH_FACTOR, Colours, GOOD, NEUTRAL, PAUSED, Scene, WARNING, draw_bar, mark_colours,
     occurring_marks,
 };
 use super::{ZoneControl, limiter};
@@ -13,7 +13,10 @@ use kubeloupe_core::nodes::ZoneState;
 
 pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     let (layout, lang) = (scene.layout, scene.lang);
-    let (origin, state) = (layout.origin(zone), scene.zone(zone, scene.frame.zones).state);
+    let (origin, state) = (
+        layout.origin(zone),
+        scene.zone_sample(zone, scene.frame.zones).state,
+    );
     let is_paused = scene
         .history
         .cache
@@ -32,7 +35,7 @@ pub(super) fn draw(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
     } else {
         Ink::Border
     };
-    let frame = Rect::new(0.0, 0.0, layout.zone.width, layout.zone.height);
+    let frame = Rect::new(0.0, 0.0, layout.zone_size.width, layout.zone_size.height);
     drawing
         .group(
             format!("zone:{zone}:{}", state.map_or("", ZoneState::text)),
@@ -58,14 +61,14 @@ pub(super) fn count_key(zone: usize, mark: Mark) -> String {
 fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &str, colours: Colours) {
     let (layout, lang, origin) = (scene.layout, scene.lang, scene.layout.origin(zone));
     let (size, height, top) = match layout.density {
-        Density::Tight => (layout.text + 2.0, 24.0, 4.0),
-        Density::Compact => (layout.text + 2.0, 26.0, 5.0),
-        Density::Roomy => (18.0, 30.0, 10.0),
+        Density::Tight => (layout.font_size + 2.0, 24.0, 4.0),
+        Density::Compact => (layout.font_size + 2.0, 26.0, 5.0),
+        Density::Spacious => (18.0, 30.0, 10.0),
     };
     let (x, y, width) = (origin.x + layout.padding, origin.y + top, layout.inner_width());
     let name = scene.history.roster.zones[zone].name(lang);
     let actions = [tr!(lang, node_zone_fail), tr!(lang, node_zone_recover)];
-    let (button, arrow) = match layout.is_interactive {
+    let (button_width, arrow_width) = match layout.is_interactive {
         true => (
             actions
                 .map(|action| scene.pill_width(action))
@@ -80,15 +83,16 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
     let title = fit(
         name,
         size * BOLD_WIDTH_FACTOR,
-        width - button - arrow - scene.pill_width(state) - 6.0,
+        width - button_width - arrow_width - scene.pill_width(state) - 6.0,
     );
     let title_width = text_width(&title, size * BOLD_WIDTH_FACTOR);
-    let pen = drawing.group(format!("name:{zone}"), x, y);
+    let group = drawing.group(format!("name:{zone}"), x, y);
     if layout.is_interactive {
-        pen.control(ZoneControl::Zone(zone).id())
+        group
+            .control(ZoneControl::Zone(zone).id())
             .describe("", tr!(lang, node_zone_menu, name = name));
-        pen.rect(
-            Rect::new(-4.0, 0.0, title_width + arrow + 6.0, height),
+        group.rect(
+            Rect::new(-4.0, 0.0, title_width + arrow_width + 6.0, height),
             7.0,
             None,
             None,
@@ -99,45 +103,46 @@ fn draw_heading(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize, state: &s
             PathSegment::Line(point(0.0, 3.0)),
             PathSegment::Line(point(4.0, -1.0)),
         ];
-        pen.path(&chevron, None, Some(Stroke::new(Ink::Kind, 1.5)));
+        group.path(&chevron, None, Some(Stroke::new(Ink::Kind, 1.5)));
     }
-    pen.text(
+    group.text(
         Line::new(&title, 0.0, height / 2.0 + 0.35 * size, Ink::Text)
             .size(size)
             .bold(),
     );
 
-    let spare = width - title_width - arrow - button - scene.pill_width(state);
+    let spare_width = width - title_width - arrow_width - button_width - scene.pill_width(state);
     let left = title_width
-        + arrow
+        + arrow_width
         + if layout.is_interactive {
-            (spare / 2.0).min(10.0)
+            (spare_width / 2.0).min(10.0)
         } else {
-            spare
+            spare_width
         };
-    scene.pill(
+    scene.draw_pill(
         drawing.group(format!("state:{zone}:{state}"), x + left, y + height / 2.0 - 11.0),
         0.0,
         state,
         colours,
     );
     if layout.is_interactive {
-        let (control, action) = match scene.zone(zone, scene.frame.nodes).counts.faulty {
+        let (control, action) = match scene.zone_sample(zone, scene.frame.nodes).counts.faulty {
             0 => (ZoneControl::FailZone(zone), actions[0]),
             _ => (ZoneControl::RecoverZone(zone), actions[1]),
         };
-        let pen = drawing.group(format!("button:{zone}"), x + width - button, y);
-        pen.control(control.id())
+        let group = drawing.group(format!("button:{zone}"), x + width - button_width, y);
+        group
+            .control(control.id())
             .describe("", tr!(lang, nodes_described, name = action, marks = name));
-        pen.rect(
-            Rect::new(0.0, 0.0, button, height),
+        group.rect(
+            Rect::new(0.0, 0.0, button_width, height),
             7.0,
             Some(Ink::Panel),
             Some(Stroke::new(Ink::Border, 1.0)),
         );
-        pen.text(
+        group.text(
             scene
-                .text(action, button / 2.0, height / 2.0 + 4.5, Ink::Text)
+                .text_line(action, button_width / 2.0, height / 2.0 + 4.5, Ink::Text)
                 .centred(),
         );
     }
@@ -148,7 +153,7 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
     let (layout, origin, counts) = (
         scene.layout,
         scene.layout.origin(zone),
-        scene.zone(zone, scene.frame.nodes).counts,
+        scene.zone_sample(zone, scene.frame.nodes).counts,
     );
     let threshold = f64::from(scene.history.flags.unhealthy_zone_threshold.get()).clamp(0.0, 1.0);
     let describe = |count: usize| tr!(scene.lang, node_zone_share, count = count, size = counts.counted);
@@ -157,19 +162,19 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
         threshold_percent(scene),
         layout.inner_width(),
     );
-    let label_width = text_width(&describe(counts.counted), layout.text) + 8.0;
-    let pen = drawing.group(
+    let label_width = text_width(&describe(counts.counted), layout.font_size) + 8.0;
+    let group = drawing.group(
         format!("share:{zone}"),
         origin.x + layout.padding,
         origin.y + layout.body.y,
     );
-    let track = if layout.is_roomy() {
-        pen.text(scene.text(&label, 0.0, -26.0, Ink::Heading));
+    let track = if layout.is_spacious() {
+        group.text(scene.text_line(&label, 0.0, -26.0, Ink::Heading));
         let x = (width * threshold).min(width - 16.0).max(label_width + 16.0);
-        pen.text(scene.text(&percent, x, -26.0, Ink::Heading).centred());
+        group.text(scene.text_line(&percent, x, -26.0, Ink::Heading).centred());
         Rect::new(0.0, -19.0, width, 8.0)
     } else {
-        pen.text(scene.text(&label, 0.0, -6.0, Ink::Heading));
+        group.text(scene.text_line(&label, 0.0, -6.0, Ink::Heading));
         Rect::new(label_width, -13.5, (width - label_width).max(0.0), 6.0)
     };
     let ink = if colours == BAD || colours == WARNING {
@@ -177,8 +182,8 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
     } else {
         Ink::Kind
     };
-    bar(
-        pen,
+    draw_bar(
+        group,
         track,
         counts.unhealthy as f64 / counts.counted.max(1) as f64,
         (ink, Ink::Line),
@@ -189,7 +194,7 @@ fn draw_unhealthy_fraction(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize
         2.0,
         track.height + 6.0,
     );
-    pen.rect(tick, 1.0, Some(Ink::Text), None);
+    group.rect(tick, 1.0, Some(Ink::Text), None);
 }
 
 pub(super) fn threshold_percent(scene: &Scene<'_>) -> String {
@@ -216,12 +221,12 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
             Mark::Draining => tr!(scene.lang, node_count_draining),
             _ => mark.label(scene.lang),
         };
-        let pen = drawing.group(
+        let group = drawing.group(
             count_key(zone, mark),
             origin.x + body.x,
             origin.y + body.y + row as f64 * pitch,
         );
-        pen.describe(
+        group.describe(
             "",
             tr!(
                 scene.lang,
@@ -232,14 +237,19 @@ fn draw_counts(scene: &Scene<'_>, drawing: &mut Drawing, zone: usize) {
         );
         let thickness = (pitch / 2.0 - 8.0).min(14.0);
         let y = (pitch - thickness) / 2.0 + 3.0;
-        bar(
-            pen,
+        draw_bar(
+            group,
             Rect::new(0.0, y + 5.0, body.width, thickness),
             count as f64 / nodes.len() as f64,
             (ink, Ink::Line),
         );
         let ink = if count > 0 { ink } else { Ink::Kind };
-        pen.text(scene.text(label, 0.0, y, ink));
-        pen.text(scene.text(&count.to_string(), body.width, y, ink).bold().right());
+        group.text(scene.text_line(label, 0.0, y, ink));
+        group.text(
+            scene
+                .text_line(&count.to_string(), body.width, y, ink)
+                .bold()
+                .right(),
+        );
     }
 }

@@ -1,48 +1,48 @@
 //! The API server's panel with its ReplicaSets, and the requests that travel to it.
 
-use super::canvas::{Canvas, centred_on, pill};
+use super::canvas::{Canvas, centred_line, draw_pill};
 use super::layout::{bottom, middle, right};
 use crate::picture::{Ink, Pen, Point, Rect, Stroke, fit, text_width};
 use crate::workloads::SetView;
 
 const BUTTON_SIZE: f64 = 28.0;
 
-pub(super) fn panel(canvas: &mut Canvas<'_>) {
+pub(super) fn draw_panel(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
     let (area, title) = (layout.api_server, tr!(lang, ex_lane_api));
-    let y = area.y + layout.header / 2.0 + 1.0;
-    canvas.card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
-    canvas.title("api-server", title, area.x + layout.padding, y);
+    let y = area.y + layout.header_height / 2.0 + 1.0;
+    canvas.add_card("api-server", area, Ink::Sunk, Some(Stroke::new(Ink::Line, 1.0)));
+    canvas.draw_title("api-server", title, area.x + layout.padding, y);
     if let Some(quota) = scene.quota {
         let text = tr!(lang, ex_figure_quota, count = quota);
         let x = if layout.is_wide {
-            right(layout.set)
+            right(layout.replica_set)
         } else {
             right(area) - layout.padding - 2.0
         };
-        let pen = canvas.group("quota", x, y).describe("", &text);
-        pen.text(
-            centred_on(&text, 0.0, 0.0, layout.small, Ink::Stuck)
+        let group = canvas.group("quota", x, y).describe("", &text);
+        group.text(
+            centred_line(&text, 0.0, 0.0, layout.small_font_size, Ink::Stuck)
                 .bold()
                 .right(),
         );
     }
-    for (index, set) in scene.sets.iter().enumerate() {
-        replica_set(canvas, index, set);
+    for (index, replica_set) in scene.sets.iter().enumerate() {
+        draw_replica_set(canvas, index, replica_set);
     }
 }
 
 /// Draws the arrow from the controller to the API server, the latest requests at the arrow's tip, and the number of
 /// rejected requests.
-pub(super) fn requests(canvas: &mut Canvas<'_>) {
+pub(super) fn draw_requests(canvas: &mut Canvas<'_>) {
     let (layout, requests, lang) = (canvas.layout, &canvas.scene.requests, canvas.lang);
-    let (x, top, end) = (layout.requests, layout.watch.y, bottom(layout.watch));
-    let ink = if requests.latest.is_some() {
+    let (x, top, end) = (layout.requests_x, layout.watch.y, bottom(layout.watch));
+    let ink = if requests.latest_group.is_some() {
         Ink::Accent
     } else {
         Ink::Border
     };
-    canvas.arrow(
+    canvas.draw_arrow(
         "request-track",
         Point::new(x, end - 3.0),
         Point::new(x, top + 3.0),
@@ -50,88 +50,108 @@ pub(super) fn requests(canvas: &mut Canvas<'_>) {
     );
     // An empty group that marks where new Pods start their animation.
     canvas.group("inlet", x, top + 26.0);
-    if requests.latest.is_none() {
-        let pen = canvas.group("request-label", x, middle(layout.watch) + 3.0);
-        let (text, size) = (tr!(lang, ex_figure_requests), layout.small);
-        pill(pen, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
+    if requests.latest_group.is_none() {
+        let group = canvas.group("request-label", x, middle(layout.watch) + 3.0);
+        let (text, size) = (tr!(lang, ex_figure_requests), layout.small_font_size);
+        draw_pill(group, 0.0, 0.0, text, size, (Ink::Kind, Ink::Panel));
     }
-    let Some((sent, count)) = requests.latest else {
+    let Some((sent_count, count)) = requests.latest_group else {
         return;
     };
-    let times = |text: &str, count: usize| {
+    let with_count = |text: &str, count: usize| {
         if count > 1 {
             format!("{text} ×{count}")
         } else {
             text.to_owned()
         }
     };
-    let (name, sync) = (format!("request:{}:{sent}", requests.sync), canvas.key("sync"));
+    let (name, sync) = (
+        format!("request:{}:{sent_count}", requests.sync_start),
+        canvas.key("sync"),
+    );
     let (text, key) = (
-        times(if requests.planned > 0 { "POST" } else { "DELETE" }, count),
+        with_count(
+            if requests.planned_creations > 0 {
+                "POST"
+            } else {
+                "DELETE"
+            },
+            count,
+        ),
         canvas.key(&name),
     );
-    let pen = canvas
+    let group = canvas
         .group(&name, x, top + 26.0)
         .enter_from(sync)
         .via(Point::new(x, end + 20.0))
         .describe("", &text);
-    pill(pen, 0.0, 0.0, &text, layout.small, (Ink::OnAccent, Ink::Accent));
-    if requests.rejected() > 0 {
-        let text = tr!(lang, ex_figure_rejected, count = requests.rejected());
-        let pen = canvas.group(&format!("rejected:{}", requests.sync), x, end - 14.0);
-        pill(
-            pen.enter_from(key).describe("", &text),
+    draw_pill(
+        group,
+        0.0,
+        0.0,
+        &text,
+        layout.small_font_size,
+        (Ink::OnAccent, Ink::Accent),
+    );
+    if requests.rejected_count() > 0 {
+        let text = tr!(lang, ex_figure_rejected, count = requests.rejected_count());
+        let group = canvas.group(&format!("rejected:{}", requests.sync_start), x, end - 14.0);
+        draw_pill(
+            group.enter_from(key).describe("", &text),
             0.0,
             0.0,
             &text,
-            layout.small,
+            layout.small_font_size,
             (Ink::OnAccent, Ink::Deleted),
         );
     }
 }
 
-fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
+fn draw_replica_set(canvas: &mut Canvas<'_>, index: usize, replica_set: &SetView) {
     let (layout, lang, interactive) = (canvas.layout, canvas.lang, canvas.interactive);
-    let Rect { x, width, height, .. } = layout.set;
-    let (y, counts) = (layout.set.y + index as f64 * (height + 4.0), set.counts);
+    let Rect { x, width, height, .. } = layout.replica_set;
+    let (y, counts) = (
+        layout.replica_set.y + index as f64 * (height + 4.0),
+        replica_set.counts,
+    );
     let replicas = tr!(lang, ex_figure_replicas, count = counts.desired);
     let scale_control_width = 2.0 * BUTTON_SIZE + 48.0;
     let name_width = match (layout.is_wide, interactive) {
         (false, _) => width - 14.0,
         (true, true) => width - scale_control_width - 24.0,
-        (true, false) => width - text_width(&replicas, layout.text) - 28.0,
+        (true, false) => width - text_width(&replicas, layout.font_size) - 28.0,
     };
     let name = format!("set:{index}");
-    let subject = format!("ReplicaSet {}/{}", canvas.scene.namespace, set.name);
-    let pen = canvas.control(&name, Some(&name), x, y);
+    let subject = format!("ReplicaSet {}/{}", canvas.scene.namespace, replica_set.name);
+    let group = canvas.add_control(&name, Some(&name), x, y);
     let label = tr!(
         lang,
         ex_figure_set,
-        name = set.name,
+        name = replica_set.name,
         desired = counts.desired,
         stored = counts.stored,
         cached = counts.cached
     );
-    pen.describe(subject, label);
+    group.describe(subject, label);
     let outline = Stroke::new(if index == 0 { Ink::Panel } else { Ink::Orphaned }, 1.0);
-    pen.rect(
+    group.rect(
         Rect::new(0.0, 0.0, width, height),
         8.0,
         Some(Ink::Panel),
         Some(outline),
     );
-    let pen = canvas.group(&format!("set-text:{index}"), x, y);
-    let (indent, size) = (layout.padding, layout.text);
+    let group = canvas.group(&format!("set-text:{index}"), x, y);
+    let (indent, size) = (layout.padding, layout.font_size);
     if layout.is_wide && height >= 46.0 {
-        pen.text(centred_on(
+        group.text(centred_line(
             "ReplicaSet",
             indent,
             height / 2.0 - 10.0,
-            layout.small,
+            layout.small_font_size,
             Ink::Kind,
         ));
-        let name = fit(&set.name, size + 3.0, name_width);
-        pen.text(centred_on(&name, indent, height / 2.0 + 9.0, size + 2.0, Ink::Text).bold());
+        let name = fit(&replica_set.name, size + 3.0, name_width);
+        group.text(centred_line(&name, indent, height / 2.0 + 9.0, size + 2.0, Ink::Text).bold());
     } else {
         let y = height
             * if layout.is_wide {
@@ -141,21 +161,21 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
             } else {
                 0.3
             };
-        let name = fit(&format!("rs/{}", set.name), size + 1.0, name_width);
-        pen.text(centred_on(&name, indent, y, size, Ink::Text).bold());
+        let name = fit(&format!("rs/{}", replica_set.name), size + 1.0, name_width);
+        group.text(centred_line(&name, indent, y, size, Ink::Text).bold());
     }
     if !interactive {
-        return pen.text(match layout.is_wide {
-            true => centred_on(&replicas, width - indent, height / 2.0, size, Ink::Text).right(),
-            false => centred_on(&replicas, indent, 0.72 * height, size, Ink::Text),
+        return group.text(match layout.is_wide {
+            true => centred_line(&replicas, width - indent, height / 2.0, size, Ink::Text).right(),
+            false => centred_line(&replicas, indent, 0.72 * height, size, Ink::Text),
         });
     }
     let (centre, row) = match layout.is_wide {
         true => (width - 8.0 - scale_control_width / 2.0, height / 2.0),
         false => (width / 2.0, height - 4.0 - BUTTON_SIZE / 2.0),
     };
-    pen.text(
-        centred_on(
+    group.text(
+        centred_line(
             &counts.desired.to_string(),
             centre,
             row,
@@ -168,19 +188,24 @@ fn replica_set(canvas: &mut Canvas<'_>, index: usize, set: &SetView) {
     for (change, symbol, name) in [(-1, "−", "fewer"), (1, "+", "more")] {
         let (name, count) = (format!("{name}:{index}"), counts.desired + change);
         let left = x + centre + change as f64 * (scale_control_width - BUTTON_SIZE) / 2.0;
-        let pen = canvas.control(&name, Some(&name), left, y + row);
-        pen.describe(
+        let group = canvas.add_control(&name, Some(&name), left, y + row);
+        group.describe(
             "",
-            tr!(lang, ex_figure_scale, name = set.name, count = count.max(0)),
+            tr!(
+                lang,
+                ex_figure_scale,
+                name = replica_set.name,
+                count = count.max(0)
+            ),
         );
         let area = Rect::new(-BUTTON_SIZE / 2.0, -BUTTON_SIZE / 2.0, BUTTON_SIZE, BUTTON_SIZE);
-        pen.rect(
+        group.rect(
             area,
             8.0,
             Some(Ink::AccentBg),
             Some(Stroke::new(Ink::AccentBg, 1.0)),
         );
         let ink = if count < 0 { Ink::Border } else { Ink::Accent };
-        pen.text(centred_on(symbol, 0.0, 0.0, 18.0, ink).bold().centred());
+        group.text(centred_line(symbol, 0.0, 0.0, 18.0, ink).bold().centred());
     }
 }

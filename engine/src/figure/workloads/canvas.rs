@@ -27,7 +27,7 @@ impl Canvas<'_> {
     }
 
     /// Adds a group that, in an interactive picture, is a button with this `id`.
-    pub(super) fn control(&mut self, name: &str, id: Option<&str>, x: f64, y: f64) -> &mut Group {
+    pub(super) fn add_control(&mut self, name: &str, id: Option<&str>, x: f64, y: f64) -> &mut Group {
         let id = id.filter(|_| self.interactive).map(|id| self.key(id));
         let group = self.group(name, x, y);
         match id {
@@ -37,55 +37,61 @@ impl Canvas<'_> {
     }
 
     /// Adds a group with a rounded box. The group's origin is the box's top left corner.
-    pub(super) fn card(&mut self, name: &str, rect: Rect, fill: Ink, outline: Option<Stroke>) -> &mut Group {
+    pub(super) fn add_card(
+        &mut self,
+        name: &str,
+        rect: Rect,
+        fill: Ink,
+        outline: Option<Stroke>,
+    ) -> &mut Group {
         let group = self.group(name, rect.x, rect.y);
         let inner = Rect::new(0.0, 0.0, rect.width, rect.height).expanded(-0.5);
         group.rect(inner, 10.0, Some(fill), outline);
         group
     }
 
-    /// The width that [`Self::title`] takes.
+    /// The width that [`Self::draw_title`] takes.
     pub(super) fn title_width(&self, text: &str) -> f64 {
-        (1.12 * text_width(text, self.layout.text)).round() + if self.interactive { 36.0 } else { 4.0 }
+        (1.12 * text_width(text, self.layout.font_size)).round() + if self.interactive { 36.0 } else { 4.0 }
     }
 
     /// Draws a panel's title, centred on `y`. In an interactive picture, it is the button that opens the panel's
     /// menu.
-    pub(super) fn title(&mut self, id: &str, text: &str, x: f64, y: f64) {
-        let (size, width, interactive) = (self.layout.text, self.title_width(text), self.interactive);
-        let pen = self.control(&format!("title:{id}"), Some(id), x, y);
+    pub(super) fn draw_title(&mut self, id: &str, text: &str, x: f64, y: f64) {
+        let (size, width, interactive) = (self.layout.font_size, self.title_width(text), self.interactive);
+        let group = self.add_control(&format!("title:{id}"), Some(id), x, y);
         if interactive {
             let outline = Stroke::new(Ink::Border, 1.0);
-            pen.describe("", text);
-            pen.rect(
+            group.describe("", text);
+            group.rect(
                 Rect::new(0.0, -14.0, width, 28.0),
                 8.0,
                 Some(Ink::Panel),
                 Some(outline),
             );
-            arrowhead(pen, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
+            draw_arrowhead(group, Point::new(width - 14.0, 3.0), (0.0, 0.6), Ink::Heading);
         }
         let indent = if interactive { 10.0 } else { 2.0 };
-        pen.text(centred_on(text, indent, 0.0, size, Ink::Text).bold());
+        group.text(centred_line(text, indent, 0.0, size, Ink::Text).bold());
     }
 
     /// Draws a horizontal or vertical arrow.
-    pub(super) fn arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
+    pub(super) fn draw_arrow(&mut self, name: &str, from: Point, to: Point, ink: Ink) {
         let length = (to.x - from.x).abs() + (to.y - from.y).abs();
         let direction = ((to.x - from.x) / length, (to.y - from.y) / length);
         let end = Point::new(to.x - 6.0 * direction.0, to.y - 6.0 * direction.1);
-        let pen = self.group(name, 0.0, 0.0);
-        pen.path(
+        let group = self.group(name, 0.0, 0.0);
+        group.path(
             &[PathSegment::Move(from), PathSegment::Line(end)],
             None,
             Some(Stroke::new(ink, 2.0)),
         );
-        arrowhead(pen, to, direction, ink);
+        draw_arrowhead(group, to, direction, ink);
     }
 }
 
 /// A line of text whose middle is at `y`.
-pub(super) fn centred_on(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Line<'_> {
+pub(super) fn centred_line(text: &str, x: f64, y: f64, size: f64, ink: Ink) -> Line<'_> {
     Line::new(text, x, y + 0.35 * size, ink).size(size)
 }
 
@@ -94,33 +100,33 @@ pub(super) fn pill_width(text: &str, size: f64) -> f64 {
 }
 
 /// Text on a rounded background, with its centre at `x`, `y`.
-pub(super) fn pill(pen: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink, fill): (Ink, Ink)) {
+pub(super) fn draw_pill(group: &mut Group, x: f64, y: f64, text: &str, size: f64, (ink, fill): (Ink, Ink)) {
     let (width, height) = (pill_width(text, size), size + 9.0);
-    pen.rect(
+    group.rect(
         Rect::new(x - width / 2.0, y - height / 2.0, width, height),
         height / 2.0,
         Some(fill),
         None,
     );
-    pen.text(centred_on(text, x, y, size, ink).bold().centred());
+    group.text(centred_line(text, x, y, size, ink).bold().centred());
 }
 
 /// Formats the time left in whole seconds, so that the number can be animated. A time below one second is formatted as
 /// a fraction of a second or in milliseconds instead.
-pub(super) fn countdown(lang: Lang, left: Duration) -> String {
+pub(super) fn format_countdown(lang: Lang, remaining: Duration) -> String {
     const SECOND: i64 = 1_000_000_000;
-    if (1..SECOND).contains(&left.0) {
-        return crate::text::format_duration(lang, left);
+    if (1..SECOND).contains(&remaining.0) {
+        return crate::text::format_duration(lang, remaining);
     }
     tr!(
         lang,
         duration_seconds,
-        value = left.0.max(0).saturating_add(SECOND / 2) / SECOND
+        value = remaining.0.max(0).saturating_add(SECOND / 2) / SECOND
     )
 }
 
 /// Draws an arrowhead that points along `(dx, dy)`. The length of that vector scales it.
-fn arrowhead(pen: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
+fn draw_arrowhead(group: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
     let corner = |side: f64| Point::new(tip.x - 9.0 * dx + side * dy, tip.y - 9.0 * dy + side * dx);
     let outline = [
         PathSegment::Move(tip),
@@ -128,5 +134,5 @@ fn arrowhead(pen: &mut Group, tip: Point, (dx, dy): (f64, f64), ink: Ink) {
         PathSegment::Line(corner(-6.0)),
         PathSegment::Close,
     ];
-    pen.path(&outline, Some(ink), None);
+    group.path(&outline, Some(ink), None);
 }

@@ -16,20 +16,20 @@ const MAX_EXTRA_HEIGHT: f64 = 280.0;
 pub(super) struct Layout {
     pub is_wide: bool,
     /// The sizes of ordinary and of secondary text.
-    pub text: f64,
-    pub small: f64,
+    pub font_size: f64,
+    pub small_font_size: f64,
     pub padding: f64,
     /// The height of a panel's title row.
-    pub header: f64,
+    pub header_height: f64,
     pub api_server: Rect,
     /// The first ReplicaSet. A second one is below it.
-    pub set: Rect,
+    pub replica_set: Rect,
     /// The rows of Pods in the API server and in the cache.
-    pub rows: [Rect; 2],
+    pub pod_rows: [Rect; 2],
     /// The space between the API server and the controller, as wide as the rows.
     pub watch: Rect,
     /// The `x` of the arrow along which requests travel.
-    pub requests: f64,
+    pub requests_x: f64,
     pub controller: Rect,
     pub cache: Rect,
     pub expectations: Rect,
@@ -37,11 +37,11 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// Fills `area`, or exceeds its height if the parts need more. There is room for `sets` ReplicaSets.
-    pub(super) fn new(area: Rect, viewport: Viewport, sets: usize) -> Self {
+    /// Fills `area`, or exceeds its height if the parts need more. It reserves space for `set_count` ReplicaSets.
+    pub(super) fn new(area: Rect, viewport: Viewport, set_count: usize) -> Self {
         let Rect { x, y, width, .. } = area;
         let (is_wide, is_compact) = (width >= MIN_WIDE_WIDTH, viewport.height.is_none());
-        let (text, small) = match (is_compact, is_wide) {
+        let (font_size, small_font_size) = match (is_compact, is_wide) {
             (true, false) => (12.0, 12.0),
             (true, true) => (13.0, 12.0),
             (false, false) => (13.0, 13.0),
@@ -49,80 +49,96 @@ impl Layout {
             (false, true) => (16.0, 14.0),
         };
         let padding = if is_wide { 12.0 } else { 8.0 };
-        let header = if viewport.interactive {
+        let header_height = if viewport.interactive {
             28.0 + 1.4 * padding
         } else {
-            2.0 * text + padding - 5.0
+            2.0 * font_size + padding - 5.0
         };
         let set_height = match (is_wide, viewport.interactive) {
-            (true, _) if sets > 1 => 34.0,
+            (true, _) if set_count > 1 => 34.0,
             (true, _) => 50.0,
             (false, true) => 56.0,
-            (false, false) => 3.0 * text + 2.0,
+            (false, false) => 3.0 * font_size + 2.0,
         };
-        let api_height = header + sets as f64 * (set_height + 4.0) - 4.0 + padding;
-        let (counters, stacked) = (4.7 * text, 17.2 * text);
-        let (gap, track) = if is_wide {
+        let api_height = header_height + set_count as f64 * (set_height + 4.0) - 4.0 + padding;
+        let (counters_height, stacked_height) = (4.7 * font_size, 17.2 * font_size);
+        let (gap, track_height) = if is_wide {
             (18.0, 72.0)
         } else {
-            (5.0, header + 50.0)
+            (5.0, header_height + 50.0)
         };
-        let controller = if is_wide {
-            13.0 * text
+        let controller_height = if is_wide {
+            13.0 * font_size
         } else {
-            header + stacked + 2.0 * gap
+            header_height + stacked_height + 2.0 * gap
         } + padding;
-        let spare = (area.height - api_height - track - controller).clamp(0.0, MAX_EXTRA_HEIGHT);
+        let spare_height =
+            (area.height - api_height - track_height - controller_height).clamp(0.0, MAX_EXTRA_HEIGHT);
 
-        let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare).round());
-        let top = bottom(api_server) + (track + 0.45 * spare).round();
-        let controller = Rect::new(x, top, width, (controller + 0.45 * spare).floor());
-        let (left, inner, end) = (x + padding, width - 2.0 * padding, bottom(controller) - padding);
+        let api_server = Rect::new(x, y, width, (api_height + 0.1 * spare_height).round());
+        let top = bottom(api_server) + (track_height + 0.45 * spare_height).round();
+        let controller = Rect::new(x, top, width, (controller_height + 0.45 * spare_height).floor());
+        let (left, inner_width, end) = (x + padding, width - 2.0 * padding, bottom(controller) - padding);
         let set_width = match (is_wide, viewport.interactive) {
-            (true, _) => (0.46 * inner).min(420.0).round(),
+            (true, _) => (0.46 * inner_width).min(420.0).round(),
             (false, true) => 116.0,
-            (false, false) => 8.4 * text,
+            (false, false) => 8.4 * font_size,
         };
         let right = left + set_width + if is_wide { gap } else { 0.0 };
         let (cache, expectations, sync);
         if is_wide {
-            let (height, width) = (end - top - padding - gap, left + inner - right);
+            let (height, width) = (end - top - padding - gap, left + inner_width - right);
             cache = Rect::new(right, top + padding, width, (0.48 * height).round());
             expectations = Rect::new(right, bottom(cache) + gap, width, height - cache.height);
-            sync = Rect::new(left, top + header, set_width, end - top - header);
+            sync = Rect::new(left, top + header_height, set_width, end - top - header_height);
         } else {
-            cache = Rect::new(left, top + header, inner, (3.5 * text + 0.1 * spare).round());
-            expectations = Rect::new(left, bottom(cache) + gap, inner, (counters + 0.1 * spare).round());
+            cache = Rect::new(
+                left,
+                top + header_height,
+                inner_width,
+                (3.5 * font_size + 0.1 * spare_height).round(),
+            );
+            expectations = Rect::new(
+                left,
+                bottom(cache) + gap,
+                inner_width,
+                (counters_height + 0.1 * spare_height).round(),
+            );
             sync = Rect::new(
                 left,
                 bottom(expectations) + gap,
-                inner,
+                inner_width,
                 end - bottom(expectations) - gap,
             );
         }
-        let row = |y: f64, height: f64| Rect::new(right + 6.0, y, left + inner - right - 12.0, height);
-        let body = Rect::new(left, y + header, set_width, api_server.height - header - padding);
-        let names = if is_wide { small + 3.0 } else { 0.0 };
+        let row = |y: f64, height: f64| Rect::new(right + 6.0, y, left + inner_width - right - 12.0, height);
+        let body = Rect::new(
+            left,
+            y + header_height,
+            set_width,
+            api_server.height - header_height - padding,
+        );
+        let names_height = if is_wide { small_font_size + 3.0 } else { 0.0 };
         Layout {
             is_wide,
-            text,
-            small,
+            font_size,
+            small_font_size,
             padding,
-            header,
+            header_height,
             api_server,
-            set: Rect {
-                height: (body.height + 4.0) / sets as f64 - 4.0,
+            replica_set: Rect {
+                height: (body.height + 4.0) / set_count as f64 - 4.0,
                 ..body
             },
-            rows: [
-                row(body.y + names, body.height - names),
+            pod_rows: [
+                row(body.y + names_height, body.height - names_height),
                 row(
                     cache.y + 4.0,
-                    cache.height - 8.0 - if is_wide { text + 8.0 } else { 0.0 },
+                    cache.height - 8.0 - if is_wide { font_size + 8.0 } else { 0.0 },
                 ),
             ],
             watch: row(bottom(api_server), top - bottom(api_server)),
-            requests: x + if is_wide { 60.0 } else { 54.0 },
+            requests_x: x + if is_wide { 60.0 } else { 54.0 },
             controller,
             cache,
             expectations,
@@ -132,7 +148,12 @@ impl Layout {
 
     /// The `y` at which the Pods' columns end. In a narrow picture, the watch's title is below them.
     pub(super) fn track_end(&self) -> f64 {
-        bottom(self.watch) - if self.is_wide { 4.0 } else { self.header - 4.0 }
+        bottom(self.watch)
+            - if self.is_wide {
+                4.0
+            } else {
+                self.header_height - 4.0
+            }
     }
 }
 

@@ -15,7 +15,7 @@ use super::Viewport;
 use crate::picture::{Drawing, Ink, Pen, Rect};
 use crate::text::format_time;
 use crate::workloads::Scene;
-use canvas::{Canvas, centred_on};
+use canvas::{Canvas, centred_line};
 use kubeloupe_formats::text::Lang;
 use layout::{Layout, bottom};
 
@@ -35,7 +35,7 @@ pub struct ExpectationsPicture {
     pub viewport: Viewport,
     pub lang: Lang,
     /// The layout reserves space for at least this many ReplicaSets.
-    pub sets: usize,
+    pub min_replica_sets: usize,
 }
 
 impl ExpectationsPicture {
@@ -53,31 +53,35 @@ impl ExpectationsPicture {
             true => 20.0,
             false => 0.0,
         };
-        let heading = if is_compared {
+        let heading_height = if is_compared {
             26.0
         } else if interactive {
             4.0
         } else {
             20.0
         };
-        let footer = if interactive { 10.0 } else { 0.0 };
+        let footer_height = if interactive { 10.0 } else { 0.0 };
         let columns = if Self::is_stacked(viewport) {
             1
         } else {
             scenes.len().max(1)
         };
         let width = ((viewport.width - 2.0 * margin + GAP) / columns as f64 - GAP).floor();
-        let height = viewport.height.unwrap_or(0.0) - heading - footer;
-        let sets = scenes
+        let height = viewport.height.unwrap_or(0.0) - heading_height - footer_height;
+        let set_count = scenes
             .iter()
             .map(|scene| scene.sets.len())
-            .fold(self.sets.max(1), usize::max);
+            .fold(self.min_replica_sets.max(1), usize::max);
         let mut drawing = Drawing::new(viewport.width, 0.0);
         for (run, scene) in scenes.iter().enumerate() {
             let x = margin + (run % columns) as f64 * (width + GAP);
             let y = if run < columns { 0.0 } else { drawing.height };
-            let layout = Layout::new(Rect::new(x, y + heading, width, height), viewport, sets);
-            drawing.height = (bottom(layout.controller) + footer).ceil();
+            let layout = Layout::new(
+                Rect::new(x, y + heading_height, width, height),
+                viewport,
+                set_count,
+            );
+            drawing.height = (bottom(layout.controller) + footer_height).ceil();
             let canvas = &mut Canvas {
                 drawing: &mut drawing,
                 run,
@@ -87,36 +91,36 @@ impl ExpectationsPicture {
                 lang,
             };
             if is_compared {
-                title(canvas, y + 13.0);
+                draw_title(canvas, y + 13.0);
             } else if !interactive {
                 let time = format_time(lang, scene.time);
-                let pen = canvas.drawing.group("clock", x + width - 4.0, 9.0);
-                pen.describe("", tr!(lang, figure_time, time = time));
-                pen.text(
-                    centred_on(&time, 0.0, 0.0, layout.text, Ink::Heading)
+                let group = canvas.drawing.group("clock", x + width - 4.0, 9.0);
+                group.describe("", tr!(lang, figure_time, time = time));
+                group.text(
+                    centred_line(&time, 0.0, 0.0, layout.font_size, Ink::Heading)
                         .bold()
                         .right(),
                 );
             }
-            api_server::panel(canvas);
-            watch::label(canvas);
-            controller::panel(canvas);
+            api_server::draw_panel(canvas);
+            watch::draw_labels(canvas);
+            controller::draw_panel(canvas);
             pods::draw(canvas);
-            watch::events(canvas);
-            api_server::requests(canvas);
-            controller::observations(canvas);
+            watch::draw_events(canvas);
+            api_server::draw_requests(canvas);
+            controller::draw_observations(canvas);
         }
         drawing
     }
 }
 
-fn title(canvas: &mut Canvas<'_>, y: f64) {
+fn draw_title(canvas: &mut Canvas<'_>, y: f64) {
     let (area, lang) = (canvas.layout.api_server, canvas.lang);
     let (title, note) = match canvas.run {
         0 => (tr!(lang, ex_figure_with), tr!(lang, ex_figure_real)),
         _ => (tr!(lang, ex_figure_without), tr!(lang, ex_figure_hypothetical)),
     };
-    let pen = canvas.group("run", area.x, y).describe("", title);
-    pen.text(centred_on(title, 2.0, 0.0, 16.0, Ink::Text).bold());
-    pen.text(centred_on(note, area.width - 2.0, 1.0, 13.0, Ink::Kind).right());
+    let group = canvas.group("run", area.x, y).describe("", title);
+    group.text(centred_line(title, 2.0, 0.0, 16.0, Ink::Text).bold());
+    group.text(centred_line(note, area.width - 2.0, 1.0, 13.0, Ink::Kind).right());
 }

@@ -1,24 +1,24 @@
 //! The animation between two states (scenes), from cause to effect: time passes, events arrive and lower the
 //! counters, a sync decides, and its requests change the Pods, which sends new events. Each of these stages is a
-//! *beat* of the clip, and two runs that are compared play each beat together.
+//! *keyframe* of the clip, and two runs that are compared play each keyframe together.
 
 use super::ExpectationsPicture;
 use crate::picture::{Clip, Transition};
 use crate::workloads::{Batch, Decision, Requests, Scene};
 use kubeloupe_core::object::Duration;
-use kubeloupe_core::workloads::{Expected, Verdict};
+use kubeloupe_core::workloads::{ControlleeExpectations, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer clip is sped up to this length.
 const MAX_MILLIS: u32 = 5_500;
-/// An interval shorter than this gets no beat, unless a watch event arrives in it.
+/// An interval shorter than this gets no keyframe, unless a watch event arrives in it.
 const MIN_ELAPSED: Duration = Duration::from_millis(200);
 
 struct Motion<'a> {
     scenes: Vec<Scene>,
     /// The next waypoint: a simulation step to pass through, and the scene of each run there.
     target: &'a (usize, Vec<Scene>),
-    beats: Vec<(Vec<Scene>, Transition, usize)>,
+    keyframes: Vec<(Vec<Scene>, Transition, usize)>,
 }
 
 impl ExpectationsPicture {
@@ -29,23 +29,23 @@ impl ExpectationsPicture {
         let mut motion = Motion {
             scenes: start.to_vec(),
             target: last,
-            beats: Vec::new(),
+            keyframes: Vec::new(),
         };
         for target in waypoints {
             motion.target = target;
             motion.animate_to_target();
         }
         motion
-            .beats
+            .keyframes
             .push((last.1.clone(), Transition::Change(60), last.0));
         let millis = |(Transition::Change(millis) | Transition::Elapse(millis))| millis;
         let total = motion
-            .beats
+            .keyframes
             .iter()
-            .map(|beat| millis(beat.1))
+            .map(|keyframe| millis(keyframe.1))
             .sum::<u32>()
             .max(MAX_MILLIS);
-        for (scenes, transition, position) in motion.beats {
+        for (scenes, transition, position) in motion.keyframes {
             let transition = match transition {
                 Transition::Change(millis) => Transition::Change(millis * MAX_MILLIS / total),
                 Transition::Elapse(millis) => Transition::Elapse(millis * MAX_MILLIS / total),
@@ -59,79 +59,84 @@ impl Motion<'_> {
     fn animate_to_target(&mut self) {
         let (time, target) = (self.scenes[0].time, self.target);
         let end = target.1[0].time;
-        let arrives = self
+        let has_arrival = self
             .scenes
             .iter()
             .flat_map(Scene::pending)
             .any(|(_, due)| time < due && due <= end);
-        if arrives || end - time >= MIN_ELAPSED {
+        if has_arrival || end - time >= MIN_ELAPSED {
             let transition = Transition::elapse((end - time).max(Duration::from_millis(600)));
-            self.beat(transition, &|scene, target| scene.time = target.time);
+            self.add_keyframe(transition, &|scene, target| scene.time = target.time);
         }
         self.scenes.iter_mut().for_each(|scene| scene.time = end);
-        self.beat(Transition::Change(450), &deliver);
-        self.beat(Transition::Change(450), &observe);
-        self.beat(Transition::Change(250), &lower_counters);
-        self.beat(Transition::CHANGE, &decide);
+        self.add_keyframe(Transition::Change(450), &deliver_events);
+        self.add_keyframe(Transition::Change(450), &show_observations);
+        self.add_keyframe(Transition::Change(250), &lower_counters);
+        self.add_keyframe(Transition::CHANGE, &show_decision);
         let rounds = target
             .1
             .iter()
             .map(|scene| scene.requests.batches.len())
             .fold(1, usize::max);
         for round in 0..rounds {
-            self.beat(Transition::Change(550), &|scene, target| {
+            self.add_keyframe(Transition::Change(550), &|scene, target| {
                 send_requests(scene, target, round)
             });
-            self.beat(Transition::Change(450), &|scene, target| {
-                respond(scene, target, round)
+            self.add_keyframe(Transition::Change(450), &|scene, target| {
+                apply_responses(scene, target, round)
             });
-            self.beat(Transition::Change(250), &send_watch_events);
+            self.add_keyframe(Transition::Change(250), &send_watch_events);
         }
-        self.beat(Transition::CHANGE, &|scene, target| scene.clone_from(target));
+        self.add_keyframe(Transition::CHANGE, &|scene, target| scene.clone_from(target));
     }
 
-    /// Applies `change` to each scene and its target, and adds a beat if any scene changed.
-    fn beat(&mut self, transition: Transition, change: &dyn Fn(&mut Scene, &Scene)) {
+    /// Applies `change` to each scene and its target, and adds a keyframe if any scene changed.
+    fn add_keyframe(&mut self, transition: Transition, change: &dyn Fn(&mut Scene, &Scene)) {
         let before = self.scenes.clone();
         for (scene, target) in self.scenes.iter_mut().zip(&self.target.1) {
             change(scene, target);
         }
         if self.scenes != before {
-            self.beats.push((self.scenes.clone(), transition, self.target.0));
+            self.keyframes
+                .push((self.scenes.clone(), transition, self.target.0));
         }
     }
 }
 
 /// Watch events arrive in the cache, or are lost.
-fn deliver(scene: &mut Scene, target: &Scene) {
-    let remaining: BTreeMap<_, _> = target
+fn deliver_events(scene: &mut Scene, target: &Scene) {
+    let pending_events: BTreeMap<_, _> = target
         .events
         .iter()
         .map(|event| ((event.uid.clone(), event.version), event))
         .collect();
-    let mut reached = BTreeSet::new();
+    let mut delivered_uids = BTreeSet::new();
     scene.events.retain_mut(|event| {
-        let Some(&later) = remaining.get(&(event.uid.clone(), event.version)) else {
-            reached.insert(event.uid.clone());
+        let Some(&target_event) = pending_events.get(&(event.uid.clone(), event.version)) else {
+            delivered_uids.insert(event.uid.clone());
             return false;
         };
-        event.clone_from(later);
+        event.clone_from(target_event);
         true
     });
-    let later: BTreeMap<_, _> = target.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
-    for pod in scene.pods.iter_mut().filter(|pod| reached.contains(&pod.uid)) {
-        pod.copies[1] = later.get(&pod.uid).copied().flatten();
+    let cached_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (&pod.uid, pod.copies[1])).collect();
+    for pod in scene
+        .pods
+        .iter_mut()
+        .filter(|pod| delivered_uids.contains(&pod.uid))
+    {
+        pod.copies[1] = cached_pods.get(&pod.uid).copied().flatten();
     }
 }
 
 /// Shows the observed creations and deletions moving to the counters, unless a sync starts or sends requests before
 /// `target`. Such a sync also changes the counters.
-fn observe(scene: &mut Scene, target: &Scene) {
-    if let (Some(now), Some(later)) = (scene.counters.expected, target.counters.expected)
-        && scene.requests.sync == target.requests.sync
-        && scene.requests.sent() == target.requests.sent()
+fn show_observations(scene: &mut Scene, target: &Scene) {
+    if let (Some(current), Some(next)) = (scene.counters.expected, target.counters.expected)
+        && scene.requests.sync_start == target.requests.sync_start
+        && scene.requests.sent_count() == target.requests.sent_count()
     {
-        scene.observed = [now.add - later.add, now.del - later.del].map(|change| change.max(0));
+        scene.observed = [current.add - next.add, current.del - next.del].map(|change| change.max(0));
     }
 }
 
@@ -143,28 +148,28 @@ fn lower_counters(scene: &mut Scene, target: &Scene) {
 
 /// Shows the decision of a new sync that creates or deletes Pods, and the expectations that it sets before its first
 /// request.
-fn decide(scene: &mut Scene, target: &Scene) {
+fn show_decision(scene: &mut Scene, target: &Scene) {
     let requests = &target.requests;
-    if scene.requests.sync == requests.sync {
+    if scene.requests.sync_start == requests.sync_start {
         return;
     }
     scene.sets.clone_from(&target.sets);
     scene.counters = target.counters.clone();
     scene.requests = Requests {
-        sync: requests.sync,
-        planned: requests.planned,
+        sync_start: requests.sync_start,
+        planned_creations: requests.planned_creations,
         ..Requests::default()
     };
     scene.sync = target
         .sync
-        .filter(|sync| sync.start == requests.sync)
+        .filter(|sync| sync.start == requests.sync_start)
         .or(scene.sync);
     let (add, del) = match scene.sync.map(|sync| sync.decision) {
-        Some(Decision::Delete(count)) if requests.planned == 0 => (0, count as i64),
-        _ => (requests.planned as i64, requests.deleted as i64),
+        Some(Decision::Delete(count)) if requests.planned_creations == 0 => (0, count as i64),
+        _ => (requests.planned_creations as i64, requests.deleted as i64),
     };
     if let Some(expected) = target.counters.expected.filter(|_| add + del > 0) {
-        scene.counters.expected = Some(Expected { add, del, ..expected });
+        scene.counters.expected = Some(ControlleeExpectations { add, del, ..expected });
         (scene.counters.verdict, scene.counters.retry) = (Some(Verdict::Waiting), None);
     }
 }
@@ -180,52 +185,56 @@ fn send_requests(scene: &mut Scene, target: &Scene, round: usize) {
                 ..batch
             });
         }
-        let new = batch.sent().saturating_sub(requests.batches[round].sent());
-        if new > 0 {
-            requests.latest = Some((requests.sent() + new, batch.sent()));
+        let newly_sent = batch
+            .sent_count()
+            .saturating_sub(requests.batches[round].sent_count());
+        if newly_sent > 0 {
+            requests.latest_group = Some((requests.sent_count() + newly_sent, batch.sent_count()));
         }
     } else if target.requests.deleted > requests.deleted {
-        requests.latest = Some((target.requests.deleted, target.requests.deleted));
+        requests.latest_group = Some((target.requests.deleted, target.requests.deleted));
     }
 }
 
 /// The API server creates or deletes the Pods.
-fn respond(scene: &mut Scene, target: &Scene, round: usize) {
+fn apply_responses(scene: &mut Scene, target: &Scene, round: usize) {
     if let Some(&batch) = target.requests.batches.get(round) {
         let created = batch
             .created
             .saturating_sub(scene.requests.batches[round].created);
         scene.requests.batches[round] = batch;
-        let known: BTreeSet<_> = scene.pods.iter().map(|pod| pod.uid.clone()).collect();
+        let known_uids: BTreeSet<_> = scene.pods.iter().map(|pod| pod.uid.clone()).collect();
         for pod in target
             .pods
             .iter()
-            .filter(|pod| !known.contains(&pod.uid))
+            .filter(|pod| !known_uids.contains(&pod.uid))
             .take(created)
         {
             scene.pods.push(pod.clone());
         }
     } else if target.requests.deleted > scene.requests.deleted {
         scene.requests.deleted = target.requests.deleted;
-        let later: BTreeMap<_, _> = target.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
+        let target_pods: BTreeMap<_, _> = target.pods.iter().map(|pod| (pod.uid.as_str(), pod)).collect();
         for pod in &mut scene.pods {
-            pod.copies[0] = later.get(pod.uid.as_str()).and_then(|later| later.copies[0]);
+            pod.copies[0] = target_pods
+                .get(pod.uid.as_str())
+                .and_then(|target_pod| target_pod.copies[0]);
         }
     }
 }
 
 /// The API server sends the events of the Pods that have reached their state in `target`.
 fn send_watch_events(scene: &mut Scene, target: &Scene) {
-    let stored: BTreeMap<_, _> = scene.pods.iter().map(|pod| (&pod.uid, pod.copies[0])).collect();
-    let reached = target
+    let stored_pods: BTreeMap<_, _> = scene.pods.iter().map(|pod| (&pod.uid, pod.copies[0])).collect();
+    let updated_pods = target
         .pods
         .iter()
-        .filter(|pod| stored.get(&pod.uid) == Some(&pod.copies[0]));
-    let reached: BTreeSet<_> = reached.map(|pod| &pod.uid).collect();
+        .filter(|pod| stored_pods.get(&pod.uid) == Some(&pod.copies[0]));
+    let updated_uids: BTreeSet<_> = updated_pods.map(|pod| &pod.uid).collect();
     scene.events = target
         .events
         .iter()
-        .filter(|event| reached.contains(&event.uid) || scene.events.contains(event))
+        .filter(|event| updated_uids.contains(&event.uid) || scene.events.contains(event))
         .cloned()
         .collect();
 }

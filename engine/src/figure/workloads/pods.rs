@@ -1,15 +1,15 @@
 //! The Pods in the API server and in the cache: one column for each, or totals if the columns do not fit.
 
-use super::canvas::{Canvas, centred_on};
+use super::canvas::{Canvas, centred_line};
 use super::layout::{bottom, middle, right};
 use crate::picture::{Group, Ink, PathSegment, Pen, Point, Rect, Stroke, text_width};
 use crate::workloads::{PodCopy, PodState, Scene, ScenePod};
 use kubeloupe_formats::text::Lang;
 
 /// The keys of the rows for the API server and for the cache, in the order of [`ScenePod::copies`].
-const ROWS: [&str; 2] = ["stored", "cached"];
+const ROW_KEYS: [&str; 2] = ["stored", "cached"];
 /// The length of the random suffix of a Pod's name, which labels its column.
-const NAME_LENGTH: usize = 5;
+const NAME_SUFFIX_LENGTH: usize = 5;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum PodStyle {
@@ -23,46 +23,48 @@ enum PodStyle {
 }
 
 /// The width of a column, or `None` if there are too many Pods.
-pub(super) fn pitch(canvas: &Canvas<'_>) -> Option<f64> {
+pub(super) fn column_width(canvas: &Canvas<'_>) -> Option<f64> {
     let width = canvas.layout.watch.width;
-    let narrowest = if canvas.interactive { 25.0 } else { 19.0 };
+    let min_width = if canvas.interactive { 25.0 } else { 19.0 };
     // Choose from a few fixed column widths, so that adding a Pod rarely moves the other Pods.
     let count = canvas.scene.pods.len() as f64;
-    let fitting = [6.0, 8.0, 12.0, 16.0, 24.0]
+    let column_count = [6.0, 8.0, 12.0, 16.0, 24.0]
         .into_iter()
         .find(|&columns| count <= columns);
-    let pitch = (width / fitting.unwrap_or(count)).clamp(narrowest, 116.0).floor();
-    (count * pitch <= width).then_some(pitch)
+    let column_width = (width / column_count.unwrap_or(count))
+        .clamp(min_width, 116.0)
+        .floor();
+    (count * column_width <= width).then_some(column_width)
 }
 
 /// The `x` of a column's middle.
-pub(super) fn column_x(canvas: &Canvas<'_>, pitch: f64, column: usize) -> f64 {
-    canvas.layout.watch.x + (column as f64 + 0.5) * pitch
+pub(super) fn column_x(canvas: &Canvas<'_>, column_width: f64, column: usize) -> f64 {
+    canvas.layout.watch.x + (column as f64 + 0.5) * column_width
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
-    let (scene, pitch) = (canvas.scene, pitch(canvas));
+    let (scene, column_width) = (canvas.scene, column_width(canvas));
     let extra = extra_pods(scene);
     let pod_style = |column: usize, row: usize| {
         let copy = scene.pods[column].copies[row]?;
-        Some(PodStyle::of(copy, row == 0 && extra[column]))
+        Some(PodStyle::for_pod(copy, row == 0 && extra[column]))
     };
     for row in 0..2 {
         let pod_styles: Vec<_> = (0..scene.pods.len())
             .filter_map(|column| pod_style(column, row))
             .collect();
-        summary(canvas, row, &pod_styles);
-        if pitch.is_none() {
-            totals(canvas, row, &pod_styles);
+        draw_summary(canvas, row, &pod_styles);
+        if column_width.is_none() {
+            draw_totals(canvas, row, &pod_styles);
         }
     }
-    let Some(pitch) = pitch else { return };
+    let Some(column_width) = column_width else { return };
     for (column, pod) in scene.pods.iter().enumerate() {
         draw_column(
             canvas,
             pod,
-            column_x(canvas, pitch, column),
-            pitch,
+            column_x(canvas, column_width, column),
+            column_width,
             [0, 1].map(|row| pod_style(column, row)),
         );
     }
@@ -73,15 +75,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 fn extra_pods(scene: &Scene) -> Vec<bool> {
     let mut extra = vec![false; scene.pods.len()];
     for (index, set) in scene.sets.iter().enumerate() {
-        let is_own =
+        let is_owned =
             |pod: &ScenePod| pod.copies[0].is_some_and(|copy| copy.is_active() && copy.set == Some(index));
-        let own = (0..extra.len())
+        let owned_columns = (0..extra.len())
             .rev()
-            .filter(|&column| is_own(&scene.pods[column]));
-        let (chosen, others): (Vec<_>, Vec<_>) =
-            own.partition(|&column| set.tracked.contains(&scene.pods[column].name));
-        let surplus = (chosen.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
-        for column in chosen.into_iter().chain(others).take(surplus) {
+            .filter(|&column| is_owned(&scene.pods[column]));
+        let (to_delete, others): (Vec<_>, Vec<_>) =
+            owned_columns.partition(|&column| set.tracked.contains(&scene.pods[column].name));
+        let surplus = (to_delete.len() + others.len()).saturating_sub(set.counts.desired.max(0) as usize);
+        for column in to_delete.into_iter().chain(others).take(surplus) {
             extra[column] = true;
         }
     }
@@ -92,12 +94,12 @@ fn draw_column(
     canvas: &mut Canvas<'_>,
     pod: &ScenePod,
     x: f64,
-    pitch: f64,
+    column_width: f64,
     pod_styles: [Option<PodStyle>; 2],
 ) {
-    let (layout, lang, inlet) = (canvas.layout, canvas.lang, canvas.key("inlet"));
-    let radius = (0.4 * pitch)
-        .min(layout.rows[0].height.min(layout.rows[1].height) / 2.0 - 1.0)
+    let (layout, lang, inlet_key) = (canvas.layout, canvas.lang, canvas.key("inlet"));
+    let radius = (0.4 * column_width)
+        .min(layout.pod_rows[0].height.min(layout.pod_rows[1].height) / 2.0 - 1.0)
         .floor();
     let pen = canvas.group(&format!("column:{}", pod.uid), x, 0.0);
     let ends = [layout.watch.y + 4.0, layout.track_end()].map(|y| Point::new(0.0, y));
@@ -107,34 +109,34 @@ fn draw_column(
         None,
         Some(dotted),
     );
-    if layout.is_wide && pitch >= 3.2 * layout.small {
+    if layout.is_wide && column_width >= 3.2 * layout.small_font_size {
         let suffix: String = pod
             .name
             .chars()
-            .skip(pod.name.chars().count().saturating_sub(NAME_LENGTH))
+            .skip(pod.name.chars().count().saturating_sub(NAME_SUFFIX_LENGTH))
             .collect();
-        let y = middle(layout.rows[0]) - radius - 0.5 * layout.small - 4.0;
-        let mut line = centred_on(&suffix, 0.0, y, layout.small, Ink::Kind)
+        let y = middle(layout.pod_rows[0]) - radius - 0.5 * layout.small_font_size - 4.0;
+        let mut line = centred_line(&suffix, 0.0, y, layout.small_font_size, Ink::Kind)
             .mono()
             .centred();
         line.struck = pod_styles[0].is_none();
         pen.text(line);
     }
     for row in 0..2 {
-        let y = middle(layout.rows[row]);
+        let y = middle(layout.pod_rows[row]);
         let slot = canvas.group(&format!("slot:{row}:{}", pod.uid), x, y);
         let Some((pod_style, copy)) = pod_styles[row].zip(pod.copies[row]) else {
             // A Pod can be missing from the API server only because it was removed.
             let ink = [Ink::Deleted, Ink::Border][row];
-            circle(slot, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
+            draw_circle(slot, 0.0, radius, None, Stroke::new(ink, 1.0).dashed(3.0));
             if row == 0 {
-                slot.text(centred_on("×", 0.0, 0.0, radius.max(13.0), ink).centred());
+                slot.text(centred_line("×", 0.0, 0.0, radius.max(13.0), ink).centred());
             }
             continue;
         };
         let subject = format!("Pod {}/{}", canvas.scene.namespace, pod.name);
         let id = pod.index.filter(|_| row == 0).map(|index| format!("pod:{index}"));
-        let pen = canvas.control(&format!("{}:{}", ROWS[row], pod.uid), id.as_deref(), x, y);
+        let pen = canvas.add_control(&format!("{}:{}", ROW_KEYS[row], pod.uid), id.as_deref(), x, y);
         pod_style.draw(pen, 0.0, radius, copy.set == Some(1));
         if row == 0 {
             pen.describe(
@@ -148,43 +150,38 @@ fn draw_column(
             );
         }
         if row == 0 && copy.set.is_some() {
-            pen.enter_from(&inlet);
+            pen.enter_from(&inlet_key);
         }
     }
 }
 
 /// Draws the number of active Pods in a row and, for the API server, a count of extra, terminating or unowned Pods.
-fn summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
+fn draw_summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, lang) = (canvas.layout, canvas.lang);
-    let count = |wanted: PodStyle| {
-        pod_styles
-            .iter()
-            .filter(|pod_style| **pod_style == wanted)
-            .count()
-    };
+    let count = |style: PodStyle| pod_styles.iter().filter(|pod_style| **pod_style == style).count();
     let active = count(PodStyle::Ready) + count(PodStyle::Pending) + count(PodStyle::Extra);
     let text = tr!(lang, ex_figure_active, count = active);
-    let name = format!("{}-count", ROWS[row]);
+    let name = format!("{}-count", ROW_KEYS[row]);
     if row == 1 {
-        let (cache, size) = (layout.cache, layout.text);
+        let (cache, size) = (layout.cache, layout.font_size);
         let line = match layout.is_wide {
-            true => centred_on(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
-            false => centred_on(&text, cache.x + 8.0, middle(cache) + 0.7 * size, size, Ink::Text),
+            true => centred_line(&text, right(cache) - 12.0, bottom(cache) - size, size, Ink::Text).right(),
+            false => centred_line(&text, cache.x + 8.0, middle(cache) + 0.7 * size, size, Ink::Text),
         };
         let label = format!("{}: {text}", tr!(lang, ex_lane_cache));
         return canvas.group(&name, 0.0, 0.0).describe("", label).text(line);
     }
-    let (area, has_quota) = (layout.rows[0], canvas.scene.quota.is_some());
+    let (area, has_quota) = (layout.pod_rows[0], canvas.scene.quota.is_some());
     let pen = canvas.group(
         &name,
         area.x + 4.0,
-        layout.api_server.y + layout.header / 2.0 + 1.0,
+        layout.api_server.y + layout.header_height / 2.0 + 1.0,
     );
-    pen.text(centred_on(&text, 0.0, 0.0, layout.text, Ink::Text));
+    pen.text(centred_line(&text, 0.0, 0.0, layout.font_size, Ink::Text));
     let mut label = format!("{}: {text}", tr!(lang, ex_lane_api));
-    let mut others = [PodStyle::Extra, PodStyle::Terminating, PodStyle::Unowned].into_iter();
+    let mut notable_styles = [PodStyle::Extra, PodStyle::Terminating, PodStyle::Unowned].into_iter();
     // In a narrow panel, omit this note if there is a quota, which is drawn in the same place.
-    if let Some(pod_style) = others
+    if let Some(pod_style) = notable_styles
         .find(|pod_style| count(*pod_style) > 0)
         .filter(|_| layout.is_wide || !has_quota)
     {
@@ -194,13 +191,13 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
             look = pod_style.id(),
             count = count(pod_style)
         );
-        if text_width(&text, layout.text) + text_width(&note, layout.text) < area.width + 12.0 {
+        if text_width(&text, layout.font_size) + text_width(&note, layout.font_size) < area.width + 12.0 {
             pen.text(
-                centred_on(
+                centred_line(
                     &note,
                     area.width,
                     0.0,
-                    layout.text,
+                    layout.font_size,
                     pod_style.symbol_and_colours().1,
                 )
                 .bold()
@@ -214,52 +211,58 @@ fn summary(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
 
 /// Draws a symbol and a count for each [`PodStyle`], above a stacked bar. The bar's full length stands for the desired
 /// replicas or for all Pods, whichever is more.
-fn totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
+fn draw_totals(canvas: &mut Canvas<'_>, row: usize, pod_styles: &[PodStyle]) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
-    let mut area = layout.rows[row];
+    let mut area = layout.pod_rows[row];
     if layout.is_wide && row == 0 {
         (area.y, area.height) = (area.y - 10.0, area.height + 10.0);
     }
     let counts = PodStyle::ALL.map(|pod_style| {
         (
             pod_style,
-            pod_styles.iter().filter(|one| **one == pod_style).count(),
+            pod_styles.iter().filter(|style| **style == pod_style).count(),
         )
     });
     let desired: i64 = scene.sets.iter().map(|set| set.counts.desired).sum();
-    let unit = area.width / (scene.pods.len() as f64).max(desired as f64);
+    let width_per_pod = area.width / (scene.pods.len() as f64).max(desired as f64);
     let id = (row == 0 && scene.pods.iter().any(|pod| pod.index.is_some())).then_some("pod:0");
-    let shown: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
+    let nonzero_counts: Vec<_> = counts.into_iter().filter(|(_, count)| *count > 0).collect();
     let label = Vec::from_iter(
-        shown
+        nonzero_counts
             .iter()
             .map(|(pod_style, count)| format!("{} ×{count}", pod_style.label(lang))),
     );
-    let target = canvas.control(&format!("{}-row", ROWS[row]), id, 0.0, 0.0);
+    let target = canvas.add_control(&format!("{}-row", ROW_KEYS[row]), id, 0.0, 0.0);
     target.describe("", label.join(", ")).rect(area, 8.0, None, None);
-    let pen = canvas.group(ROWS[row], area.x, area.y + area.height / 2.0 - 5.0);
+    let pen = canvas.group(ROW_KEYS[row], area.x, area.y + area.height / 2.0 - 5.0);
     let (radius, mut x) = ((area.height / 2.0 - 7.0).min(13.0).floor(), 0.0);
     let bar = |x, width| Rect::new(x, radius + 5.0, width, 6.0);
     pen.rect(bar(0.0, area.width), 3.0, Some(Ink::Border), None);
     for (pod_style, count) in counts {
         pen.rect(
-            bar(x, unit * count as f64),
+            bar(x, width_per_pod * count as f64),
             3.0,
             Some(pod_style.symbol_and_colours().1),
             None,
         );
-        x += unit * count as f64;
+        x += width_per_pod * count as f64;
     }
-    let pitch = (area.width / shown.len() as f64).min(96.0);
+    let spacing = (area.width / nonzero_counts.len() as f64).min(96.0);
 
-    for (index, (pod_style, count)) in shown.into_iter().enumerate() {
-        let (x, text) = (index as f64 * pitch + radius + 1.0, format!("×{count}"));
+    for (index, (pod_style, count)) in nonzero_counts.into_iter().enumerate() {
+        let (x, text) = (index as f64 * spacing + radius + 1.0, format!("×{count}"));
         pod_style.draw(pen, x, radius, false);
-        pen.text(centred_on(&text, x + radius + 4.0, 0.0, layout.text, Ink::Text));
+        pen.text(centred_line(
+            &text,
+            x + radius + 4.0,
+            0.0,
+            layout.font_size,
+            Ink::Text,
+        ));
     }
 }
 
-fn circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
+fn draw_circle(pen: &mut Group, x: f64, radius: f64, fill: Option<Ink>, stroke: Stroke) {
     pen.rect(
         Rect::new(x - radius, -radius, 2.0 * radius, 2.0 * radius),
         radius,
@@ -278,7 +281,7 @@ impl PodStyle {
         Self::Unowned,
     ];
 
-    fn of(copy: PodCopy, is_extra: bool) -> Self {
+    fn for_pod(copy: PodCopy, is_extra: bool) -> Self {
         match copy.state {
             PodState::Terminating => Self::Terminating,
             PodState::Finished => Self::Finished,
@@ -309,16 +312,20 @@ impl PodStyle {
         }
     }
 
-    /// Draws a Pod. `is_second` adds an outer ring, which marks the Pods of the second ReplicaSet.
-    fn draw(self, pen: &mut Group, x: f64, radius: f64, is_second: bool) {
+    /// Draws a Pod. `in_second_set` adds an outer ring, which marks the Pods of the second ReplicaSet.
+    fn draw(self, pen: &mut Group, x: f64, radius: f64, in_second_set: bool) {
         let (symbol, ink, fill) = self.symbol_and_colours();
         let dash = if self == Self::Terminating { 4.0 } else { 0.0 };
-        circle(pen, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
-        if is_second {
-            circle(pen, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
+        draw_circle(pen, x, radius, Some(fill), Stroke::new(ink, 1.5).dashed(dash));
+        if in_second_set {
+            draw_circle(pen, x, radius + 2.0, None, Stroke::new(Ink::Orphaned, 1.5));
         }
         if !symbol.is_empty() {
-            pen.text(centred_on(symbol, x, 0.0, radius.max(13.0), ink).bold().centred());
+            pen.text(
+                centred_line(symbol, x, 0.0, radius.max(13.0), ink)
+                    .bold()
+                    .centred(),
+            );
         }
     }
 }

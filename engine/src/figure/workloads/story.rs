@@ -17,14 +17,14 @@ struct StoryPainter {
     /// The simulation steps that an animation passes through between events.
     waypoints: Vec<usize>,
     /// The most ReplicaSets in one scene.
-    sets: usize,
+    max_replica_sets: usize,
 }
 
 pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl Painter + use<>, FigureError> {
     finished.run.seek(0)?;
     let mut recording = Recording::new(finished.run.world(), String::new());
     finished.replay(|step| recording.record(step))?;
-    let (last, created) = (
+    let (last_sample, created_count) = (
         recording.samples[finished.run.length()],
         recording.timeline.count("created"),
     );
@@ -35,9 +35,9 @@ pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl P
             tr!(
                 lang,
                 ex_event_end,
-                count = last.stored,
-                desired = last.desired,
-                created = created
+                count = last_sample.stored,
+                desired = last_sample.desired,
+                created = created_count
             )
         },
     );
@@ -49,10 +49,13 @@ pub(in crate::figure) fn painter(mut finished: FinishedRun<'_>) -> Result<impl P
     {
         finished.run.seek(position)?;
         let world = finished.run.world();
-        scenes.insert(position, Scene::of(world, &recording, position, world.now()));
+        scenes.insert(
+            position,
+            Scene::from_world(world, &recording, position, world.now()),
+        );
     }
     Ok(StoryPainter {
-        sets: scenes.values().map(|scene| scene.sets.len()).fold(1, usize::max),
+        max_replica_sets: scenes.values().map(|scene| scene.sets.len()).fold(1, usize::max),
         waypoints: recording.waypoints,
         scenes,
     })
@@ -71,8 +74,13 @@ impl StoryPainter {
 
 impl Painter for StoryPainter {
     fn draw(&self, _: usize, event: &KeyEvent, viewport: Viewport, lang: Lang) -> Drawing {
-        let sets = self.sets;
-        ExpectationsPicture { viewport, lang, sets }.draw(&self.scene(event.position, event.time))
+        let sets = self.max_replica_sets;
+        ExpectationsPicture {
+            viewport,
+            lang,
+            min_replica_sets: sets,
+        }
+        .draw(&self.scene(event.position, event.time))
     }
 
     fn animate(
@@ -83,15 +91,20 @@ impl Painter for StoryPainter {
         viewport: Viewport,
         lang: Lang,
     ) {
-        let (from, to, sets) = (&events[from], &events[to], self.sets);
+        let (from, to, sets) = (&events[from], &events[to], self.max_replica_sets);
         let mut positions = select_waypoints(self.waypoints.iter().copied(), from.position, to.position);
-        positions.retain(|&at| at != to.position);
+        positions.retain(|&position| position != to.position);
         let mut waypoints: Vec<_> = positions
             .into_iter()
-            .map(|at| (at, self.scene(at, Time::START)))
+            .map(|position| (position, self.scene(position, Time::START)))
             .collect();
         waypoints.push((to.position, self.scene(to.position, to.time)));
         let start = self.scene(from.position, from.time);
-        ExpectationsPicture { viewport, lang, sets }.animate(clip, &start, &waypoints);
+        ExpectationsPicture {
+            viewport,
+            lang,
+            min_replica_sets: sets,
+        }
+        .animate(clip, &start, &waypoints);
     }
 }

@@ -1,8 +1,8 @@
 //! The watch, and the events that travel along it as virtual time passes.
 
-use super::canvas::{Canvas, centred_on, countdown, pill_width};
+use super::canvas::{Canvas, centred_line, format_countdown, pill_width};
 use super::layout::{bottom, middle, right};
-use super::pods::{column_x, pitch};
+use super::pods::{column_width, column_x};
 use crate::picture::{Group, Ink, Pen, Point, Rect, Stroke, fit};
 use crate::text::format_duration;
 use crate::workloads::{PodEvent, PodState};
@@ -12,28 +12,32 @@ use kubeloupe_core::informer::EventLoss;
 const EVENT_HEIGHT: f64 = 24.0;
 
 /// Draws the watch's title, its delay and the time until the next event arrives.
-pub(super) fn label(canvas: &mut Canvas<'_>) {
+pub(super) fn draw_labels(canvas: &mut Canvas<'_>) {
     let (layout, scene, lang) = (canvas.layout, canvas.scene, canvas.lang);
-    let (area, size) = (layout.watch, layout.small);
+    let (area, size) = (layout.watch, layout.small_font_size);
     let delay = (scene.lags[0].0 > 0)
         .then(|| tr!(lang, ex_figure_delay, time = format_duration(lang, scene.lags[0])));
-    let next = scene.pending().next().map(|(event, due)| {
+    let next_arrival = scene.pending().next().map(|(event, due)| {
         tr!(
             lang,
             ex_figure_arrival,
             kind = event.type_name(),
-            time = countdown(lang, due - scene.time)
+            time = format_countdown(lang, due - scene.time)
         )
     });
     let loss = match scene.losses.first() {
-        _ if scene.drops > 0 => Some(tr!(lang, ex_figure_drops, count = scene.drops)),
+        _ if scene.events_to_drop > 0 => Some(tr!(lang, ex_figure_drops, count = scene.events_to_drop)),
         Some(EventLoss::Add) => Some(tr!(lang, ex_figure_drops_add).to_owned()),
         Some(_) => Some(tr!(lang, ex_figure_drops_deletion).to_owned()),
         None => None,
     };
-    let ink = if next.is_some() { Ink::Accent } else { Ink::Border };
+    let ink = if next_arrival.is_some() {
+        Ink::Accent
+    } else {
+        Ink::Border
+    };
     let x = area.x - if layout.is_wide { 10.0 } else { 2.0 };
-    canvas.arrow(
+    canvas.draw_arrow(
         "watch-track",
         Point::new(x, area.y + 3.0),
         Point::new(x, bottom(area) - 3.0),
@@ -41,7 +45,7 @@ pub(super) fn label(canvas: &mut Canvas<'_>) {
     );
     let lines = [
         ("loss", loss, Ink::Deleted),
-        ("arrival", next, Ink::Accent),
+        ("arrival", next_arrival, Ink::Accent),
         ("delay", delay, Ink::Stuck),
     ];
     let lines = lines
@@ -50,46 +54,49 @@ pub(super) fn label(canvas: &mut Canvas<'_>) {
     let (end, mut y, max_width, rows);
     if layout.is_wide {
         let title = tr!(lang, ex_lane_watch);
-        (end, y, max_width, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests - 56.0, 2);
-        canvas.title("watch", title, end - canvas.title_width(title), y);
+        (end, y, max_width, rows) = (x - 12.0, middle(area) - 18.0, x - layout.requests_x - 56.0, 2);
+        canvas.draw_title("watch", title, end - canvas.title_width(title), y);
         y += if canvas.interactive { 26.0 } else { 19.0 };
     } else {
         let title = tr!(lang, ex_figure_watch);
-        (end, y) = (right(area) + 10.0, bottom(area) - layout.header / 2.0 + 2.0);
+        (end, y) = (
+            right(area) + 10.0,
+            bottom(area) - layout.header_height / 2.0 + 2.0,
+        );
         (max_width, rows) = (area.width + 16.0 - canvas.title_width(title), 1);
-        canvas.title("watch", title, x + 9.0, y);
+        canvas.draw_title("watch", title, x + 9.0, y);
     }
     for (name, text, ink) in lines.take(rows) {
         let pen = canvas.group(name, end, y).describe("", &text);
-        pen.text(centred_on(&fit(&text, size - 1.0, max_width), 0.0, 0.0, size, ink).right());
+        pen.text(centred_line(&fit(&text, size - 1.0, max_width), 0.0, 0.0, size, ink).right());
         y += size + 5.0;
     }
 }
 
-pub(super) fn events(canvas: &mut Canvas<'_>) {
-    match pitch(canvas) {
-        Some(pitch) => single_events(canvas, pitch),
-        None => grouped_events(canvas),
+pub(super) fn draw_events(canvas: &mut Canvas<'_>) {
+    match column_width(canvas) {
+        Some(column_width) => draw_single_events(canvas, column_width),
+        None => draw_grouped_events(canvas),
     }
 }
 
-fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
-    let (scene, size, lang) = (canvas.scene, canvas.layout.small, canvas.lang);
+fn draw_single_events(canvas: &mut Canvas<'_>, column_width: f64) {
+    let (scene, size, lang) = (canvas.scene, canvas.layout.small_font_size, canvas.lang);
     for (column, pod) in scene.pods.iter().enumerate() {
-        let mut own: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
-        own.dedup_by_key(|event| event.version);
+        let mut pod_events: Vec<_> = scene.events.iter().filter(|event| event.uid == pod.uid).collect();
+        pod_events.dedup_by_key(|event| event.version);
         // The event that will arrive first is drawn in front, and is the only one that can be clicked.
-        for (index, event) in own.into_iter().enumerate().rev() {
-            let (x, y) = (column_x(canvas, pitch, column), event_y(canvas, event));
+        for (index, event) in pod_events.into_iter().enumerate().rev() {
+            let (x, y) = (column_x(canvas, column_width, column), event_y(canvas, event));
             let [from, to] = [0, 1].map(|row| canvas.key(&format!("slot:{row}:{}", pod.uid)));
             let id = (index == 0).then(|| format!("event:{column}"));
-            let pen = canvas.control(
+            let pen = canvas.add_control(
                 &format!("event:{}:{}", pod.uid, event.version),
                 id.as_deref(),
                 x,
                 y,
             );
-            let word = match event.due {
+            let type_label = match event.due {
                 Some(_) => event.type_name(),
                 None => tr!(lang, ex_figure_lost),
             };
@@ -97,19 +104,28 @@ fn single_events(canvas: &mut Canvas<'_>, pitch: f64) {
             if event.due.is_some() {
                 pen.enter_from(from).exit_to(to);
             }
-            let short: String = word.chars().take(3).collect();
-            let words = [word, if event.due.is_some() { &short } else { word }];
-            let mut widths = words.into_iter().map(|word| (word, pill_width(word, size) - 8.0));
-            let fitting = widths.find(|(_, width)| width + 3.0 <= pitch);
-            let (text, width) = fitting.unwrap_or((symbol(event), EVENT_HEIGHT.min(pitch - 1.0)));
-            let label = tr!(lang, ex_figure_event, kind = word, name = pod.name);
+            let abbreviation: String = type_label.chars().take(3).collect();
+            let candidates = [
+                type_label,
+                if event.due.is_some() {
+                    &abbreviation
+                } else {
+                    type_label
+                },
+            ];
+            let mut widths = candidates
+                .into_iter()
+                .map(|text| (text, pill_width(text, size) - 8.0));
+            let first_fit = widths.find(|(_, width)| width + 3.0 <= column_width);
+            let (text, width) = first_fit.unwrap_or((symbol(event), EVENT_HEIGHT.min(column_width - 1.0)));
+            let label = tr!(lang, ex_figure_event, kind = type_label, name = pod.name);
             draw_event(pen, event, text, &label, width, size);
         }
     }
 }
 
-/// Events of one type that were sent at about the same time travel together.
-fn grouped_events(canvas: &mut Canvas<'_>) {
+/// Draws one label for all events of one type that were sent at about the same time.
+fn draw_grouped_events(canvas: &mut Canvas<'_>) {
     let (scene, layout, lang) = (canvas.scene, canvas.layout, canvas.lang);
     let mut groups: Vec<((usize, i64), &PodEvent, usize)> = Vec::new();
     for event in &scene.events {
@@ -120,28 +136,28 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
         };
         // Group by periods of about a third of the delay. The period is rounded down to a power of two, so that it is
         // the same for similar delays.
-        let period = event.due.map(|due| ((due - event.sent).0 / 3).max(1).ilog2());
-        let key = (lane, period.map_or(-1, |period| event.sent.0 >> period));
+        let period = event.due.map(|due| ((due - event.sent_at).0 / 3).max(1).ilog2());
+        let key = (lane, period.map_or(-1, |period| event.sent_at.0 >> period));
         match groups.iter_mut().find(|group| group.0 == key) {
             Some(group) => group.2 += 1,
             None => groups.push((key, event, 1)),
         }
     }
-    let pitch = (layout.watch.width / 3.0).min(140.0);
+    let lane_width = (layout.watch.width / 3.0).min(140.0);
     for (index, ((lane, period), event, count)) in groups.into_iter().enumerate().rev() {
-        let (x, y) = (column_x(canvas, pitch, lane), event_y(canvas, event));
-        let word = event.due.map_or(tr!(lang, ex_figure_lost), |_| event.type_name());
+        let (x, y) = (column_x(canvas, lane_width, lane), event_y(canvas, event));
+        let type_label = event.due.map_or(tr!(lang, ex_figure_lost), |_| event.type_name());
         let (label, [from, to]) = (
-            format!("{word} ×{count}"),
+            format!("{type_label} ×{count}"),
             ["stored", "cached"].map(|row| canvas.key(row)),
         );
-        let fits = pill_width(&label, layout.small) <= pitch + 16.0;
+        let fits = pill_width(&label, layout.small_font_size) <= lane_width + 16.0;
         let text = if fits {
             label.clone()
         } else {
             format!("{} {count}", symbol(event))
         };
-        let pen = canvas.control(
+        let pen = canvas.add_control(
             &format!("events:{lane}:{period}"),
             (index == 0).then_some("events"),
             x,
@@ -153,8 +169,8 @@ fn grouped_events(canvas: &mut Canvas<'_>) {
             event,
             &text,
             &label,
-            pill_width(&text, layout.small) - 4.0,
-            layout.small,
+            pill_width(&text, layout.small_font_size) - 4.0,
+            layout.small_font_size,
         );
     }
 }
@@ -165,7 +181,7 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     let (start, end) = (canvas.layout.watch.y + 4.0, canvas.layout.track_end());
     let progress = match event.due {
         Some(due) if due > canvas.scene.time => {
-            (canvas.scene.time - event.sent).0 as f64 / (due - event.sent).0.max(1) as f64
+            (canvas.scene.time - event.sent_at).0 as f64 / (due - event.sent_at).0.max(1) as f64
         }
         Some(_) => 1.0,
         None => 0.85,
@@ -174,21 +190,21 @@ fn event_y(canvas: &Canvas<'_>, event: &PodEvent) -> f64 {
     if event.due.is_some() {
         return y;
     }
-    let later = canvas.scene.pending().filter(|(other, _)| other.uid == event.uid);
-    let mut places = later.map(|(other, _)| event_y(canvas, other));
-    match places.find(|other| (other - y).abs() < EVENT_HEIGHT) {
-        Some(other) if end - other >= (other - start).min(1.5 * EVENT_HEIGHT) => other + EVENT_HEIGHT,
-        Some(other) => other - EVENT_HEIGHT,
+    let later_events = canvas.scene.pending().filter(|(other, _)| other.uid == event.uid);
+    let mut positions = later_events.map(|(other, _)| event_y(canvas, other));
+    match positions.find(|other_y| (other_y - y).abs() < EVENT_HEIGHT) {
+        Some(other_y) if end - other_y >= (other_y - start).min(1.5 * EVENT_HEIGHT) => other_y + EVENT_HEIGHT,
+        Some(other_y) => other_y - EVENT_HEIGHT,
         None => y,
     }
 }
 
 fn draw_event(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width: f64, size: f64) {
     // An accessible name must contain the visible text.
-    let is_short = !label.ends_with(text);
+    let is_abbreviated = !label.ends_with(text);
     pen.describe(
         "",
-        if is_short {
+        if is_abbreviated {
             format!("{text}, {label}")
         } else {
             label.to_owned()
@@ -202,7 +218,7 @@ fn draw_event(pen: &mut Group, event: &PodEvent, text: &str, label: &str, width:
     };
     let area = Rect::new(-width / 2.0, -EVENT_HEIGHT / 2.0, width, EVENT_HEIGHT);
     pen.rect(area, 6.0, Some(fill), Some(Stroke::new(ink, 1.0).dashed(dash)));
-    pen.text(centred_on(text, 0.0, 0.0, size, ink).centred());
+    pen.text(centred_line(text, 0.0, 0.0, size, ink).centred());
 }
 
 fn symbol(event: &PodEvent) -> &'static str {

@@ -1,7 +1,11 @@
 //! Former names of items in [`crate::forecast`].
 
-use crate::forecast::{DeletionAnalysis, DeletionAnalysisRun, Forecaster, sanitize};
+use crate::catalogue::Lang;
+use crate::forecast::{
+    DeletionAnalysis, DeletionAnalysisRun, ExplanationStepReport, Forecaster, built_in_cluster, sanitize,
+};
 use kubeloupe_core::analyse::{Cascade, ForecastRun};
+use kubeloupe_core::model::Cluster;
 use kubeloupe_core::object::ObjectKey;
 
 #[doc(hidden)]
@@ -20,6 +24,12 @@ pub fn harmless(text: &str) -> String {
 
 impl Forecaster {
     #[doc(hidden)]
+    #[deprecated(note = "renamed to `start_baseline`")]
+    pub fn settled(&self) -> ForecastRun {
+        self.start_baseline()
+    }
+
+    #[doc(hidden)]
     #[deprecated(note = "renamed to `start_run`")]
     pub fn ask(&self, delete: &[ObjectKey], cascade: Cascade) -> ForecastRun {
         self.start_run(delete, cascade)
@@ -31,3 +41,27 @@ impl Forecaster {
         self.run_baseline()
     }
 }
+
+impl DeletionAnalysis {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `text`")]
+    pub fn table(&self, lang: Lang) -> String {
+        self.text(lang)
+    }
+
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `json_chunks`")]
+    pub fn json_in_pieces(&self, receive: &mut dyn FnMut(&str)) -> String {
+        self.json_chunks(receive)
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `built_in_cluster`")]
+pub fn built_in(minor: u32) -> Cluster {
+    built_in_cluster(minor)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `ExplanationStepReport`")]
+pub type WhyReport = ExplanationStepReport;

@@ -4,6 +4,9 @@
 //! Enums and traits are re-exported under the old name, because `use Alias::Variant` does not compile with a type
 //! alias.
 
+pub(crate) mod catalogue;
+mod diagnosis;
+mod dot;
 pub(crate) mod dump;
 pub(crate) mod forecast;
 pub(crate) mod live;
@@ -12,5 +15,6 @@ pub(crate) mod result;
 pub(crate) mod scenario;
 pub(crate) mod template;
 pub(crate) mod text;
+mod version_choice;
 pub(crate) mod versions;
 pub(crate) mod wire;

@@ -1,7 +1,8 @@
 //! Former names of items in [`crate::template`].
 
+use crate::catalogue::Lang;
 use crate::dump::FileSkipReason;
-use crate::template::{HashOptions, TemplateReader};
+use crate::template::{HashOptions, HashReport, TemplateReader, parse_minors};
 use std::borrow::Cow;
 
 #[doc(hidden)]
@@ -25,5 +26,19 @@ impl<'a> TemplateReader<'a> {
     #[deprecated(note = "renamed to `note_skipped_file`")]
     pub fn pass_over(&mut self, name: impl Into<String>, why: FileSkipReason) {
         self.note_skipped_file(name, why);
+    }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `parse_minors`")]
+pub fn minors_of(text: Option<&str>) -> Option<Vec<u32>> {
+    parse_minors(text)
+}
+
+impl HashReport {
+    #[doc(hidden)]
+    #[deprecated(note = "renamed to `warnings`")]
+    pub fn remarks(&self, lang: Lang) -> Vec<String> {
+        self.warnings(lang)
     }
 }

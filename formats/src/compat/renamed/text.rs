@@ -1,6 +1,12 @@
 //! Former names of items in [`crate::text`].
 
-use crate::text::{MessageContext, node_effect_id};
+use crate::catalogue::Lang;
+use crate::text::{
+    MessageContext, fix_goal_text, missing_data_text, node_effect_id, object_outcome_text, rejection_note,
+};
+use kubeloupe_core::analyse::ObjectOutcome;
+use kubeloupe_core::analyse::diagnosis::{FixGoal, Missing};
+use kubeloupe_core::model::Cluster;
 use kubeloupe_core::nodes::NodeEffect;
 
 #[doc(hidden)]
@@ -11,4 +17,28 @@ pub type Words<'a> = MessageContext<'a>;
 #[deprecated(note = "renamed to `node_effect_id`")]
 pub fn node_effect_word(effect: &NodeEffect) -> &'static str {
     node_effect_id(effect)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `missing_data_text`")]
+pub fn missing(missing_data: &Missing, cluster: &Cluster, lang: Lang) -> String {
+    missing_data_text(missing_data, cluster, lang)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `fix_goal_text`")]
+pub fn aim(goal: FixGoal, lang: Lang) -> &'static str {
+    fix_goal_text(goal, lang)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `rejection_note`")]
+pub fn refusal_note(lang: Lang, time: &str, request: &str, code: &str, message: &str, rule: &str) -> String {
+    rejection_note(lang, time, request, code, message, rule)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `object_outcome_text`")]
+pub fn fate(outcome: ObjectOutcome, lang: Lang) -> &'static str {
+    object_outcome_text(outcome, lang)
 }

@@ -1,8 +1,9 @@
 //! Former names of items in [`crate::versions`].
 
+use crate::catalogue::Lang;
 use crate::dump::Note;
 use crate::error::{LoadError, Problem};
-use crate::versions::{VersionChoice, part_id};
+use crate::versions::{VersionChange, VersionChoice, part_id, version_changes};
 use kubeloupe_core::versions::{Gate, Overrides, Part};
 
 #[doc(hidden)]
@@ -33,4 +34,10 @@ impl VersionChoice {
     pub fn in_vain(&self) -> Vec<Note> {
         self.ineffective_settings()
     }
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `version_changes`")]
+pub fn what_changes(from: u32, to: u32, lang: Lang) -> Vec<VersionChange> {
+    version_changes(from, to, lang)
 }

@@ -3,8 +3,10 @@
 use crate::epoch::Epoch;
 use crate::wire::{
     HashedTemplate, is_workload_annotation, kind_declaration, object_json, object_metadata_json,
+    to_hashable_value,
 };
 use kubeloupe_core::apiserver::Cluster;
+use kubeloupe_core::hash;
 use kubeloupe_core::object::{Kind, Name, Object};
 use serde_json::Value;
 
@@ -34,4 +36,10 @@ pub fn written_metadata(cluster: &Cluster, epoch: Epoch, object: &Object) -> Val
 #[deprecated(note = "renamed to `kind_declaration`")]
 pub fn stated_kind(cluster: &Cluster, kind: &Kind) -> Option<Value> {
     kind_declaration(cluster, kind)
+}
+
+#[doc(hidden)]
+#[deprecated(note = "renamed to `to_hashable_value`")]
+pub fn hash_value(value: &Value) -> hash::Value {
+    to_hashable_value(value)
 }

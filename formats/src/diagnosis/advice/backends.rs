@@ -1,11 +1,11 @@
 //! Admission webhooks and aggregated APIs whose backends do not respond.
 
-use super::{Context, delete};
+use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Message, Remedy, RootCause, message};
-use crate::diagnosis::command::{api_service, shell_word};
-use crate::snapshot::obstacles::{Backend, Obstacle, Webhook};
+use crate::diagnosis::command::{api_service_name, shell_word};
+use crate::snapshot::obstacles::{BackendFailure, Obstacle, Webhook};
 use kubeloupe_core::analyse::diagnosis::Edit;
-use kubeloupe_core::apiserver::HeldRequest;
+use kubeloupe_core::apiserver::FailingRequest;
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::controllers::kinds::API_SERVICE;
 use kubeloupe_core::object::{GroupFailure, Name, Object};
@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// Explains deletions that a failing admission webhook blocks. `roots` are the blocked objects, and `obstacle` lists
 /// the requests that the webhook makes fail.
-pub(in crate::diagnosis) fn webhook(
+pub(in crate::diagnosis) fn webhook_cause(
     cx: &Context<'_>,
     obstacle: &Obstacle,
     webhook: &Webhook,
@@ -25,32 +25,37 @@ pub(in crate::diagnosis) fn webhook(
         .filter(|root| root.meta.namespace == Name::EMPTY)
         .map(|root| root.meta.name)
         .collect();
-    let holds = obstacle
-        .holds
+    let blocked_requests = obstacle
+        .blocked_requests
         .iter()
         .filter(|(object, _)| keys.contains(&object.key()) || namespaces.contains(&object.meta.namespace));
-    let conditions = holds
+    let conditions = blocked_requests
         .clone()
-        .map(|(object, _)| cx.conditions(object))
+        .map(|(object, _)| cx.condition_evidence(object))
         .find(|messages| !messages.is_empty());
     let title = message!(advice_cause_webhook, webhook = webhook.name);
-    let list = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
+    let list_command = "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'custom-columns=KIND:.kind,NAME:.metadata.name,WEBHOOKS:.webhooks[*].name'";
     let mut cause = RootCause::stuck("webhook", title, message!(advice_confirm_backend), Vec::new())
         .with_evidence(conditions.unwrap_or_default());
     let Some(configuration) = &webhook.configuration else {
-        (cause.confirm, cause.checks) = (message!(advice_confirm_find_webhook), vec![list.to_owned()]);
-        return cause.then(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
+        (cause.confirm_instruction, cause.checks) = (
+            message!(advice_confirm_find_webhook),
+            vec![list_command.to_owned()],
+        );
+        return cause.with_remedy(Remedy::manual(message!(advice_fix_webhook), Vec::new()));
     };
-    cause.checks = cx.check("get", [configuration], "");
+    cause.checks = cx.check_commands("get", [configuration], "");
     cause
         .evidence
         .push(message!(advice_evidence_webhook, object = cx.name(configuration)));
     if let Some((namespace, name)) = &webhook.service {
-        cause.checks.push(endpoints(namespace, name));
-        cause.evidence.extend(backend(webhook.backend, namespace, name));
+        cause.checks.push(endpoint_slices_command(namespace, name));
+        cause
+            .evidence
+            .extend(backend_evidence(webhook.backend_failure, namespace, name));
     }
-    let removals = holds
-        .filter(|(_, held)| *held == HeldRequest::Update)
+    let removals = blocked_requests
+        .filter(|(_, request)| *request == FailingRequest::Update)
         .filter_map(|(object, _)| {
             let finalizers = object
                 .meta
@@ -71,29 +76,32 @@ pub(in crate::diagnosis) fn webhook(
         removals.collect(),
     );
     // Simulate a repaired webhook by deleting its configuration.
-    let repaired = |remedy| Remedy {
-        assumed: vec![delete(configuration, false)],
+    let assume_repaired = |remedy| Remedy {
+        assumed_edits: vec![delete_edit(configuration, false)],
         simulated_only_deletion: Some(configuration.key()),
         ..remedy
     };
     cause
-        .then(repaired(Remedy::manual(message!(advice_fix_webhook), Vec::new())))
-        .then(Remedy::force(
+        .with_remedy(assume_repaired(Remedy::manual(
+            message!(advice_fix_webhook),
+            Vec::new(),
+        )))
+        .with_remedy(Remedy::force(
             message!(advice_force_webhook),
             message!(advice_risk_webhook),
-            vec![delete(configuration, false)],
+            vec![delete_edit(configuration, false)],
         ))
-        .then(removals.map(repaired))
+        .with_remedy(removals.map(assume_repaired))
 }
 
 /// Explains `namespaces` whose deletion is blocked because discovery fails for one group version.
-pub(in crate::diagnosis) fn api(
+pub(in crate::diagnosis) fn unavailable_api_cause(
     cx: &Context<'_>,
     failure: GroupFailure,
     namespaces: &[Arc<Object>],
 ) -> RootCause {
     let group_version = cx.view.text(failure.group_version);
-    let name = api_service(group_version);
+    let name = api_service_name(group_version);
     let checks = vec![format!(
         "kubectl get {}",
         shell_word(&format!("apiservice/{name}"))
@@ -110,39 +118,41 @@ pub(in crate::diagnosis) fn api(
         message!(advice_risk_api),
         repair.clone(),
     );
-    if let Some(object) = cx.view.named(API_SERVICE, "", &name) {
+    if let Some(object) = cx.view.get_by_name(API_SERVICE, "", &name) {
         let service = &cx.view.fields(object)["spec"]["service"];
-        let failed = cx
+        let is_failing = cx
             .view
             .cluster
             .discovery_failure
             .as_ref()
             .is_some_and(|current| current.affects(failure.group_version));
-        cause.evidence.push(if failed {
+        cause.evidence.push(if is_failing {
             message!(advice_evidence_api, name = name)
         } else {
             message!(advice_evidence_api_loses, name = name)
         });
         if let Some((namespace, name)) = service["namespace"].as_str().zip(service["name"].as_str()) {
-            cause.checks.push(endpoints(namespace, name));
-            cause
-                .evidence
-                .extend(backend(Backend::of(&cx.view, namespace, name), namespace, name));
+            cause.checks.push(endpoint_slices_command(namespace, name));
+            cause.evidence.extend(backend_evidence(
+                BackendFailure::detect(&cx.view, namespace, name),
+                namespace,
+                name,
+            ));
         }
-        force = force.filter(|_| failed).map(|force| Remedy {
-            assumed: vec![delete(object, false)],
+        force = force.filter(|_| is_failing).map(|force| Remedy {
+            assumed_edits: vec![delete_edit(object, false)],
             ..force
         });
     } else if let Some(namespace) = cx.view.get(namespaces[0].key()) {
-        cause.evidence.extend(cx.conditions(namespace));
+        cause.evidence.extend(cx.condition_evidence(namespace));
     }
     cause
-        .then(Remedy::manual(message!(advice_fix_api), repair))
-        .then(force.filter(|_| group_version.contains('/')))
+        .with_remedy(Remedy::manual(message!(advice_fix_api), repair))
+        .with_remedy(force.filter(|_| group_version.contains('/')))
 }
 
 /// Explains namespace deletions that are blocked because discovery as a whole fails with `error`.
-pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCause {
+pub(in crate::diagnosis) fn discovery_cause(cx: &Context<'_>, error: Name) -> RootCause {
     let title = message!(advice_cause_discovery, error = cx.view.text(error));
     RootCause::stuck(
         "api-unavailable",
@@ -150,14 +160,14 @@ pub(in crate::diagnosis) fn discovery(cx: &Context<'_>, error: Name) -> RootCaus
         message!(advice_confirm_state),
         vec!["kubectl get apiservices".to_owned()],
     )
-    .then(Remedy::manual(
+    .with_remedy(Remedy::manual(
         message!(advice_fix_discovery),
         vec![Edit::RepairWholeDiscovery],
     ))
 }
 
 /// The command that lists a Service's EndpointSlices.
-fn endpoints(namespace: &str, service: &str) -> String {
+fn endpoint_slices_command(namespace: &str, service: &str) -> String {
     format!(
         "kubectl get endpointslices -n {} -l {}",
         shell_word(namespace),
@@ -166,9 +176,11 @@ fn endpoints(namespace: &str, service: &str) -> String {
 }
 
 /// The evidence that the Service `namespace/name` is missing or has no ready pod.
-fn backend(state: Option<Backend>, namespace: &str, name: &str) -> Option<Message> {
+fn backend_evidence(state: Option<BackendFailure>, namespace: &str, name: &str) -> Option<Message> {
     Some(match state? {
-        Backend::NoService => message!(advice_evidence_no_service, namespace = namespace, name = name),
-        Backend::NoReadyPod => message!(advice_evidence_no_ready_pod, namespace = namespace, name = name),
+        BackendFailure::NoService => message!(advice_evidence_no_service, namespace = namespace, name = name),
+        BackendFailure::NoReadyPod => {
+            message!(advice_evidence_no_ready_pod, namespace = namespace, name = name)
+        }
     })
 }

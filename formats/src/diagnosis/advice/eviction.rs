@@ -13,25 +13,31 @@ use kubeloupe_core::workloads::controller_of;
 use std::sync::Arc;
 
 /// A pod that remains on a failed node.
-pub(in crate::diagnosis) struct Stranded {
+pub(in crate::diagnosis) struct StrandedPod {
     pub(in crate::diagnosis) pod: Arc<Object>,
     pub(in crate::diagnosis) node: Arc<Object>,
     /// The ID of the rule that explains why the pod remains.
     pub(in crate::diagnosis) rule: &'static str,
-    pub(in crate::diagnosis) why: Message,
+    pub(in crate::diagnosis) reason: Message,
     /// Whether the pod tolerates the node's taints without a time limit.
-    pub(super) tolerates: bool,
+    pub(super) tolerates_indefinitely: bool,
 }
 
 /// The numbers of ready and not ready nodes in each zone.
-type Zones = Map<ZoneKey, [u32; 2]>;
+type ZoneNodeCounts = Map<ZoneKey, [u32; 2]>;
 
-/// Finds the [`Stranded`] pods, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
-pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) -> Map<Name, Vec<Stranded>> {
-    let (mut zones, mut failed) = (Zones::default(), Map::default());
+/// Finds the [`StrandedPod`]s, by node. Skips DaemonSet pods and mirror pods, which are meant to stay on their node.
+pub(in crate::diagnosis) async fn find_stranded_pods(
+    cx: &Context<'_>,
+    pace: &mut Pace,
+) -> Map<Name, Vec<StrandedPod>> {
+    let (mut zones, mut failed_nodes) = (ZoneNodeCounts::default(), Map::default());
     for node in cx.view.list(NODE) {
         pace.spend(FIELD_PARSING_COST).await;
-        let is_failed = matches!(cx.view.ready(node)["status"].as_str(), Some("False" | "Unknown"));
+        let is_failed = matches!(
+            cx.view.ready_condition(node)["status"].as_str(),
+            Some("False" | "Unknown")
+        );
         if !node
             .meta
             .labels
@@ -41,14 +47,14 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
             zones.entry(ZoneKey::of(node)).or_default()[usize::from(is_failed)] += 1;
         }
         if is_failed {
-            failed.insert(node.meta.name, node);
+            failed_nodes.insert(node.meta.name, node);
         }
     }
-    let mut by_node: Map<Name, Vec<Stranded>> = Map::default();
+    let mut by_node: Map<Name, Vec<StrandedPod>> = Map::default();
     for pod in cx.view.list(POD) {
         pace.spend(1).await;
         if let Facts::Pod(facts) = &pod.facts
-            && let Some(&node) = failed.get(&facts.node)
+            && let Some(&node) = failed_nodes.get(&facts.node)
             && !facts.phase.is_finished()
             && !controller_of(pod)
                 .is_some_and(|owner| ["DaemonSet", "Node"].contains(&cx.view.text(owner.kind)))
@@ -59,19 +65,19 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
                 .get(&pod.key())
                 .is_some_and(|current| current.meta.uid == pod.meta.uid && !current.meta.is_deleting())
         {
-            let (rule, (why, tolerates)) = match reason_if_tainted(cx, pod, node) {
+            let (rule, (reason, tolerates_indefinitely)) = match reason_if_tainted(cx, pod, node) {
                 Some(reason) => ("TE-5", reason),
                 None => (
                     "ZN-3",
                     (reason_if_untainted(&zones, node, cx.view.text(facts.node)), false),
                 ),
             };
-            by_node.entry(facts.node).or_default().push(Stranded {
+            by_node.entry(facts.node).or_default().push(StrandedPod {
                 pod: pod.clone(),
                 node: node.clone(),
                 rule,
-                why,
-                tolerates,
+                reason,
+                tolerates_indefinitely,
             });
         }
     }
@@ -82,14 +88,14 @@ pub(in crate::diagnosis) async fn stranded(cx: &Context<'_>, pace: &mut Pace) ->
 /// `None` if the node lifecycle controller has not added a NoExecute taint to the node.
 fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(Message, bool)> {
     let fields = cx.view.fields(node);
-    let is_failure = |key: &str| {
+    let is_failure_taint = |key: &str| {
         [Name::TAINT_NOT_READY, Name::TAINT_UNREACHABLE]
             .map(|name| cx.view.text(name))
             .contains(&key)
     };
     let taint = items(&fields["spec"]["taints"])
         .iter()
-        .find(|taint| taint["effect"] == "NoExecute" && is_failure(string(&taint["key"])))?;
+        .find(|taint| taint["effect"] == "NoExecute" && is_failure_taint(string(&taint["key"])))?;
     let (name, taint_key) = (cx.view.text(node.meta.name), string(&taint["key"]));
     let (Facts::Pod(facts), Facts::Node(node)) = (&pod.facts, &node.facts) else {
         return Some((
@@ -125,7 +131,7 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
         .map_or(Duration(i64::MAX), |created| Time::START - created);
     let elapsed = cx
         .options
-        .since(&taint["timeAdded"])
+        .elapsed_since(&taint["timeAdded"])
         .unwrap_or_default()
         .min(pod_age);
     match limit.0.saturating_sub(elapsed.0) {
@@ -155,9 +161,9 @@ fn reason_if_tainted(cx: &Context<'_>, pod: &Object, node: &Object) -> Option<(M
 }
 
 /// Explains why the node lifecycle controller has not tainted the node yet.
-fn reason_if_untainted(zones: &Zones, node: &Object, name: &str) -> Message {
+fn reason_if_untainted(zones: &ZoneNodeCounts, node: &Object, name: &str) -> Message {
     let flags = NodeFlags::DEFAULT;
-    let state = |&[ready, failed]: &[u32; 2]| ZoneState::of(ready, failed, &flags);
+    let state = |&[ready, failed]: &[u32; 2]| ZoneState::from_counts(ready, failed, &flags);
     let zone @ [ready, failed] = zones.get(&ZoneKey::of(node)).copied().unwrap_or_default();
     match state(&zone) {
         _ if zones

@@ -1,6 +1,6 @@
 //! Finalizers that no controller removes, and deletions that are still in progress.
 
-use super::{Context, MAX_EXAMPLES, delete};
+use super::{Context, MAX_EXAMPLES, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::shell_word;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
@@ -10,11 +10,11 @@ use std::sync::Arc;
 
 /// The `kubectl get` flag for checking a terminating object. It prints metadata only, because the object may be a
 /// Secret.
-pub(super) const COLUMNS: &str =
+pub(super) const METADATA_COLUMNS: &str =
     "-o custom-columns=UID:.metadata.uid,DELETED:.metadata.deletionTimestamp,FINALIZERS:.metadata.finalizers";
 
 /// Explains objects that are stuck because no controller removes `finalizer`.
-pub(in crate::diagnosis) fn abandoned(
+pub(in crate::diagnosis) fn abandoned_finalizer(
     cx: &Context<'_>,
     finalizer: Name,
     objects: &[Arc<Object>],
@@ -32,7 +32,7 @@ pub(in crate::diagnosis) fn abandoned(
         .chain(&removals)
         .cloned()
         .collect();
-    let risk = if inventories().all(|(_, complete)| *complete) {
+    let risk = if inventories().all(|(_, is_complete)| *is_complete) {
         message!(advice_risk_cleanup)
     } else {
         message!(advice_risk_inventory)
@@ -42,18 +42,18 @@ pub(in crate::diagnosis) fn abandoned(
         "finalizer",
         title,
         message!(advice_confirm_finalizer),
-        cx.check("get", objects, COLUMNS),
+        cx.check_commands("get", objects, METADATA_COLUMNS),
     );
     RootCause {
         finalizers: vec![finalizer],
         ..cause
     }
-    .with_evidence(cx.terminating_for(objects))
-    .then(Remedy {
+    .with_evidence(cx.age_evidence(objects))
+    .with_remedy(Remedy {
         risk: Some(risk),
         ..Remedy::manual(message!(advice_fix_operator), cleanup)
     })
-    .then(Remedy::force(
+    .with_remedy(Remedy::force(
         message!(advice_force_finalizer),
         message!(advice_risk_finalizer),
         removals,
@@ -61,7 +61,7 @@ pub(in crate::diagnosis) fn abandoned(
 }
 
 /// Explains recent deletions that wait for `finalizer`, whose controller is assumed to be working.
-pub(in crate::diagnosis) fn finalizing(
+pub(in crate::diagnosis) fn pending_finalizer(
     cx: &Context<'_>,
     finalizer: Name,
     objects: &[Arc<Object>],
@@ -70,14 +70,14 @@ pub(in crate::diagnosis) fn finalizing(
         id: "finalizing",
         title: message!(advice_cause_finalizing, finalizer = cx.view.text(finalizer)),
         finalizers: vec![finalizer],
-        resolution: abandoned(cx, finalizer, objects).resolution,
-        ..in_progress(cx, objects)
+        resolution: abandoned_finalizer(cx, finalizer, objects).resolution,
+        ..deletion_in_progress(cx, objects)
     }
 }
 
 /// Explains deletions that are proceeding normally.
-pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
-    let checks = cx.check("get", objects, "--ignore-not-found");
+pub(in crate::diagnosis) fn deletion_in_progress(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+    let checks = cx.check_commands("get", objects, "--ignore-not-found");
     let cause = RootCause::stuck(
         "in-progress",
         if cx.options.time_is_known {
@@ -94,12 +94,12 @@ pub(in crate::diagnosis) fn in_progress(cx: &Context<'_>, objects: &[Arc<Object>
     }
 }
 
-/// Objects that are terminating although nothing in the input blocks them.
-pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
-    let mut checks = cx.check("get", objects, &format!("--ignore-not-found {COLUMNS}"));
+/// Explains objects that are terminating although nothing in the input blocks them.
+pub(in crate::diagnosis) fn unexplained_deletion(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+    let mut checks = cx.check_commands("get", objects, &format!("--ignore-not-found {METADATA_COLUMNS}"));
     let definitions = objects
         .iter()
-        .filter(|object| cx.view.is(object, CRD))
+        .filter(|object| cx.view.is_kind(object, CRD))
         .take(MAX_EXAMPLES);
     checks
         .extend(definitions.map(|crd| format!("kubectl get {} -A", shell_word(cx.view.text(crd.meta.name)))));
@@ -117,23 +117,23 @@ pub(in crate::diagnosis) fn unexplained(cx: &Context<'_>, objects: &[Arc<Object>
             .collect(),
         ..cause
     }
-    .with_evidence(cx.terminating_for(objects))
+    .with_evidence(cx.age_evidence(objects))
 }
 
 /// Explains terminating objects that remain until a client sends another DELETE request.
-pub(in crate::diagnosis) fn interrupted(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn interrupted_deletion(cx: &Context<'_>, objects: &[Arc<Object>]) -> RootCause {
     let deletions = objects
         .iter()
-        .map(|object| delete(object, !object.meta.grace_period_is_zero()))
+        .map(|object| delete_edit(object, !object.meta.grace_period_is_zero()))
         .collect();
     RootCause::stuck(
         "interrupted",
         message!(advice_cause_interrupted),
         message!(advice_confirm_state),
-        cx.check("get", objects, COLUMNS),
+        cx.check_commands("get", objects, METADATA_COLUMNS),
     )
-    .with_evidence(cx.terminating_for(objects))
-    .then(Remedy::force(
+    .with_evidence(cx.age_evidence(objects))
+    .with_remedy(Remedy::force(
         message!(advice_force_delete_again),
         message!(advice_risk_delete_again),
         deletions,

@@ -1,7 +1,7 @@
 //! Failed pods that a Job with `backoffLimitPerIndex` cannot replace.
 
-use super::finalizers::COLUMNS;
-use super::{Context, delete};
+use super::finalizers::METADATA_COLUMNS;
+use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use kubeloupe_core::object::Object;
 use std::sync::Arc;
@@ -17,12 +17,12 @@ pub(in crate::diagnosis) fn awaiting_retry(
         "job-retry",
         message!(advice_cause_job_retry, job = cx.name(job)),
         message!(advice_confirm_state),
-        cx.check("get", pods, COLUMNS),
+        cx.check_commands("get", pods, METADATA_COLUMNS),
     )
     .with_evidence([message!(advice_evidence_job_retry)])
-    .then(Remedy::commands(
+    .with_remedy(Remedy::commands(
         message!(advice_fix_delete_job),
         message!(advice_risk_delete_job),
-        vec![delete(job, false)],
+        vec![delete_edit(job, false)],
     ))
 }

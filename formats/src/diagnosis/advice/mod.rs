@@ -14,7 +14,7 @@ use super::DiagnosisOptions;
 use super::cause::{Message, message, short_duration};
 use super::command::object_args;
 use crate::reference::reference;
-use crate::snapshot::obstacles::{Obstacle, age, conditions};
+use crate::snapshot::obstacles::{Obstacle, deletion_age, true_conditions};
 use crate::snapshot::view::View;
 use kubeloupe_core::analyse::diagnosis::Edit;
 use kubeloupe_core::analyse::{Caveat, ForecastRun};
@@ -40,7 +40,7 @@ pub(super) struct Context<'a> {
     /// Caches [`ForecastRun::inventories`]: for each terminating Argo CD or Flux object, the deletions that its
     /// operator will make, and whether that list is complete.
     pub(super) inventories: OnceLock<Map<ObjectKey, (Vec<Edit>, bool)>>,
-    /// Caches [`ForecastRun::blocked_by_operators`].
+    /// Caches [`ForecastRun::blocked_finalization_caveats`].
     pub(super) operator_blockers: OnceLock<Vec<Caveat>>,
 }
 
@@ -55,7 +55,7 @@ impl Context<'_> {
         self.obstacles
             .iter()
             .enumerate()
-            .filter(move |(_, obstacle)| obstacle.source().is_none_or(exists))
+            .filter(move |(_, obstacle)| obstacle.webhook_configuration().is_none_or(exists))
     }
 
     /// Whether an operator is probably still working on a deletion of this age. If the time of the snapshot is unknown,
@@ -67,11 +67,12 @@ impl Context<'_> {
     /// Whether the object's deletion is probably still in progress: when the snapshot was taken, the deletion was
     /// recent, had not started, or was in its grace period.
     pub(super) fn is_finalizing(&self, object: &Object) -> bool {
-        let found = self
-            .view
-            .get(object.key())
-            .filter(|found| found.meta.is_deleting() && age(found) >= Duration::ZERO);
-        found.map_or(self.is_snapshot(), |found| self.is_recent(age(found)))
+        let input_object = self.view.get(object.key()).filter(|input_object| {
+            input_object.meta.is_deleting() && deletion_age(input_object) >= Duration::ZERO
+        });
+        input_object.map_or(self.is_snapshot(), |input_object| {
+            self.is_recent(deletion_age(input_object))
+        })
     }
 
     fn name(&self, object: &Object) -> String {
@@ -79,7 +80,7 @@ impl Context<'_> {
     }
 
     /// Builds the read-only command `kubectl VERB OBJECT FLAGS` for each of the first few objects.
-    pub(super) fn check<'o>(
+    pub(super) fn check_commands<'o>(
         &self,
         verb: &str,
         objects: impl IntoIterator<Item = &'o Arc<Object>>,
@@ -99,30 +100,30 @@ impl Context<'_> {
         commands.map(|command| command.trim_end().to_owned()).collect()
     }
 
-    /// How long the oldest of the objects has been terminating.
-    fn terminating_for<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
-        let found = objects
+    /// Returns evidence that states how long the oldest of the objects has been terminating.
+    fn age_evidence<'o>(&self, objects: impl IntoIterator<Item = &'o Arc<Object>>) -> Option<Message> {
+        let input_objects = objects
             .into_iter()
             .filter_map(|object| self.view.get(object.key()));
-        let oldest = found
+        let oldest = input_objects
             .filter(|object| object.meta.is_deleting())
             .min_by_key(|object| object.meta.deletion_timestamp)?;
         Some(
-            if !self.options.time_is_known && age(oldest) < FINALIZER_TIMEOUT {
+            if !self.options.time_is_known && deletion_age(oldest) < FINALIZER_TIMEOUT {
                 message!(advice_evidence_no_clock)
             } else {
                 message!(
                     advice_evidence_terminating,
                     object = self.name(oldest),
-                    duration = short_duration(age(oldest))
+                    duration = short_duration(deletion_age(oldest))
                 )
             },
         )
     }
 
     /// Quotes a Namespace's conditions as evidence.
-    fn conditions(&self, namespace: &Object) -> Vec<Message> {
-        let quoted = conditions(namespace).map(|condition| {
+    fn condition_evidence(&self, namespace: &Object) -> Vec<Message> {
+        let messages = true_conditions(namespace).map(|condition| {
             let text = crate::condition::message(
                 &self.view.cluster.names,
                 self.view.text(namespace.meta.name),
@@ -135,13 +136,13 @@ impl Context<'_> {
                 message = text
             )
         });
-        quoted.collect()
+        messages.collect()
     }
 }
 
 /// Builds an edit that deletes the object with the propagation policy that is already in effect, because a second
 /// DELETE would replace that policy.
-fn delete(object: &Arc<Object>, force: bool) -> Edit {
+fn delete_edit(object: &Arc<Object>, force: bool) -> Edit {
     let policies = [
         (Name::ORPHAN, Policy::Orphan),
         (Name::FOREGROUND_DELETION, Policy::Foreground),

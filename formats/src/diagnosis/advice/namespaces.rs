@@ -5,7 +5,7 @@ use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
 use crate::diagnosis::command::shell_word;
 use crate::reference::qualified;
-use crate::snapshot::obstacles::{OVERDUE, age, conditions, remaining_finalizers};
+use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age, remaining_finalizers, true_conditions};
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::is_operator_finalizer;
 use kubeloupe_core::object::{Name, Object, ResourceCount, Time};
@@ -27,15 +27,17 @@ pub(in crate::diagnosis) fn unseen_content(
         .iter()
         .map(|finalizer| cx.view.text(*finalizer))
         .collect();
-    let reported =
-        conditions(namespace).find(|condition| condition.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
-    let waited = reported
+    let finalizers_condition =
+        true_conditions(namespace).find(|condition| condition.kind == Name::NAMESPACE_FINALIZERS_REMAINING);
+    let wait_duration = finalizers_condition
         .and_then(|condition| condition.last_transition)
-        .map_or(age(namespace), |since| Time::START - since);
+        .map_or(deletion_age(namespace), |transition_time| {
+            Time::START - transition_time
+        });
     let needs_operator = names.iter().any(|finalizer| is_operator_finalizer(finalizer));
     let outcome = match needs_operator {
-        true if cx.is_recent(waited) => Outcome::Slow,
-        false if waited < OVERDUE => Outcome::Slow,
+        true if cx.is_recent(wait_duration) => Outcome::Slow,
+        false if wait_duration < STUCK_THRESHOLD => Outcome::Slow,
         _ => Outcome::Stuck,
     };
     let title = if names.is_empty() {
@@ -68,18 +70,15 @@ pub(in crate::diagnosis) fn unseen_content(
             checks,
         )
     }
-    .with_evidence(
-        cx.terminating_for([namespace])
-            .filter(|_| outcome == Outcome::Stuck),
-    )
-    .with_evidence(cx.conditions(namespace))
-    .then(
+    .with_evidence(cx.age_evidence([namespace]).filter(|_| outcome == Outcome::Stuck))
+    .with_evidence(cx.condition_evidence(namespace))
+    .with_remedy(
         (needs_operator && outcome == Outcome::Stuck)
             .then(|| Remedy::manual(message!(advice_fix_operator), Vec::new())),
     )
 }
 
-/// Explains a Namespace whose content the API server refuses to delete.
+/// Explains a Namespace whose content cannot be deleted because the API server rejects the requests.
 pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Object>) -> RootCause {
     let title = message!(
         advice_cause_content_error,
@@ -89,7 +88,7 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
         "namespace-error",
         title,
         message!(advice_confirm_state),
-        cx.check("describe", [namespace], ""),
+        cx.check_commands("describe", [namespace], ""),
     );
     RootCause {
         outcome: if cx.is_finalizing(namespace) {
@@ -99,8 +98,8 @@ pub(in crate::diagnosis) fn content_error(cx: &Context<'_>, namespace: &Arc<Obje
         },
         ..cause
     }
-    .with_evidence(cx.conditions(namespace))
-    .then(Remedy::manual(message!(advice_fix_content_error), Vec::new()))
+    .with_evidence(cx.condition_evidence(namespace))
+    .with_remedy(Remedy::manual(message!(advice_fix_content_error), Vec::new()))
 }
 
 /// Explains Namespaces that are stuck because no controller removes `finalizer` from `spec.finalizers`.
@@ -116,7 +115,7 @@ pub(in crate::diagnosis) fn spec_finalizer(
             token: finalizer,
         })
         .collect();
-    let checks = cx.check(
+    let checks = cx.check_commands(
         "get",
         namespaces,
         "-o custom-columns=UID:.metadata.uid,FINALIZERS:.spec.finalizers",
@@ -131,9 +130,9 @@ pub(in crate::diagnosis) fn spec_finalizer(
             checks,
         )
     }
-    .with_evidence(cx.terminating_for(namespaces))
-    .then(Remedy::manual(message!(advice_fix_operator), removals.clone()))
-    .then(Remedy::force(
+    .with_evidence(cx.age_evidence(namespaces))
+    .with_remedy(Remedy::manual(message!(advice_fix_operator), removals.clone()))
+    .with_remedy(Remedy::force(
         message!(advice_force_finalizer),
         message!(advice_risk_finalizer),
         removals,

@@ -1,10 +1,10 @@
 //! Nodes that have failed, and kubelets that do not finish pods.
 
-use super::eviction::Stranded;
-use super::{Context, delete};
+use super::eviction::StrandedPod;
+use super::{Context, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message, short_duration};
 use crate::diagnosis::command::shell_word;
-use crate::snapshot::obstacles::age;
+use crate::snapshot::obstacles::deletion_age;
 use kubeloupe_core::analyse::diagnosis::{Edit, Outcome};
 use kubeloupe_core::controllers::GroupKind;
 use kubeloupe_core::controllers::kinds::NODE;
@@ -13,67 +13,70 @@ use std::sync::Arc;
 
 pub(in crate::diagnosis) const LEASE: GroupKind = ("coordination.k8s.io", "Lease");
 
-/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet, and `stranded` have
-/// not been evicted.
-pub(in crate::diagnosis) fn failed(
+/// Explains the pods that remain on a failed node. `pods` are terminating and wait for its kubelet. `stranded` lists the
+/// pods that have not been evicted.
+pub(in crate::diagnosis) fn failed_node(
     cx: &Context<'_>,
     node: Name,
     pods: &[Arc<Object>],
-    stranded: &[Stranded],
+    stranded: &[StrandedPod],
 ) -> RootCause {
     let name = cx.view.text(node);
-    let ready = cx
+    let ready_condition = cx
         .view
-        .named(NODE, "", name)
-        .map(|node| cx.view.ready(node))
+        .get_by_name(NODE, "", name)
+        .map(|node| cx.view.ready_condition(node))
         .unwrap_or_default();
-    let lease = cx.view.named(LEASE, "kube-node-lease", name);
-    let renewed = lease.and_then(|lease| cx.options.since(&cx.view.fields(lease)["spec"]["renewTime"]));
-    let is_silent = cx.run.world().is_silent(node);
-    let (id, title) = match ready["status"].as_str() {
-        _ if is_silent => ("node-down", message!(advice_cause_node_unreachable, node = name)),
+    let lease = cx.view.get_by_name(LEASE, "kube-node-lease", name);
+    let lease_age = lease.and_then(|lease| {
+        cx.options
+            .elapsed_since(&cx.view.fields(lease)["spec"]["renewTime"])
+    });
+    let is_unresponsive = cx.run.world().is_silent(node);
+    let (id, title) = match ready_condition["status"].as_str() {
+        _ if is_unresponsive => ("node-down", message!(advice_cause_node_unreachable, node = name)),
         Some("False" | "Unknown") => ("node-down", message!(advice_cause_node_not_ready, node = name)),
         _ => ("kubelet", message!(advice_cause_kubelet, node = name)),
     };
     let status = match (
-        ready["status"].as_str(),
-        cx.options.since(&ready["lastTransitionTime"]),
+        ready_condition["status"].as_str(),
+        cx.options.elapsed_since(&ready_condition["lastTransitionTime"]),
     ) {
         (None, _) => message!(advice_evidence_no_node),
-        (Some("True"), _) if is_silent => message!(advice_evidence_stale_ready),
-        (Some(status), Some(since)) => message!(
+        (Some("True"), _) if is_unresponsive => message!(advice_evidence_stale_ready),
+        (Some(status), Some(elapsed)) => message!(
             advice_evidence_ready_since,
             status = status,
-            duration = short_duration(since)
+            duration = short_duration(elapsed)
         ),
         (Some(status), None) => message!(advice_evidence_ready, status = status),
     };
-    let overdue = pods
+    let most_overdue_pod = pods
         .iter()
-        .max_by_key(|pod| age(pod))
-        .filter(|pod| age(pod).0 > 0);
+        .max_by_key(|pod| deletion_age(pod))
+        .filter(|pod| deletion_age(pod).0 > 0);
     let mut checks = vec![format!(
         "kubectl describe {}",
         shell_word(&format!("nodes/{name}"))
     )];
-    checks.extend(cx.check(
+    checks.extend(cx.check_commands(
         "get",
         pods.iter().chain(stranded.iter().map(|stranded| &stranded.pod)),
         "-o wide",
     ));
 
     // Simulate a repaired kubelet with forced deletions: a kubelet sends the same request once it has stopped a pod.
-    let stops: Vec<Edit> = pods.iter().map(|pod| delete(pod, true)).collect();
+    let kubelet_deletions: Vec<Edit> = pods.iter().map(|pod| delete_edit(pod, true)).collect();
     // On a Ready node, offer to force-delete a pod only after its grace period, because a stale Lease alone can be due
     // to clock skew.
-    let forced = pods
+    let forced_deletions = pods
         .iter()
-        .filter(|pod| ready["status"] != "True" || age(pod).0 >= 0 || !cx.is_snapshot())
-        .map(|pod| delete(pod, true));
+        .filter(|pod| ready_condition["status"] != "True" || deletion_age(pod).0 >= 0 || !cx.is_snapshot())
+        .map(|pod| delete_edit(pod, true));
     let evictions = stranded
         .iter()
-        .filter(|stranded| stranded.tolerates)
-        .map(|stranded| delete(&stranded.pod, false))
+        .filter(|stranded| stranded.tolerates_indefinitely)
+        .map(|stranded| delete_edit(&stranded.pod, false))
         .collect();
     let cause = RootCause::stuck(id, title, message!(advice_confirm_node), checks);
     RootCause {
@@ -84,31 +87,33 @@ pub(in crate::diagnosis) fn failed(
         },
         ..cause
     }
-    .with_evidence(renewed.map(|since| message!(advice_evidence_lease, duration = short_duration(since))))
+    .with_evidence(
+        lease_age.map(|elapsed| message!(advice_evidence_lease, duration = short_duration(elapsed))),
+    )
     .with_evidence([status])
-    .with_evidence(overdue.map(|pod| {
+    .with_evidence(most_overdue_pod.map(|pod| {
         message!(
             advice_evidence_grace_ended,
             object = cx.name(pod),
-            duration = short_duration(age(pod))
+            duration = short_duration(deletion_age(pod))
         )
     }))
-    .then(Remedy::manual(
+    .with_remedy(Remedy::manual(
         if id == "kubelet" {
             message!(advice_fix_kubelet)
         } else {
             message!(advice_fix_node)
         },
-        stops,
+        kubelet_deletions,
     ))
-    .then(Remedy::commands(
+    .with_remedy(Remedy::commands(
         message!(advice_fix_evict),
         message!(advice_risk_evict),
         evictions,
     ))
-    .then(Remedy::force(
+    .with_remedy(Remedy::force(
         message!(advice_force_pod),
         message!(advice_risk_force_pod),
-        forced.collect(),
+        forced_deletions.collect(),
     ))
 }

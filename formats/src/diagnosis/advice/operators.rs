@@ -1,6 +1,6 @@
 //! Finalizers that a working operator keeps on purpose, because of another object or a setting in the input.
 
-use super::finalizers::abandoned;
+use super::finalizers::abandoned_finalizer;
 use super::{Context, MAX_EXAMPLES};
 use crate::diagnosis::cause::{Message, RootCause, message};
 use crate::text::Lang;
@@ -54,9 +54,9 @@ pub(in crate::diagnosis) fn snapshot_not_ready(
     let mut cause = RootCause {
         id: "snapshot-not-ready",
         title: message!(advice_cause_snapshot),
-        confirm: message!(advice_confirm_snapshot),
-        checks: cx.check("describe", snapshots, ""),
-        ..abandoned(cx, finalizer, claims)
+        confirm_instruction: message!(advice_confirm_snapshot),
+        checks: cx.check_commands("describe", snapshots, ""),
+        ..abandoned_finalizer(cx, finalizer, claims)
     };
     cause.remedies[0].risk = Some(message!(advice_risk_snapshot));
     for_working_controller(cause.with_evidence(evidence), message!(advice_fix_snapshot))
@@ -74,7 +74,7 @@ pub(in crate::diagnosis) fn argo_cd_blocker<'c>(
         .then_some(())?;
     let mut blockers = cx
         .operator_blockers
-        .get_or_init(|| cx.run.blocked_by_operators())
+        .get_or_init(|| cx.run.blocked_finalization_caveats())
         .iter();
     blockers.find(|caveat| matches!(caveat, Caveat::Exempt(_, owner, _) if *owner == object.key()))
 }
@@ -86,7 +86,7 @@ pub(in crate::diagnosis) fn argo_cd_waits(
     finalizer: Name,
     objects: &[Arc<Object>],
 ) -> RootCause {
-    let cause = abandoned(cx, finalizer, objects);
+    let cause = abandoned_finalizer(cx, finalizer, objects);
     let Some(caveat @ Caveat::Exempt(exemption, ..)) = argo_cd_blocker(cx, finalizer, &objects[0]) else {
         return cause;
     };
@@ -104,8 +104,8 @@ pub(in crate::diagnosis) fn argo_cd_waits(
     for_working_controller(cause, fix)
 }
 
-/// Adapts a cause from [`abandoned`] to a controller that is working. `instruction` replaces the advice to restore the
-/// controller, and the steps that remove the finalizer by force are reworded.
+/// Adapts a cause from [`abandoned_finalizer`] to a controller that is working. `instruction` replaces the advice to
+/// restore the controller, and the steps that remove the finalizer by force are reworded.
 fn for_working_controller(mut cause: RootCause, instruction: Message) -> RootCause {
     cause.remedies[0].instruction = instruction;
     for force in &mut cause.remedies[1..] {

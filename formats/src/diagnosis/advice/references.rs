@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::diagnosis::command::{missing_command, object_args, shell_word};
+use crate::diagnosis::command::{missing_input_command, object_args, shell_word};
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{
     Edit, Finding, FixGoal, Outcome, Problem, ReferenceChange, ReferenceFault, Wait,
@@ -10,19 +10,19 @@ use kubeloupe_core::analyse::diagnosis::{
 use kubeloupe_core::object::{Name, ObjectKey};
 
 /// The `kubectl get` flags that print an object's owner references.
-const OWNERS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
+const OWNER_REFERENCE_FLAGS: &str = r#"--ignore-not-found -o 'jsonpath={.metadata.ownerReferences}{"\n"}'"#;
 
 /// Explains a cycle of foreground deletions that wait for each other. `wait` is one edge of the cycle.
 pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause {
     let (owner, dependent) = (&wait.object, wait.target.as_ref().unwrap_or(&wait.object));
-    let blocking = dependent
+    let blocking_references = dependent
         .meta
         .owner_references
         .iter()
         .filter(|reference| reference.uid == owner.meta.uid && reference.blocks());
     let edit = Edit::References {
         object: dependent.clone(),
-        changes: blocking
+        changes: blocking_references
             .map(|reference| (*reference, ReferenceChange::Unblock))
             .collect(),
     };
@@ -36,15 +36,15 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
         "cycle",
         title,
         message!(advice_confirm_references),
-        cx.check("get", [owner, dependent], OWNERS),
+        cx.check_commands("get", [owner, dependent], OWNER_REFERENCE_FLAGS),
     )
     .with_evidence([message!(
         advice_evidence_blocks,
         dependent = cx.name(dependent),
         owner = cx.name(owner)
     )])
-    .then(unblock.map(|unblock| Remedy {
-        must_free: Some(owner.key()),
+    .with_remedy(unblock.map(|unblock| Remedy {
+        must_remove: Some(owner.key()),
         ..unblock
     }))
 }
@@ -52,10 +52,10 @@ pub(in crate::diagnosis) fn deadlock(cx: &Context<'_>, wait: &Wait) -> RootCause
 /// Explains an owner that is waiting for dependents that the garbage collector cannot process. The targets of `waits`
 /// are those dependents.
 pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait]) -> RootCause {
-    let checks = cx.check(
+    let checks = cx.check_commands(
         "get",
         waits.iter().filter_map(|wait| wait.target.as_ref()),
-        OWNERS,
+        OWNER_REFERENCE_FLAGS,
     );
     let edits = waits.iter().filter_map(|wait| wait.edit.clone()).collect();
     let title = message!(advice_cause_invalid_dependent, object = cx.name(&waits[0].object));
@@ -65,7 +65,7 @@ pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait])
         message!(advice_confirm_references),
         checks,
     )
-    .then(Remedy::commands(
+    .with_remedy(Remedy::commands(
         message!(advice_fix_dependent),
         message!(advice_risk_dependent),
         edits,
@@ -73,10 +73,14 @@ pub(in crate::diagnosis) fn invalid_dependent(cx: &Context<'_>, waits: &[&Wait])
 }
 
 /// Explains invalid owner references. All `findings` must have the same problem and outcome.
-pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
+pub(in crate::diagnosis) fn invalid_references(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
-    let mut checks = cx.check("get", findings.iter().map(|finding| &finding.object), OWNERS);
-    checks.extend(owner_check(cx, first));
+    let mut checks = cx.check_commands(
+        "get",
+        findings.iter().map(|finding| &finding.object),
+        OWNER_REFERENCE_FLAGS,
+    );
+    checks.extend(owner_check_command(cx, first));
     let (id, title) = match &first.problem {
         Problem::Reference {
             reference,
@@ -92,17 +96,17 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
         Problem::Circle { .. } => ("ownership-cycle", message!(advice_cause_ownership_cycle)),
         _ => ("invalid-reference", message!(advice_cause_two_controllers)),
     };
-    let remedy = |aim, instruction, risk| {
+    let remedy = |goal, instruction, risk| {
         let fixes = findings
             .iter()
             .flat_map(|finding| &finding.fixes)
-            .filter(|fix| fix.aim == aim);
+            .filter(|fix| fix.aim == goal);
         let edits: Map<_, _> = fixes
             .flat_map(|fix| &fix.edits)
             .map(|edit| (edit.object().map(|object| object.key()), edit.clone()))
             .collect();
         Some(Remedy {
-            aim,
+            goal,
             ..Remedy::commands(instruction, risk, edits.into_values().collect())?
         })
     };
@@ -115,21 +119,20 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
     match id {
         // Offer no command: owners are also absent during any background deletion, and in any dump that was filtered by
         // a label selector.
-        "owner-absent" => {
-            cause.then(is_collected.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new())))
-        }
-        "ownership-cycle" => cause.then(remedy(
+        "owner-absent" => cause
+            .with_remedy(is_collected.then(|| Remedy::manual(message!(advice_fix_collector), Vec::new()))),
+        "ownership-cycle" => cause.with_remedy(remedy(
             FixGoal::Repairs,
             message!(advice_fix_break_cycle),
             message!(advice_risk_remove_reference),
         )),
         _ => cause
-            .then(remedy(
+            .with_remedy(remedy(
                 FixGoal::Repairs,
                 message!(advice_fix_reference),
                 message!(advice_risk_reference),
             ))
-            .then(remedy(
+            .with_remedy(remedy(
                 FixGoal::Keeps,
                 message!(advice_fix_remove_reference),
                 message!(advice_risk_remove_reference),
@@ -138,7 +141,7 @@ pub(in crate::diagnosis) fn invalid(cx: &Context<'_>, findings: &[&Finding]) -> 
 }
 
 /// The command that shows whether the owner, or its kind, exists.
-fn owner_check(cx: &Context<'_>, finding: &Finding) -> Option<String> {
+fn owner_check_command(cx: &Context<'_>, finding: &Finding) -> Option<String> {
     let (Problem::Reference { reference, .. }, kinds) = (&finding.problem, &cx.view.cluster.kinds) else {
         return None;
     };
@@ -169,9 +172,9 @@ fn owner_check(cx: &Context<'_>, finding: &Finding) -> Option<String> {
 }
 
 /// Explains findings that cannot be verified. The same missing input must be the reason for all of `findings`.
-pub(in crate::diagnosis) fn unverified(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
+pub(in crate::diagnosis) fn unverified_findings(cx: &Context<'_>, findings: &[&Finding]) -> RootCause {
     let first = findings[0];
-    let cause = match missing_command(cx.view.cluster, first) {
+    let cause = match missing_input_command(cx.view.cluster, first) {
         Some(check) => RootCause::stuck(
             "incomplete-input",
             message!(advice_cause_incomplete),
@@ -179,7 +182,11 @@ pub(in crate::diagnosis) fn unverified(cx: &Context<'_>, findings: &[&Finding]) 
             vec![check],
         ),
         None => {
-            let checks = cx.check("get", findings.iter().map(|finding| &finding.object), OWNERS);
+            let checks = cx.check_commands(
+                "get",
+                findings.iter().map(|finding| &finding.object),
+                OWNER_REFERENCE_FLAGS,
+            );
             RootCause::stuck(
                 "overwritten-uids",
                 message!(advice_cause_uids),

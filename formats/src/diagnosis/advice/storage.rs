@@ -1,9 +1,9 @@
 //! Claims and volumes that are still in use. Removing their protection finalizers is never offered, because doing so
 //! can delete the storage under a running pod.
 
-use super::{Context, MAX_EXAMPLES, delete};
+use super::{Context, MAX_EXAMPLES, delete_edit};
 use crate::diagnosis::cause::{Remedy, RootCause, message};
-use crate::snapshot::obstacles::{OVERDUE, age};
+use crate::snapshot::obstacles::{STUCK_THRESHOLD, deletion_age};
 use crate::snapshot::view::string;
 use kubeloupe_core::Map;
 use kubeloupe_core::analyse::diagnosis::{Outcome, Wait};
@@ -17,12 +17,12 @@ pub(in crate::diagnosis) const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protec
 /// Explains the claims that `pod` keeps in use. Each of `waits` is a terminating claim that waits for a pod that is not
 /// being deleted.
 pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: &[&Wait]) -> RootCause {
-    let uses = || {
+    let claim_pod_pairs = || {
         waits
             .iter()
             .filter_map(|wait| Some((&wait.object, wait.target.as_ref()?)))
     };
-    let mounts = uses().take(MAX_EXAMPLES).filter_map(|(claim, pod)| {
+    let mounts = claim_pod_pairs().take(MAX_EXAMPLES).filter_map(|(claim, pod)| {
         let Facts::Pod(facts) = &pod.facts else {
             return None;
         };
@@ -41,8 +41,10 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
             name = cx.view.text(owner.name)
         )
     });
-    let deletions: Map<_, _> = uses().map(|(_, pod)| (pod.key(), delete(pod, false))).collect();
-    let stop = Remedy::commands(
+    let deletions: Map<_, _> = claim_pod_pairs()
+        .map(|(_, pod)| (pod.key(), delete_edit(pod, false)))
+        .collect();
+    let stop_pods = Remedy::commands(
         message!(advice_fix_stop_pod),
         message!(advice_risk_stop_pod),
         deletions.into_values().collect(),
@@ -56,7 +58,7 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
         "claim-in-use",
         title,
         message!(advice_confirm_claim),
-        cx.check("describe", uses().map(|(claim, _)| claim), ""),
+        cx.check_commands("describe", claim_pod_pairs().map(|(claim, _)| claim), ""),
     );
     RootCause {
         finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
@@ -64,22 +66,22 @@ pub(in crate::diagnosis) fn claim_in_use(cx: &Context<'_>, pod: &Object, waits: 
     }
     .with_evidence(mounts)
     .with_evidence(owner)
-    .then(stop.map(|stop| Remedy {
-        must_free: Some(waits[0].object.key()),
-        ..stop
+    .with_remedy(stop_pods.map(|remedy| Remedy {
+        must_remove: Some(waits[0].object.key()),
+        ..remedy
     }))
 }
 
 /// Explains terminating claims that keep their protection finalizer although no pod in the input uses them.
-pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
+pub(in crate::diagnosis) fn claim_users_unknown(cx: &Context<'_>, claims: &[Arc<Object>]) -> RootCause {
     let title = message!(advice_cause_claim_users_unknown);
     let cause = RootCause::stuck(
         "claim-users-unknown",
         title,
         message!(advice_confirm_claim),
-        cx.check("describe", claims, ""),
+        cx.check_commands("describe", claims, ""),
     );
-    let is_stuck = !cx.is_snapshot() || age(&claims[0]) >= OVERDUE;
+    let is_stuck = !cx.is_snapshot() || deletion_age(&claims[0]) >= STUCK_THRESHOLD;
     RootCause {
         outcome: if is_stuck { Outcome::Stuck } else { Outcome::Slow },
         finalizers: Vec::from_iter(cx.view.cluster.names.find(CLAIM_FINALIZER)),
@@ -87,6 +89,7 @@ pub(in crate::diagnosis) fn users_unknown(cx: &Context<'_>, claims: &[Arc<Object
     }
 }
 
+/// Explains terminating volumes that are still bound to a claim.
 pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object>]) -> RootCause {
     let evidence = volumes.iter().take(MAX_EXAMPLES).filter_map(|volume| {
         let spec = &cx.view.fields(volume)["spec"];
@@ -107,7 +110,7 @@ pub(in crate::diagnosis) fn volume_bound(cx: &Context<'_>, volumes: &[Arc<Object
         "volume-bound",
         message!(advice_cause_volume_bound),
         message!(advice_confirm_volume),
-        cx.check("get", volumes, ""),
+        cx.check_commands("get", volumes, ""),
     )
     .with_evidence(evidence)
 }

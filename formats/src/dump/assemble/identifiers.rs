@@ -7,8 +7,8 @@ use kubeloupe_core::{Map, Set};
 impl Assembly<'_> {
     /// The key of the owner that `reference` names, given that the dependent is in `namespace`. The uid is ignored.
     fn owner_key(&self, reference: &OwnerReference, namespace: Name) -> Option<ObjectKey> {
-        let known = self.kinds.known(reference.api_version, reference.kind);
-        let kind = known.or_else(|| {
+        let exact_kind = self.kinds.known(reference.api_version, reference.kind);
+        let kind = exact_kind.or_else(|| {
             let group = match self.names.text(reference.api_version).split_once('/') {
                 Some((group, _)) => self.names.find(group)?,
                 None => Name::EMPTY,
@@ -35,11 +35,11 @@ impl Assembly<'_> {
         if candidates.is_empty() {
             return;
         }
-        let mut taken: Set<Name> = self.objects.iter().map(|object| object.meta.uid).collect();
+        let mut used_uids: Set<Name> = self.objects.iter().map(|object| object.meta.uid).collect();
         let mut conflicting: Set<ObjectKey> = Set::default();
         for object in &self.objects {
             for reference in object.meta.owner_references.iter() {
-                if taken.contains(&reference.uid) {
+                if used_uids.contains(&reference.uid) {
                     continue;
                 }
                 let Some(key) = self.owner_key(reference, object.meta.namespace) else {
@@ -55,7 +55,7 @@ impl Assembly<'_> {
         for object in &mut self.objects {
             let key = object.key();
             let uid = candidates.get(&key).copied().flatten();
-            if let Some(uid) = uid.filter(|uid| !conflicting.contains(&key) && taken.insert(*uid)) {
+            if let Some(uid) = uid.filter(|uid| !conflicting.contains(&key) && used_uids.insert(*uid)) {
                 object.meta.uid = uid;
                 self.noted_objects.uid_from_references.push(key);
             }
@@ -73,8 +73,8 @@ impl Assembly<'_> {
 
     fn next_generated_uid(&mut self) -> Name {
         loop {
-            self.generated_uids += 1;
-            let uid = format!("00000000-0000-4000-8000-{:012x}", self.generated_uids);
+            self.generated_uid_count += 1;
+            let uid = format!("00000000-0000-4000-8000-{:012x}", self.generated_uid_count);
             if self.names.find(&uid).is_none() {
                 break self.names.intern(&uid);
             }
@@ -85,7 +85,7 @@ impl Assembly<'_> {
     /// generated uid if there is no such object.
     pub(super) fn complete_references(&mut self) {
         // The uid generated for each absent owner, by apiVersion, kind, namespace and name.
-        let mut absent: Map<(Name, Name, Name, Name), Name> = Map::default();
+        let mut absent_owner_uids: Map<(Name, Name, Name, Name), Name> = Map::default();
         for index in 0..self.objects.len() {
             let meta = &self.objects[index].meta;
             if meta
@@ -114,11 +114,11 @@ impl Assembly<'_> {
                         generated = true;
                         let scope = owner_key.map_or(namespace, |key| key.namespace);
                         let cache_key = (reference.api_version, reference.kind, scope, reference.name);
-                        match absent.get(&cache_key) {
+                        match absent_owner_uids.get(&cache_key) {
                             Some(&uid) => uid,
                             None => {
                                 let uid = self.next_generated_uid();
-                                absent.insert(cache_key, uid);
+                                absent_owner_uids.insert(cache_key, uid);
                                 uid
                             }
                         }
@@ -155,12 +155,12 @@ impl Assembly<'_> {
     }
 
     pub(super) fn find_shared_uids(&mut self) {
-        let mut first: Map<Name, usize> = Map::default();
+        let mut index_by_uid: Map<Name, usize> = Map::default();
         for (index, object) in self.objects.iter().enumerate() {
-            if let Some(other) = first.insert(object.meta.uid, index) {
+            if let Some(previous_index) = index_by_uid.insert(object.meta.uid, index) {
                 self.noted_objects
                     .shared_uid
-                    .extend([self.objects[other].key(), object.key()]);
+                    .extend([self.objects[previous_index].key(), object.key()]);
             }
         }
     }

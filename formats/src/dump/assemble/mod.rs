@@ -4,9 +4,9 @@
 mod identifiers;
 mod kinds;
 
-use self::kinds::{define_all, short_names};
-use crate::dump::collector::{Collector, Graph};
-use crate::dump::convert::{fields_of, object_of};
+use self::kinds::{crd_short_names, register_crd_kinds};
+use crate::dump::accumulator::{Accumulator, Graph};
+use crate::dump::convert::{draft_to_object, intern_draft_fields};
 use crate::dump::definition::api_version;
 use crate::dump::draft::{Draft, DraftFacts};
 use crate::dump::leases::Leases;
@@ -39,13 +39,13 @@ pub(crate) struct Assembled {
 pub(crate) fn assemble(
     names: &mut Names,
     kinds: &mut Kinds,
-    collector: Collector,
+    accumulator: Accumulator,
     epoch: Option<Epoch>,
 ) -> Assembled {
     complete(assemble_in_slices(
         names,
         kinds,
-        collector,
+        accumulator,
         epoch,
         &mut Pace::default(),
     ))
@@ -55,41 +55,42 @@ pub(crate) fn assemble(
 pub(super) async fn assemble_in_slices(
     names: &mut Names,
     kinds: &mut Kinds,
-    mut collector: Collector,
+    mut accumulator: Accumulator,
     epoch: Option<Epoch>,
     pace: &mut Pace,
 ) -> Assembled {
-    let count = collector.drafts.len();
+    let draft_count = accumulator.drafts.len();
     let epoch = epoch
-        .or(collector.newest.map(Epoch::not_before))
+        .or(accumulator.newest_timestamp.map(Epoch::not_before))
         .unwrap_or_default();
-    let defined = define_all(names, kinds, &collector.drafts);
-    let short_names = short_names(&collector.drafts, &defined);
-    let drafts = std::mem::take(&mut collector.drafts);
+    let defined_kinds = register_crd_kinds(names, kinds, &accumulator.drafts);
+    let short_names = crd_short_names(&accumulator.drafts, &defined_kinds);
+    let drafts = std::mem::take(&mut accumulator.drafts);
     let mut assembly = Assembly {
         names,
         kinds,
         epoch,
-        collector,
-        known: Map::default(),
+        accumulator,
+        kind_cache: Map::default(),
         objects: Vec::with_capacity(drafts.len()),
         fields: Vec::with_capacity(drafts.len()),
         indexes: Map::default(),
         noted_objects: NotedObjects::default(),
         failures: Vec::new(),
-        generated_uids: 0,
+        generated_uid_count: 0,
         leases: Leases::default(),
         guessed_owners: Vec::new(),
     };
-    let resolved: Vec<Option<KindId>> = drafts.iter().map(|draft| assembly.resolve_kind(draft)).collect();
-    pace.spend(count).await;
-    for ((draft, kind), defined) in drafts.into_iter().zip(resolved).zip(defined) {
+    let resolved_kinds: Vec<Option<KindId>> =
+        drafts.iter().map(|draft| assembly.resolve_kind(draft)).collect();
+    pace.spend(draft_count).await;
+    for ((draft, kind), defined_kind) in drafts.into_iter().zip(resolved_kinds).zip(defined_kinds) {
         pace.spend(4).await;
         if let Some(kind) = kind {
-            assembly.add(draft, kind, defined);
+            assembly.add(draft, kind, defined_kind);
         }
     }
-    if assembly.collector.repairs_uids {
+    if assembly.accumulator.repairs_uids {
         let notes = super::shared_uids::repair(
             assembly.names,
             assembly.kinds,
@@ -100,7 +101,7 @@ pub(super) async fn assemble_in_slices(
         .await;
         if !notes.is_empty() {
             assembly.indexes = assembly.objects.iter().map(Object::key).zip(0..).collect();
-            assembly.collector.notes.extend(notes);
+            assembly.accumulator.notes.extend(notes);
         }
     }
     for pass in [
@@ -111,14 +112,14 @@ pub(super) async fn assemble_in_slices(
         Assembly::find_shared_uids,
         Assembly::record_fields,
     ] {
-        pace.spend(count).await;
+        pace.spend(draft_count).await;
         pass(&mut assembly);
     }
-    pace.spend(count).await;
+    pace.spend(draft_count).await;
     let Assembly {
         names,
         kinds,
-        collector,
+        accumulator,
         objects,
         noted_objects,
         mut failures,
@@ -126,7 +127,7 @@ pub(super) async fn assemble_in_slices(
         guessed_owners,
         ..
     } = assembly;
-    let mut notes = collector.notes;
+    let mut notes = accumulator.notes;
     for note in &notes {
         if let Note::IncompleteDiscovery { groups, .. } = note {
             failures.extend(groups.iter().map(|group_version| GroupFailure {
@@ -149,8 +150,8 @@ pub(super) async fn assemble_in_slices(
         epoch,
         short_names,
         discovery_failure,
-        graphs: collector.graphs,
-        silent_nodes: leases.silent(epoch),
+        graphs: accumulator.graphs,
+        silent_nodes: leases.unresponsive_nodes(epoch),
         guessed_owners,
     }
 }
@@ -184,7 +185,7 @@ fn discovery_failure_from_namespaces(
             };
             if latest
                 .as_ref()
-                .is_none_or(|(at, ..)| *at < condition.last_transition)
+                .is_none_or(|(transition_time, ..)| *transition_time < condition.last_transition)
             {
                 latest = Some((condition.last_transition, object.key(), failure.clone()));
             }
@@ -197,9 +198,9 @@ struct Assembly<'a> {
     names: &'a mut Names,
     kinds: &'a mut Kinds,
     epoch: Epoch,
-    collector: Collector,
+    accumulator: Accumulator,
     /// Caches the result of [`Self::resolve_kind`] for each apiVersion and kind.
-    known: Map<(Name, Name), Option<KindId>>,
+    kind_cache: Map<(Name, Name), Option<KindId>>,
     objects: Vec<Object>,
     /// The allow-listed fields of each of `objects`.
     fields: Vec<Option<Name>>,
@@ -208,7 +209,7 @@ struct Assembly<'a> {
     noted_objects: NotedObjects,
     /// The group versions whose APIServices are unavailable.
     failures: Vec<GroupFailure>,
-    generated_uids: u64,
+    generated_uid_count: u64,
     leases: Leases,
     guessed_owners: Vec<(Name, Name)>,
 }
@@ -251,29 +252,30 @@ impl NotedObjects {
 }
 
 impl Assembly<'_> {
-    fn add(&mut self, draft: Draft, kind: KindId, defined: Option<KindId>) {
-        let without_version = draft.api_version == Name::EMPTY;
-        self.note_unavailable(&draft, kind);
-        let renewed = match &draft.facts {
-            DraftFacts::Lease { renewed, .. } => Some(*renewed),
-            DraftFacts::Undecided(parts) => parts.renewed,
+    fn add(&mut self, draft: Draft, kind: KindId, defined_kind: Option<KindId>) {
+        let lacks_api_version = draft.api_version == Name::EMPTY;
+        self.note_unavailable_api_service(&draft, kind);
+        let renew_time = match &draft.facts {
+            DraftFacts::Lease { renew_time, .. } => Some(*renew_time),
+            DraftFacts::Undecided(parts) => parts.renew_time,
             _ => None,
         };
-        let fields = fields_of(&draft, kind, self.names, self.kinds);
-        let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
-        if let Some(renewed) = renewed.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease") {
-            self.leases.add(self.names, &object, renewed);
+        let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
+        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
+        if let Some(renew_time) = renew_time.filter(|_| self.names.text(self.kinds.get(kind).kind) == "Lease")
+        {
+            self.leases.add(self.names, &object, renew_time);
         }
         let meta = &mut object.meta;
         let namespaced = self.kinds.get(kind).is_namespaced();
-        let (assumed, dropped) = (
+        let (namespace_assumed, namespace_dropped) = (
             namespaced && meta.namespace == Name::EMPTY,
             !namespaced && meta.namespace != Name::EMPTY,
         );
-        if assumed {
+        if namespace_assumed {
             meta.namespace = self.names.intern("default");
         }
-        if dropped {
+        if namespace_dropped {
             meta.namespace = Name::EMPTY;
         }
         let key = object.key();
@@ -281,8 +283,8 @@ impl Assembly<'_> {
         if let Some(&index) = self.indexes.get(&key) {
             let existing = &mut self.objects[index];
             let (old, new) = (existing.meta.uid, object.meta.uid);
-            let same = old == new || old == Name::EMPTY || new == Name::EMPTY;
-            let list = if same {
+            let same_uid = old == new || old == Name::EMPTY || new == Name::EMPTY;
+            let list = if same_uid {
                 &mut noted_objects.duplicates
             } else {
                 &mut noted_objects.recreated
@@ -290,16 +292,16 @@ impl Assembly<'_> {
             if list.last() != Some(&key) {
                 list.push(key);
             }
-            if is_newer(&object, existing, same) {
+            if is_newer(&object, existing, same_uid) {
                 *existing = object;
                 self.fields[index] = fields;
             }
             return;
         }
         for (applies, list) in [
-            (assumed, &mut noted_objects.namespace_assumed),
-            (dropped, &mut noted_objects.namespace_dropped),
-            (without_version, &mut noted_objects.api_version_assumed),
+            (namespace_assumed, &mut noted_objects.namespace_assumed),
+            (namespace_dropped, &mut noted_objects.namespace_dropped),
+            (lacks_api_version, &mut noted_objects.api_version_assumed),
         ] {
             if applies {
                 list.push(key);
@@ -310,7 +312,7 @@ impl Assembly<'_> {
         self.fields.push(fields);
     }
 
-    fn note_unavailable(&mut self, draft: &Draft, kind: KindId) {
+    fn note_unavailable_api_service(&mut self, draft: &Draft, kind: KindId) {
         let DraftFacts::UnavailableApiService {
             group,
             version,
@@ -320,7 +322,7 @@ impl Assembly<'_> {
             return;
         };
         if self.names.text(self.kinds.get(kind).group) == "apiregistration.k8s.io" {
-            self.collector.notes.push(Note::ApiServiceUnavailable {
+            self.accumulator.notes.push(Note::ApiServiceUnavailable {
                 name: draft.meta.name,
                 reason,
             });
@@ -335,9 +337,9 @@ impl Assembly<'_> {
     /// Stores each object's allow-listed fields under its uid. Objects that share a uid are skipped, and so keep only
     /// their metadata.
     fn record_fields(&mut self) {
-        let shared: Set<ObjectKey> = self.noted_objects.shared_uid.iter().copied().collect();
+        let shared_uid_keys: Set<ObjectKey> = self.noted_objects.shared_uid.iter().copied().collect();
         for (object, fields) in self.objects.iter().zip(&self.fields) {
-            if let Some(fields) = fields.filter(|_| !shared.contains(&object.key())) {
+            if let Some(fields) = fields.filter(|_| !shared_uid_keys.contains(&object.key())) {
                 self.names.set_fields(object.meta.uid, fields);
             }
         }

@@ -7,7 +7,7 @@ use crate::dump::allow_list::{Captured, Filter};
 use crate::dump::draft::{DraftDefinition, DraftFacts, DraftNamespace};
 use crate::dump::node_parts::NodeParts;
 use crate::input::{
-    Context, Elements, Failed, Fields, LooseInteger, LooseText, MapReader, Mapping, OneValue,
+    Context, Elements, Fields, LenientInteger, LenientText, MapReader, Mapping, ReadError, SingleValueMap,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{Name, Names, PodFacts, PodPhase};
@@ -21,7 +21,7 @@ pub(crate) enum KindClass {
     #[default]
     Any,
     /// A kind that has no [`DraftFacts`]. Only its allow-listed fields are read.
-    Nothing,
+    Other,
     Pod,
     Node,
     Namespace,
@@ -53,14 +53,14 @@ pub(crate) struct Parts {
     version: Name,
     parent: ParentRef,
     /// `spec.renewTime` of a Lease, which is the newest timestamp in most dumps.
-    pub(super) renewed: Option<i64>,
+    pub(super) renew_time: Option<i64>,
     template: Template,
     phase: Name,
     conditions: Conditions,
     /// `spec` and `status` as JSON, if the workload controllers run.
-    pub(super) whole: Option<Box<Value>>,
+    pub(super) full_json: Option<Box<Value>>,
     /// The fields that the node controllers read, if they are kept.
-    nodes: Option<Box<NodeParts>>,
+    node_parts: Option<Box<NodeParts>>,
     keeps_nodes: bool,
     /// The allow-list of the object's kind, once group and kind are known.
     pub(super) filter: Option<&'static Filter>,
@@ -70,11 +70,11 @@ pub(crate) struct Parts {
 }
 
 impl KindClass {
-    pub(super) fn of_kind(kind: Name, names: &Names) -> Self {
-        Self::of_text(names.text(kind))
+    pub(super) fn from_kind(kind: Name, names: &Names) -> Self {
+        Self::from_kind_name(names.text(kind))
     }
 
-    pub(super) fn of_text(kind: &str) -> Self {
+    pub(super) fn from_kind_name(kind: &str) -> Self {
         match kind {
             "" => KindClass::Any,
             "Pod" => KindClass::Pod,
@@ -87,7 +87,7 @@ impl KindClass {
             "ReplicationController" | "Job" => KindClass::Template,
             "ReplicaSet" | "Deployment" => KindClass::Workload,
             "StatefulSet" | "DaemonSet" | "ControllerRevision" => KindClass::Revisioned,
-            _ => KindClass::Nothing,
+            _ => KindClass::Other,
         }
     }
 
@@ -109,10 +109,10 @@ impl Parts {
         &mut self,
         context: &mut Context<'_>,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         self.has_spec = true;
-        if self.keeps_whole(context) {
-            return self.keep_whole(context, "spec", map);
+        if self.keeps_full_json(context) {
+            return self.read_full_json(context, "spec", map);
         }
         self.read_section(context, "spec", map)
     }
@@ -122,14 +122,14 @@ impl Parts {
         &mut self,
         context: &mut Context<'_>,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        if self.keeps_whole(context) {
-            return self.keep_whole(context, "status", map);
+    ) -> Result<(), ReadError> {
+        if self.keeps_full_json(context) {
+            return self.read_full_json(context, "status", map);
         }
         self.read_section(context, "status", map)
     }
 
-    fn allowed(&self, key: &str) -> Option<&'static Filter> {
+    fn filter_for(&self, key: &str) -> Option<&'static Filter> {
         self.filter.unwrap_or_else(Filter::any_kind).get(key)
     }
 
@@ -138,12 +138,12 @@ impl Parts {
         context: &mut Context<'_>,
         name: &'static str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        let filter = self.allowed(name);
-        if filter.is_none() && self.class == KindClass::Nothing {
+    ) -> Result<(), ReadError> {
+        let filter = self.filter_for(name);
+        if filter.is_none() && self.class == KindClass::Other {
             return map.ignore();
         }
-        map.read(Mapping::loose(
+        map.read(Mapping::lenient(
             context,
             &mut Section {
                 parts: self,
@@ -156,8 +156,12 @@ impl Parts {
     }
 
     /// Reads a top-level field if it is allow-listed.
-    pub(super) fn read_other<'de>(&mut self, key: &str, map: &mut impl MapReader<'de>) -> Result<(), Failed> {
-        match self.allowed(key) {
+    pub(super) fn read_other<'de>(
+        &mut self,
+        key: &str,
+        map: &mut impl MapReader<'de>,
+    ) -> Result<(), ReadError> {
+        match self.filter_for(key) {
             Some(filter) => self.captured.read(key, filter, map).map(drop),
             None => map.ignore(),
         }
@@ -169,15 +173,15 @@ impl Parts {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        if context.workloads && self.class == KindClass::Revisioned {
-            return self.keep_whole(context, key, map);
+    ) -> Result<(), ReadError> {
+        if context.keep_workloads && self.class == KindClass::Revisioned {
+            return self.read_full_json(context, key, map);
         }
         self.read_other(key, map)
     }
 
-    pub(super) fn keeps_whole(&self, context: &Context<'_>) -> bool {
-        context.workloads
+    pub(super) fn keeps_full_json(&self, context: &Context<'_>) -> bool {
+        context.keep_workloads
             && matches!(
                 self.class,
                 KindClass::Workload | KindClass::Revisioned | KindClass::Pod
@@ -186,41 +190,41 @@ impl Parts {
 
     /// Keeps the allow-listed part of a top-level field that is already parsed.
     pub(super) fn capture(&mut self, key: &str, value: &Value) {
-        let json = self.allowed(key).map(|filter| filter.apply(value));
+        let json = self.filter_for(key).map(|filter| filter.apply(value));
         self.captured
             .push(key, json.filter(|json| json != "{}" && json != "null"));
     }
 
     /// Stores the next value as JSON. For a pod, this also extracts the node, grace period and phase.
-    fn keep_whole<'de>(
+    fn read_full_json<'de>(
         &mut self,
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        let value = map.tree()?;
+    ) -> Result<(), ReadError> {
+        let value = map.read_json_value()?;
         self.capture(key, &value);
         if self.class == KindClass::Pod {
-            let mut name = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
+            let mut intern_field = |key: &str| context.names.intern(value[key].as_str().unwrap_or_default());
             if key == "spec" {
-                self.node = name("nodeName");
+                self.node = intern_field("nodeName");
                 self.termination_grace_period_s = value["terminationGracePeriodSeconds"].as_i64();
             } else {
-                self.phase = name("phase");
+                self.phase = intern_field("phase");
             }
         }
-        self.whole.get_or_insert_default()[key] = value;
+        self.full_json.get_or_insert_default()[key] = value;
         Ok(())
     }
 
     /// Ensures that a Node becomes a [`DraftFacts::Node`] even if it has no `spec` or `status`.
     pub(super) fn keep_node(&mut self) {
-        self.nodes.get_or_insert_default();
+        self.node_parts.get_or_insert_default();
     }
 
     /// Like [`Self::into_facts`], for an object whose kind became known only after it was read.
-    pub(super) fn into_facts_of(self, kind: Name, names: &Names) -> DraftFacts {
-        match KindClass::of_kind(kind, names) {
+    pub(super) fn into_facts_for_kind(self, kind: Name, names: &Names) -> DraftFacts {
+        match KindClass::from_kind(kind, names) {
             KindClass::Any => DraftFacts::None,
             class => self.into_facts(class, names),
         }
@@ -237,9 +241,9 @@ impl Parts {
                     termination_grace_period_s: self.termination_grace_period_s.unwrap_or(30),
                     detail: None,
                 },
-                self.nodes,
+                self.node_parts,
             ),
-            KindClass::Node => self.nodes.map_or(DraftFacts::None, DraftFacts::Node),
+            KindClass::Node => self.node_parts.map_or(DraftFacts::None, DraftFacts::Node),
             KindClass::Namespace => {
                 if !self.has_spec {
                     // The API server adds this finalizer to every new namespace.
@@ -273,12 +277,12 @@ impl Parts {
             }
             KindClass::Any => DraftFacts::Undecided(Box::new(self)),
             KindClass::Lease => self
-                .renewed
-                .map_or(DraftFacts::None, |renewed| DraftFacts::Lease {
-                    renewed,
-                    kept: self.keeps_nodes,
+                .renew_time
+                .map_or(DraftFacts::None, |renew_time| DraftFacts::Lease {
+                    renew_time,
+                    keep_facts: self.keeps_nodes,
                 }),
-            KindClass::Nothing | KindClass::IpAddress | KindClass::Workload | KindClass::Revisioned => {
+            KindClass::Other | KindClass::IpAddress | KindClass::Workload | KindClass::Revisioned => {
                 DraftFacts::None
             }
         }
@@ -308,7 +312,7 @@ impl Section<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match self.name {
             "spec" => Spec(self.parts).field(context, key, map),
             _ => Status(self.parts).field(context, key, map),
@@ -322,16 +326,16 @@ impl Fields for Section<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let class = self.parts.class;
         // Where conditions become `DraftFacts`, bypass the allow-list, which keeps fewer of their fields.
-        let for_facts = key == "conditions"
+        let bypasses_allow_list = key == "conditions"
             && !(class == KindClass::Template
                 || matches!(class, KindClass::Pod | KindClass::Node) && !context.keep_nodes);
         let Some(filter) = self
             .filter
             .and_then(|filter| filter.get(key))
-            .filter(|_| !for_facts)
+            .filter(|_| !bypasses_allow_list)
         else {
             return self.read_facts(context, key, map);
         };
@@ -344,7 +348,7 @@ impl Fields for Section<'_> {
             return Ok(());
         }
         let value: Value = serde_json::from_str(json).unwrap_or_default();
-        self.read_facts(context, key, &mut OneValue::new(&value))
+        self.read_facts(context, key, &mut SingleValueMap::new(&value))
     }
 }
 
@@ -356,56 +360,63 @@ impl Fields for Spec<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let parts = &mut *self.0;
         let class = parts.class;
         parts.keeps_nodes = context.keep_nodes;
         if context.keep_nodes
             && (class.may_be(KindClass::Pod) || class.may_be(KindClass::Node))
-            && parts.nodes.get_or_insert_default().read_spec(context, key, map)?
+            && parts
+                .node_parts
+                .get_or_insert_default()
+                .read_spec(context, key, map)?
         {
             return Ok(());
         }
         match key {
             "nodeName" if class.may_be(KindClass::Pod) => {
-                parts.node = map.read(LooseText::new(context))?.unwrap_or_default();
+                parts.node = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "terminationGracePeriodSeconds" if class.may_be(KindClass::Pod) => {
-                parts.termination_grace_period_s = map.read(LooseInteger)?;
+                parts.termination_grace_period_s = map.read(LenientInteger)?;
             }
             "finalizers" if class.may_be(KindClass::Namespace) => {
-                map.read(Elements::loose(context, &mut parts.finalizers, Limit::Finalizers))?;
+                map.read(Elements::lenient(
+                    context,
+                    &mut parts.finalizers,
+                    Limit::Finalizers,
+                ))?;
             }
             "group" if class.may_be(KindClass::Definition) || class.may_be(KindClass::ApiService) => {
-                parts.definition.group = map.read(LooseText::new(context))?.unwrap_or_default();
+                parts.definition.group = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "names" if class.may_be(KindClass::Definition) => {
-                map.read(Mapping::loose(
+                map.read(Mapping::lenient(
                     context,
                     &mut DefinitionNames(&mut parts.definition),
                 ))?;
             }
             "scope" if class.may_be(KindClass::Definition) => {
-                let scope = map.read(LooseText::new(context))?.unwrap_or_default();
+                let scope = map.read(LenientText::new(context))?.unwrap_or_default();
                 parts.definition.namespaced = context.names.text(scope) == "Namespaced";
             }
             "versions" if class.may_be(KindClass::Definition) => {
                 let mut versions = Versions::default();
-                map.read(Elements::loose(context, &mut versions, Limit::Versions))?;
+                map.read(Elements::lenient(context, &mut versions, Limit::Versions))?;
                 parts.definition.versions = versions.0;
             }
             "version" if class.may_be(KindClass::ApiService) => {
-                parts.version = map.read(LooseText::new(context))?.unwrap_or_default();
+                parts.version = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "parentRef" if class.may_be(KindClass::IpAddress) => {
-                map.read(Mapping::loose(context, &mut parts.parent))?;
+                map.read(Mapping::lenient(context, &mut parts.parent))?;
             }
             "template" if class.may_be(KindClass::Template) => {
-                map.read(Mapping::loose(context, &mut parts.template))?;
+                map.read(Mapping::lenient(context, &mut parts.template))?;
             }
             "renewTime" if class.may_be(KindClass::Lease) => {
-                let renewed = map.read(LooseText::new(context))?.unwrap_or_default();
-                parts.renewed = crate::epoch::parse_timestamp(context.names.text(renewed))
+                let renew_time = map.read(LenientText::new(context))?.unwrap_or_default();
+                parts.renew_time = crate::epoch::parse_timestamp(context.names.text(renew_time))
                     .ok()
                     .flatten();
             }
@@ -423,21 +434,25 @@ impl Fields for Status<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let parts = &mut *self.0;
         let class = parts.class;
         match key {
             "phase" if class.may_be(KindClass::Pod) || class.may_be(KindClass::Namespace) => {
-                parts.phase = map.read(LooseText::new(context))?.unwrap_or_default();
+                parts.phase = map.read(LenientText::new(context))?.unwrap_or_default();
             }
             "conditions" if context.keep_nodes && matches!(class, KindClass::Pod | KindClass::Node) => {
                 parts
-                    .nodes
+                    .node_parts
                     .get_or_insert_default()
                     .read_conditions(context, map)?;
             }
             "conditions" if class.may_be(KindClass::Namespace) || class.may_be(KindClass::ApiService) => {
-                map.read(Elements::loose(context, &mut parts.conditions, Limit::Conditions))?;
+                map.read(Elements::lenient(
+                    context,
+                    &mut parts.conditions,
+                    Limit::Conditions,
+                ))?;
             }
             _ => map.ignore()?,
         }

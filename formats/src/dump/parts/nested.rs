@@ -2,7 +2,7 @@
 
 use crate::dump::draft::DraftDefinition;
 use crate::input::{
-    Context, Element, Elements, Failed, Fields, LooseBool, LooseText, MapReader, Mapping, Seed,
+    Context, Element, Elements, Fields, LenientBool, LenientText, MapReader, Mapping, ReadError, Seed,
 };
 use crate::limits::Limit;
 use kubeloupe_core::object::{ConditionFact, ConditionMessage, Name, Time};
@@ -41,13 +41,13 @@ impl Fields for DefinitionNames<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
-            "kind" => self.0.kind = map.read(LooseText::new(context))?.unwrap_or_default(),
-            "plural" => self.0.plural = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "kind" => self.0.kind = map.read(LenientText::new(context))?.unwrap_or_default(),
+            "plural" => self.0.plural = map.read(LenientText::new(context))?.unwrap_or_default(),
             "shortNames" => {
                 let mut short_names = Strings::default();
-                map.read(Elements::loose(context, &mut short_names, Limit::Versions))?;
+                map.read(Elements::lenient(context, &mut short_names, Limit::Versions))?;
                 self.0.short_names = short_names.0;
             }
             _ => map.ignore()?,
@@ -62,10 +62,10 @@ impl Fields for ParentRef {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
-            "namespace" => self.namespace = map.read(LooseText::new(context))?.unwrap_or_default(),
-            "name" => self.name = map.read(LooseText::new(context))?.unwrap_or_default(),
+            "namespace" => self.namespace = map.read(LenientText::new(context))?.unwrap_or_default(),
+            "name" => self.name = map.read(LenientText::new(context))?.unwrap_or_default(),
             _ => map.ignore()?,
         }
         Ok(())
@@ -78,9 +78,9 @@ impl Fields for Template {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
-            "metadata" => map.read(Mapping::loose(context, &mut TemplateMetadata(self))),
+            "metadata" => map.read(Mapping::lenient(context, &mut TemplateMetadata(self))),
             _ => map.ignore(),
         }
     }
@@ -92,9 +92,9 @@ impl Fields for TemplateMetadata<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
-            "labels" => map.read(Mapping::loose(context, &mut TemplateLabels(self.0))),
+            "labels" => map.read(Mapping::lenient(context, &mut TemplateLabels(self.0))),
             _ => map.ignore(),
         }
     }
@@ -106,13 +106,13 @@ impl Fields for TemplateLabels<'_> {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
-        context.check(Limit::NameBytes, key.len())?;
+    ) -> Result<(), ReadError> {
+        context.check_limit(Limit::NameBytes, key.len())?;
         let key = context.names.intern(key);
-        let value = map.read(LooseText::new(context))?;
+        let value = map.read(LenientText::new(context))?;
         let labels = &mut self.0.0;
         labels.extend(value.map(|value| (key, value)));
-        context.check(Limit::Labels, labels.len())
+        context.check_limit(Limit::Labels, labels.len())
     }
 }
 
@@ -121,8 +121,8 @@ impl Element for Strings {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
-        self.0.extend(LooseText::new(context).read(input)?);
+    ) -> Result<(), ReadError> {
+        self.0.extend(LenientText::new(context).read(input)?);
         Ok(())
     }
 }
@@ -132,12 +132,12 @@ impl Element for Versions {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut version = Version {
             name: Name::EMPTY,
             served: true,
         };
-        Mapping::loose(context, &mut version).read(input)?;
+        Mapping::lenient(context, &mut version).read(input)?;
         if version.name != Name::EMPTY {
             self.0.push((version.name, version.served));
         }
@@ -156,10 +156,10 @@ impl Fields for Version {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         match key {
-            "name" => self.name = map.read(LooseText::new(context))?.unwrap_or_default(),
-            "served" => self.served = map.read(LooseBool)?.unwrap_or(true),
+            "name" => self.name = map.read(LenientText::new(context))?.unwrap_or_default(),
+            "served" => self.served = map.read(LenientBool)?.unwrap_or(true),
             _ => map.ignore()?,
         }
         Ok(())
@@ -171,9 +171,9 @@ impl Element for Conditions {
         &mut self,
         context: &mut Context<'_>,
         input: impl Deserializer<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let mut condition = Condition::default();
-        Mapping::loose(context, &mut condition).read(input)?;
+        Mapping::lenient(context, &mut condition).read(input)?;
         if condition.kind != Name::EMPTY {
             self.0.push(ConditionFact {
                 kind: condition.kind,
@@ -202,13 +202,13 @@ impl Fields for Condition {
         context: &mut Context<'_>,
         key: &str,
         map: &mut impl MapReader<'de>,
-    ) -> Result<(), Failed> {
+    ) -> Result<(), ReadError> {
         let text = match key {
             "type" => &mut self.kind,
             "status" => &mut self.status,
             "reason" => &mut self.reason,
             "message" => {
-                let text = LooseText {
+                let text = LenientText {
                     context,
                     limit: Limit::MessageBytes,
                 };
@@ -216,7 +216,7 @@ impl Fields for Condition {
                 return Ok(());
             }
             "lastTransitionTime" => {
-                let text = map.read(LooseText::new(context))?.unwrap_or_default();
+                let text = map.read(LenientText::new(context))?.unwrap_or_default();
                 self.last_transition = crate::epoch::parse_timestamp(context.names.text(text))
                     .ok()
                     .flatten();
@@ -224,7 +224,7 @@ impl Fields for Condition {
             }
             _ => return map.ignore(),
         };
-        *text = map.read(LooseText::new(context))?.unwrap_or_default();
+        *text = map.read(LenientText::new(context))?.unwrap_or_default();
         Ok(())
     }
 }

@@ -7,7 +7,7 @@ use crate::live::LiveError;
 use crate::live::discovery::{GroupVersion, RootDiscovery, read_group_version, read_root};
 use crate::live::listing::Listing;
 use crate::live::reply::Reply;
-use crate::live::resource::{Resource, resources};
+use crate::live::resource::{Resource, merge_resources};
 use crate::minor::parse_minor;
 use kubeloupe_core::versions::{DEFAULT_MINOR, SUPPORTED_MINORS};
 use serde::Deserialize;
@@ -67,14 +67,14 @@ impl LiveReader {
     }
 
     pub(super) fn handle_root(&mut self, root: usize, reply: Reply) -> Result<(), LiveError> {
-        let found = match reply {
+        let result = match reply {
             Reply::Answer {
                 status: 200, body, ..
             } => read_root(&body).ok_or(NotListed::Unreadable),
-            Reply::Answer { status, .. } => Err(NotListed::of_status(status)),
+            Reply::Answer { status, .. } => Err(NotListed::from_status(status)),
             Reply::Unreachable => Err(NotListed::Unreachable),
         };
-        match found {
+        match result {
             Ok(RootDiscovery::Aggregated(group_versions)) => self.roots[root].group_versions = group_versions,
             Ok(RootDiscovery::Names(names)) => {
                 self.queued
@@ -84,13 +84,13 @@ impl LiveReader {
                     .map(|name| GroupVersion {
                         name,
                         resources: Vec::new(),
-                        failed: None,
+                        failure: None,
                     })
                     .collect();
             }
-            Err(why) => self.roots[root].failed = Some(why),
+            Err(reason) => self.roots[root].failure = Some(reason),
         }
-        match (self.roots[0].failed, self.roots[1].failed) {
+        match (self.roots[0].failure, self.roots[1].failure) {
             (Some(NotListed::Unauthorized), Some(_)) => Err(LiveError::Refused(401)),
             (Some(NotListed::Forbidden), Some(_)) => Err(LiveError::Refused(403)),
             (Some(NotListed::Status(429)), Some(_)) => Err(LiveError::Refused(429)),
@@ -101,51 +101,59 @@ impl LiveReader {
     }
 
     pub(super) fn handle_group_version(&mut self, root: usize, index: usize, reply: Reply) {
-        let known = &mut self.roots[root].group_versions[index];
-        let found = match reply {
+        let group_version = &mut self.roots[root].group_versions[index];
+        let result = match reply {
             Reply::Answer {
                 status: 200, body, ..
             } => read_group_version(&body).ok_or(NotListed::Unreadable),
-            Reply::Answer { status, .. } => Err(NotListed::of_status(status)),
+            Reply::Answer { status, .. } => Err(NotListed::from_status(status)),
             Reply::Unreachable => Err(NotListed::Unreachable),
         };
-        match found {
-            Ok(found) => known.resources = found.resources,
-            Err(why) => known.failed = Some(why),
+        match result {
+            Ok(discovered) => group_version.resources = discovered.resources,
+            Err(reason) => group_version.failure = Some(reason),
         }
     }
 
     /// Queues the list requests once discovery is complete.
     pub(super) fn plan_lists(&mut self) -> Result<(), LiveError> {
-        if self.planned || self.version.is_empty() || !self.queued.is_empty() || !self.in_flight.is_empty() {
+        if self.lists_planned
+            || self.version.is_empty()
+            || !self.queued.is_empty()
+            || !self.in_flight.is_empty()
+        {
             return Ok(());
         }
-        self.planned = true;
+        self.lists_planned = true;
         for (root, path) in self.roots.iter().zip(["/api", "/apis"]) {
-            let failed = root.failed.map(|why| (path, why));
-            let parts = root
+            let root_failure = root.failure.map(|reason| (path, reason));
+            let group_failures = root
                 .group_versions
                 .iter()
-                .filter_map(|version| Some((version.name.as_str(), version.failed?)));
-            self.notes
-                .extend(failed.into_iter().chain(parts).map(|(what, why)| Note::NotRead {
-                    what: what.to_owned(),
-                    why,
-                }));
+                .filter_map(|version| Some((version.name.as_str(), version.failure?)));
+            self.notes.extend(
+                root_failure
+                    .into_iter()
+                    .chain(group_failures)
+                    .map(|(name, reason)| Note::NotRead {
+                        what: name.to_owned(),
+                        why: reason,
+                    }),
+            );
         }
-        let all: Vec<GroupVersion> = self
+        let group_versions: Vec<GroupVersion> = self
             .roots
             .iter()
             .flat_map(|root| root.group_versions.iter().cloned())
             .collect();
-        self.resources = resources(&all);
+        self.resources = merge_resources(&group_versions);
         self.listings = self
             .resources
             .iter()
             .map(|resource| Listing::new(self.should_list(resource)))
             .collect();
         if let Some(namespace) = &self.options.namespace {
-            let is_cluster_scoped = |resource: &&Resource| resource.listed && !resource.namespaced;
+            let is_cluster_scoped = |resource: &&Resource| resource.is_readable && !resource.namespaced;
             self.notes.push(Note::OneNamespaceRead {
                 namespace: namespace.to_string(),
                 beyond: self.resources.iter().filter(is_cluster_scoped).count(),
@@ -154,10 +162,10 @@ impl LiveReader {
         if self.resources.iter().any(Resource::is_events) {
             self.notes.push(Note::EventsNotRead);
         }
-        let open = |index: &usize| self.listings[*index].outcome.is_none();
+        let is_pending = |index: &usize| self.listings[*index].outcome.is_none();
         self.queued.extend(
             (0..self.listings.len())
-                .filter(open)
+                .filter(is_pending)
                 .map(|index| Attempt::first(Task::List(index))),
         );
         Ok(())

@@ -2,7 +2,7 @@
 
 use super::{DiscoveryRoot, LiveReader};
 use crate::dump::note::NotListed;
-use crate::dump::{Assembled, Collector, Dump, Note, assemble};
+use crate::dump::{Accumulator, Assembled, Dump, Note, assemble};
 use crate::epoch::Epoch;
 use crate::live::resource::register_kinds;
 use kubeloupe_core::apiserver::Cluster;
@@ -34,34 +34,37 @@ impl LiveReader {
         let roots = &self.roots;
         let is_complete = |group: &str| {
             let root = &roots[usize::from(!group.is_empty())];
-            root.failed.is_none()
+            root.failure.is_none()
                 && root
                     .group_versions
                     .iter()
-                    .all(|version| version.group() != group || version.failed.is_none())
+                    .all(|version| version.group() != group || version.failure.is_none())
         };
-        let kind_of = register_kinds(&self.resources, is_complete, &mut self.names, &mut kinds);
+        let kind_ids = register_kinds(&self.resources, is_complete, &mut self.names, &mut kinds);
         let failures = group_failures(roots, &mut self.names);
-        let mut collector = Collector::default();
-        let mut listed = Vec::new();
+        let mut accumulator = Accumulator::default();
+        let mut listed_kinds = Vec::new();
         let mut short_names = Vec::new();
         let listings = std::mem::take(&mut self.listings);
-        for ((resource, listing), &kind) in self.resources.iter().zip(listings).zip(&kind_of) {
+        for ((resource, listing), &kind) in self.resources.iter().zip(listings).zip(&kind_ids) {
             short_names.extend(
                 resource
                     .short_names
                     .iter()
                     .map(|name| (self.names.intern(name), kind)),
             );
-            if listing.outcome == Some(Ok(())) && self.should_list(resource) && !listing.narrowed {
-                listed.push(kind);
+            if listing.outcome == Some(Ok(()))
+                && self.should_list(resource)
+                && !listing.uses_fallback_namespace
+            {
+                listed_kinds.push(kind);
             }
-            collector.drafts.extend(listing.drafts);
+            accumulator.drafts.extend(listing.drafts);
         }
-        collector.repairs_uids = true;
-        collector.newest = self.newest;
-        collector.notes = self.notes;
-        let newest = self.newest.map(Epoch::not_before);
+        accumulator.repairs_uids = true;
+        accumulator.newest_timestamp = self.newest_timestamp;
+        accumulator.notes = self.notes;
+        let newest_epoch = self.newest_timestamp.map(Epoch::not_before);
         let Assembled {
             mut objects,
             mut notes,
@@ -74,17 +77,17 @@ impl LiveReader {
         } = assemble(
             &mut self.names,
             &mut kinds,
-            collector,
-            self.options.now.max(newest),
+            accumulator,
+            self.options.now.max(newest_epoch),
         );
         let mut metadata_only_pods = 0;
-        let not_read = self.names.intern(NODE_NOT_READ);
+        let placeholder_node = self.names.intern(NODE_NOT_READ);
         for object in &mut objects {
             match &mut object.facts {
                 Facts::Crd(facts) => *facts = crd_facts(&self.names, &mut kinds, object.meta.name),
                 Facts::Pod(facts) if !self.options.facts => {
                     metadata_only_pods += 1;
-                    facts.node = not_read;
+                    facts.node = placeholder_node;
                     facts.phase = PodPhase::Running;
                 }
                 _ => {}
@@ -111,7 +114,7 @@ impl LiveReader {
                 silent_nodes,
                 guessed_owners,
             },
-            listed,
+            listed: listed_kinds,
             version: self.version,
         }
     }
@@ -120,16 +123,18 @@ impl LiveReader {
 /// Finds the discovered kind that a CustomResourceDefinition defines, using only its name, which is `plural.group`.
 fn crd_facts(names: &Names, kinds: &mut Kinds, definition: Name) -> CrdFacts {
     let (plural, group) = names.text(definition).split_once('.').unwrap_or_default();
-    let defined = kinds.ids().find(|&id| {
+    let defined_kind = kinds.ids().find(|&id| {
         let kind = kinds.get(id);
         kind.known_from != KindSource::BuiltIn
             && names.text(kind.resource) == plural
             && names.text(kind.group) == group
     });
-    if let Some(defined) = defined {
-        kinds.get_mut(defined).known_from = KindSource::Crd;
+    if let Some(defined_kind) = defined_kind {
+        kinds.get_mut(defined_kind).known_from = KindSource::Crd;
     }
-    CrdFacts { defines: defined }
+    CrdFacts {
+        defines: defined_kind,
+    }
 }
 
 /// The group versions whose discovery failed, as the namespace controller reports them in conditions (NS-12).
@@ -137,7 +142,7 @@ fn group_failures(roots: &[DiscoveryRoot; 2], names: &mut Names) -> Vec<GroupFai
     let group_versions = roots.iter().flat_map(|root| &root.group_versions);
     group_versions
         .filter_map(|version| {
-            let error = match version.failed? {
+            let error = match version.failure? {
                 NotListed::Status(503) => GroupError::Stale,
                 _ => GroupError::Unavailable,
             };

@@ -2,18 +2,18 @@
 
 use super::{Attempt, LiveReader, Task};
 use crate::dump::note::NotListed;
-use crate::dump::{Collector, Document, Draft, DraftFacts, Note};
+use crate::dump::{Accumulator, Document, Draft, DraftFacts, Note};
 use crate::input::{Context, Seed};
 use crate::limits::Limit;
 use crate::live::LiveError;
-use crate::live::listing::{Listing, Next};
+use crate::live::listing::{Listing, NextAction};
 use crate::live::reply::Reply;
 use crate::live::resource::Resource;
 use kubeloupe_core::controllers::needs_body;
 
 /// The group and name of each resource whose `spec` or `status` is parsed into typed fields ([`DraftFacts`]).
 /// [`needs_body`] identifies the other kinds of which controllers read more than metadata.
-const WITH_FACTS: [(&str, &str); 5] = [
+const RESOURCES_WITH_TYPED_FIELDS: [(&str, &str); 5] = [
     ("", "nodes"),
     ("", "pods"),
     ("", "namespaces"),
@@ -23,9 +23,9 @@ const WITH_FACTS: [(&str, &str); 5] = [
 
 impl LiveReader {
     pub(super) fn should_list(&self, resource: &Resource) -> bool {
-        let reachable = resource.namespaced || self.options.namespace.is_none();
+        let in_scope = resource.namespaced || self.options.namespace.is_none();
         let skipped = resource.is_events() || (self.skip_secrets && resource.is_secrets());
-        resource.listed && reachable && !skipped
+        resource.is_readable && in_scope && !skipped
     }
 
     pub(super) fn requests_whole_objects(&self, index: usize) -> bool {
@@ -33,41 +33,43 @@ impl LiveReader {
         let (group, _) = resource.group_version.split_once('/').unwrap_or_default();
         self.options.facts
             && !resource.is_secrets()
-            && (WITH_FACTS.contains(&(group, resource.resource.as_str()))
+            && (RESOURCES_WITH_TYPED_FIELDS.contains(&(group, resource.resource.as_str()))
                 || needs_body(group, &resource.kind))
     }
 
     pub(super) fn handle_list(&mut self, index: usize, reply: Reply) -> Result<(), LiveError> {
         let before = self.listings[index].drafts.len();
         let next = match self.listings[index].handle_reply(reply) {
-            Next::Page(body) => match self.read_page(index, &body) {
+            NextAction::ParsePage(body) => match self.read_page(index, &body) {
                 Ok(drafts) => self.listings[index].add_page(&body, drafts),
                 Err(NotListed::Unreadable) => self.listings[index].fail(NotListed::Unreadable),
-                Err(why) => self.listings[index].fail(why),
+                Err(reason) => self.listings[index].fail(reason),
             },
             next => next,
         };
-        self.objects = self.objects + self.listings[index].drafts.len() - before;
+        self.object_count = self.object_count + self.listings[index].drafts.len() - before;
         let max = self.options.limits.get(Limit::Objects);
-        if self.objects as u64 > max {
+        if self.object_count as u64 > max {
             return Err(LiveError::Limit(Limit::Objects, max));
         }
         match next {
             // Request the next page first, before its continue token expires.
-            Next::RequestPage => self.queued.push_front(Attempt::first(Task::List(index))),
-            Next::Page(_) | Next::Done => {}
+            NextAction::RequestPage => self.queued.push_front(Attempt::first(Task::List(index))),
+            NextAction::ParsePage(_) | NextAction::Done => {}
         }
         let listing = &mut self.listings[index];
-        let can_fall_back = self.fallback.is_some() && self.resources[index].namespaced && !listing.narrowed;
+        let can_fall_back = self.fallback_namespace.is_some()
+            && self.resources[index].namespaced
+            && !listing.uses_fallback_namespace;
         if can_fall_back && listing.outcome == Some(Err(NotListed::Forbidden)) {
             *listing = Listing::new(true);
-            listing.narrowed = true;
+            listing.uses_fallback_namespace = true;
             self.queued.push_back(Attempt::first(Task::List(index)));
         }
-        if let Some(Err(why)) = listing.outcome {
+        if let Some(Err(reason)) = listing.outcome {
             self.notes.push(Note::NotRead {
                 what: self.resources[index].qualified_name(),
-                why,
+                why: reason,
             });
         }
         Ok(())
@@ -75,27 +77,27 @@ impl LiveReader {
 
     fn read_page(&mut self, index: usize, body: &[u8]) -> Result<Vec<Draft>, NotListed> {
         let resource = &self.resources[index];
-        let mut collector = Collector::default();
-        collector.begin_source(&resource.qualified_name());
-        collector.begin_document(1);
+        let mut accumulator = Accumulator::default();
+        accumulator.begin_source(&resource.qualified_name());
+        accumulator.begin_document(1);
         let mut context = Context::new(&mut self.names, self.options.limits);
         let mut input = serde_json::Deserializer::from_slice(body);
-        let read = Document::new(&mut context, &mut collector).read(&mut input);
-        if read.is_err() || input.end().is_err() || !collector.has_list() {
+        let result = Document::new(&mut context, &mut accumulator).read(&mut input);
+        if result.is_err() || input.end().is_err() || !accumulator.has_list() {
             return Err(NotListed::Unreadable);
         }
         let api_version = self.names.intern(&resource.group_version);
         let kind = self.names.intern(&resource.kind);
         // The items have the kind `PartialObjectMetadata` or none, so the kind comes from discovery.
-        for draft in &mut collector.drafts {
+        for draft in &mut accumulator.drafts {
             draft.api_version = api_version;
             draft.kind = kind;
             if matches!(draft.facts, DraftFacts::None) {
                 draft.facts = DraftFacts::Undecided(Box::default());
             }
         }
-        self.newest = self.newest.max(collector.newest);
-        self.notes.append(&mut collector.notes);
-        Ok(collector.drafts)
+        self.newest_timestamp = self.newest_timestamp.max(accumulator.newest_timestamp);
+        self.notes.append(&mut accumulator.notes);
+        Ok(accumulator.drafts)
     }
 }

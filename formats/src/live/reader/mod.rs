@@ -41,7 +41,7 @@ pub struct Progress {
 pub struct LiveReader {
     options: LiveOptions,
     /// The namespace to list when listing all namespaces is forbidden.
-    fallback: Option<Namespace>,
+    fallback_namespace: Option<Namespace>,
     skip_secrets: bool,
     chosen_minor: Option<u32>,
     names: Names,
@@ -53,15 +53,15 @@ pub struct LiveReader {
     /// The discovery results of `/api` and `/apis`.
     roots: [DiscoveryRoot; 2],
     /// Discovery is complete, and the list requests have been queued.
-    planned: bool,
+    lists_planned: bool,
     resources: Vec<Resource>,
     /// One for each resource.
     listings: Vec<Listing>,
-    objects: usize,
-    bytes: u64,
+    object_count: usize,
+    bytes_received: u64,
     notes: Vec<Note>,
     /// The newest timestamp read, in nanoseconds since 1970.
-    newest: Option<i64>,
+    newest_timestamp: Option<i64>,
 }
 
 /// What a request fetches.
@@ -98,7 +98,7 @@ impl Attempt {
 #[derive(Default)]
 struct DiscoveryRoot {
     group_versions: Vec<GroupVersion>,
-    failed: Option<NotListed>,
+    failure: Option<NotListed>,
 }
 
 /// The page size when only metadata is requested.
@@ -116,7 +116,7 @@ impl LiveReader {
     pub fn new(options: LiveOptions) -> Self {
         LiveReader {
             options,
-            fallback: None,
+            fallback_namespace: None,
             skip_secrets: false,
             chosen_minor: None,
             names: Names::default(),
@@ -126,20 +126,20 @@ impl LiveReader {
             in_flight: Vec::new(),
             next_id: 0,
             roots: Default::default(),
-            planned: false,
+            lists_planned: false,
             resources: Vec::new(),
             listings: Vec::new(),
-            objects: 0,
-            bytes: 0,
+            object_count: 0,
+            bytes_received: 0,
             notes: Vec::new(),
-            newest: None,
+            newest_timestamp: None,
         }
     }
 
     /// Lists a resource in `namespace` when listing it in all namespaces is forbidden.
     #[must_use]
     pub fn with_fallback_namespace(mut self, namespace: Namespace) -> Self {
-        self.fallback = Some(namespace);
+        self.fallback_namespace = Some(namespace);
         self
     }
 
@@ -161,13 +161,15 @@ impl LiveReader {
     /// The resources that were forbidden or skipped so far.
     pub fn access(&self) -> Access {
         let mut access = Access {
-            namespace: self.fallback.as_ref().map(Namespace::to_string),
+            namespace: self.fallback_namespace.as_ref().map(Namespace::to_string),
             ..Access::default()
         };
         for (resource, listing) in self.resources.iter().zip(&self.listings) {
             match listing.outcome {
                 Some(Err(NotListed::Forbidden)) => access.forbidden.push(resource.qualified_name()),
-                Some(Ok(())) if listing.narrowed => access.namespace_only.push(resource.qualified_name()),
+                Some(Ok(())) if listing.uses_fallback_namespace => {
+                    access.namespace_only.push(resource.qualified_name())
+                }
                 _ if self.skip_secrets && resource.is_secrets() => {
                     access.skipped.push(resource.qualified_name())
                 }
@@ -180,16 +182,16 @@ impl LiveReader {
     /// The next request to send. Returns `None` if outstanding responses are needed first, or if the reader is done.
     pub fn request(&mut self) -> Option<Request> {
         let attempt = self.queued.pop_front()?;
-        let ticket = RequestId(self.next_id);
+        let request_id = RequestId(self.next_id);
         self.next_id += 1;
-        self.in_flight.push((ticket, attempt));
+        self.in_flight.push((request_id, attempt));
         let base = &self.options.base;
         let (path, accept) = match attempt.task {
-            Task::Version => (base.version(), PLAIN_JSON),
-            Task::DiscoveryRoot(0) => (base.core(), discovery::ACCEPT),
-            Task::DiscoveryRoot(_) => (base.groups(), discovery::ACCEPT),
+            Task::Version => (base.version_path(), PLAIN_JSON),
+            Task::DiscoveryRoot(0) => (base.core_path(), discovery::ACCEPT),
+            Task::DiscoveryRoot(_) => (base.groups_path(), discovery::ACCEPT),
             Task::GroupVersion { root, index } => (
-                base.group_version(&self.roots[root].group_versions[index].name),
+                base.group_version_path(&self.roots[root].group_versions[index].name),
                 PLAIN_JSON,
             ),
             Task::List(index) => {
@@ -204,14 +206,17 @@ impl LiveReader {
                 } else {
                     (METADATA_PAGE_SIZE, METADATA_ONLY)
                 };
-                let fallback = self.fallback.as_ref().filter(|_| self.listings[index].narrowed);
+                let fallback = self
+                    .fallback_namespace
+                    .as_ref()
+                    .filter(|_| self.listings[index].uses_fallback_namespace);
                 let namespace = self.options.namespace.as_ref().or(fallback);
-                let path = base.list(group_version, namespace, resource, limit, token);
+                let path = base.list_path(group_version, namespace, resource, limit, token);
                 (path, accept)
             }
         };
         Some(Request {
-            ticket,
+            ticket: request_id,
             path,
             accept,
             delay_ms: attempt.delay_ms,
@@ -220,7 +225,7 @@ impl LiveReader {
 
     /// Whether everything has been read.
     pub fn is_done(&self) -> bool {
-        self.planned && self.queued.is_empty() && self.in_flight.is_empty()
+        self.lists_planned && self.queued.is_empty() && self.in_flight.is_empty()
     }
 
     pub fn progress(&self) -> Progress {
@@ -231,21 +236,21 @@ impl LiveReader {
                 .filter(|listing| listing.outcome.is_some())
                 .count(),
             resources: self.listings.len(),
-            objects: self.objects,
+            objects: self.object_count,
             remaining: self.listings.iter().map(|listing| listing.remaining).sum(),
         }
     }
 
     /// Processes the response to a request. After an error, the reader must not be used any more.
-    pub fn handle_reply(&mut self, ticket: RequestId, reply: Reply) -> Result<(), LiveError> {
-        let Some(index) = self.in_flight.iter().position(|(id, _)| *id == ticket) else {
+    pub fn handle_reply(&mut self, request_id: RequestId, reply: Reply) -> Result<(), LiveError> {
+        let Some(index) = self.in_flight.iter().position(|(id, _)| *id == request_id) else {
             return Ok(());
         };
         let (_, Attempt { task, retries, .. }) = self.in_flight.swap_remove(index);
         if let Reply::Answer { body, .. } = &reply {
-            self.bytes += body.len() as u64;
+            self.bytes_received += body.len() as u64;
             let max = self.options.limits.get(Limit::InputBytes);
-            if self.bytes > max {
+            if self.bytes_received > max {
                 return Err(LiveError::Limit(Limit::InputBytes, max));
             }
         }

@@ -13,7 +13,7 @@ fn response(status: u16, body: &str) -> Reply {
 }
 
 /// Runs a reader against `serve`, one request at a time.
-fn read(
+fn run_reader(
     options: LiveOptions,
     mut serve: impl FnMut(&str, &'static str) -> Reply,
 ) -> Result<LiveSnapshot, LiveError> {
@@ -44,7 +44,7 @@ const GROUPS: &str = r#"{"kind":"APIGroupDiscoveryList","items":[
         {"resource":"customresourcedefinitions","responseKind":{"kind":"CustomResourceDefinition"},"scope":"Cluster","verbs":["delete","list","watch"]}]}]},
     {"metadata":{"name":"broken.example.com"},"versions":[{"version":"v1","freshness":"Stale"}]}]}"#;
 
-fn items(items: &str, token: &str) -> Reply {
+fn list_response(items: &str, token: &str) -> Reply {
     response(
         200,
         &format!(
@@ -58,18 +58,20 @@ fn serve(path: &str) -> Reply {
         "/version" => response(200, VERSION),
         "/api" => response(200, CORE),
         "/apis" => response(200, GROUPS),
-        "/api/v1/configmaps?limit=500" => items(
+        "/api/v1/configmaps?limit=500" => list_response(
             r#"{"kind":"PartialObjectMetadata","apiVersion":"meta.k8s.io/v1","metadata":{"name":"a","namespace":"n","uid":"1","resourceVersion":"5"}}"#,
             "next",
         ),
         "/api/v1/configmaps?limit=500&continue=next" => {
-            items(r#"{"metadata":{"name":"b","namespace":"n","uid":"2"}}"#, "")
+            list_response(r#"{"metadata":{"name":"b","namespace":"n","uid":"2"}}"#, "")
         }
-        "/api/v1/pods?limit=500" => items(r#"{"metadata":{"name":"p","namespace":"n","uid":"3"}}"#, ""),
+        "/api/v1/pods?limit=500" => {
+            list_response(r#"{"metadata":{"name":"p","namespace":"n","uid":"3"}}"#, "")
+        }
         "/api/v1/secrets?limit=500" => response(403, r#"{"kind":"Status","code":403}"#),
-        "/apis/example.com/v2/things?limit=500" => items("", ""),
+        "/apis/example.com/v2/things?limit=500" => list_response("", ""),
         "/apis/apiextensions.k8s.io/v1/customresourcedefinitions?limit=500" => {
-            items(r#"{"metadata":{"name":"things.example.com","uid":"4"}}"#, "")
+            list_response(r#"{"metadata":{"name":"things.example.com","uid":"4"}}"#, "")
         }
         _ => panic!("unexpected request for {path}"),
     }
@@ -77,19 +79,19 @@ fn serve(path: &str) -> Reply {
 
 #[test]
 fn lists_every_deletable_resource_after_discovery() {
-    let mut accepted = Vec::new();
-    let read = read(LiveOptions::default(), |path, accept| {
+    let mut accept_headers = Vec::new();
+    let snapshot = run_reader(LiveOptions::default(), |path, accept| {
         if path.contains("limit=") {
-            accepted.push(accept);
+            accept_headers.push(accept);
         }
         serve(path)
     })
     .unwrap();
-    assert!(accepted.iter().all(|accept| *accept == METADATA_ONLY));
-    let cluster = &read.cluster;
-    assert_eq!((cluster.minor, read.version.as_str()), (33, "v1.33.2-gke.1"));
+    assert!(accept_headers.iter().all(|accept| *accept == METADATA_ONLY));
+    let cluster = &snapshot.cluster;
+    assert_eq!((cluster.minor, snapshot.version.as_str()), (33, "v1.33.2-gke.1"));
     let text = |name| cluster.names.text(name);
-    let found: Vec<String> = read
+    let found: Vec<String> = snapshot
         .dump
         .objects
         .iter()
@@ -112,14 +114,14 @@ fn lists_every_deletable_resource_after_discovery() {
             "apiextensions.k8s.io/v1 CustomResourceDefinition things.example.com"
         ]
     );
-    let Facts::Pod(pod) = &read.dump.objects[2].facts else {
+    let Facts::Pod(pod) = &snapshot.dump.objects[2].facts else {
         panic!("expected pod facts");
     };
     assert_eq!((text(pod.node), pod.phase), (NODE_NOT_READ, PodPhase::Running));
     // The kind and its scope come from discovery, and its CRD is matched by name.
     let Facts::Crd(CrdFacts {
         defines: Some(custom),
-    }) = read.dump.objects[3].facts
+    }) = snapshot.dump.objects[3].facts
     else {
         panic!("the CRD is not linked to its kind");
     };
@@ -128,13 +130,13 @@ fn lists_every_deletable_resource_after_discovery() {
         (custom.scope, custom.known_from, custom.versions.len()),
         (Scope::Cluster, KindSource::Crd, 2)
     );
-    let listed: Vec<&str> = read
+    let listed: Vec<&str> = snapshot
         .listed
         .iter()
         .map(|&id| text(cluster.kinds.get(id).kind))
         .collect();
     assert_eq!(listed, ["ConfigMap", "Pod", "Thing", "CustomResourceDefinition"]);
-    let notes: Vec<String> = read
+    let notes: Vec<String> = snapshot
         .dump
         .notes
         .iter()
@@ -166,9 +168,9 @@ fn lists_every_deletable_resource_after_discovery() {
 
 #[test]
 fn legacy_discovery_requests_each_group_version() {
-    let mut requested = Vec::new();
-    let read = read(LiveOptions::default(), |path, _| {
-        requested.push(path.to_owned());
+    let mut requested_paths = Vec::new();
+    let snapshot = run_reader(LiveOptions::default(), |path, _| {
+        requested_paths.push(path.to_owned());
         match path {
             "/version" => response(200, r#"{"major":"1","minor":"29","gitVersion":"v1.29.0"}"#),
             "/api" => response(200, r#"{"kind":"APIVersions","versions":["v1"]}"#),
@@ -182,15 +184,15 @@ fn legacy_discovery_requests_each_group_version() {
             ),
             "/apis/apps/v1" => response(200, r#"{"groupVersion":"apps/v1","resources":[]}"#),
             "/apis/x.io/v1" => response(503, "service unavailable"),
-            _ => items("", ""),
+            _ => list_response("", ""),
         }
     })
     .unwrap();
     assert_eq!(
-        requested.last().map(String::as_str),
+        requested_paths.last().map(String::as_str),
         Some("/api/v1/pods?limit=500")
     );
-    assert!(read.dump.notes.contains(&Note::NotRead {
+    assert!(snapshot.dump.notes.contains(&Note::NotRead {
         what: "x.io/v1".into(),
         why: NotListed::Status(503)
     }));
@@ -198,14 +200,14 @@ fn legacy_discovery_requests_each_group_version() {
 
 #[test]
 fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
-    let mut plain = Vec::new();
+    let mut whole_object_paths = Vec::new();
     let options = LiveOptions {
         facts: true,
         ..LiveOptions::default()
     };
-    let read = read(options, |path, accept| {
+    let snapshot = run_reader(options, |path, accept| {
         if accept == PLAIN_JSON && path.contains("limit=") {
-            plain.push(path.to_owned());
+            whole_object_paths.push(path.to_owned());
             return response(
                 200,
                 r#"{"kind":"PodList","apiVersion":"v1","metadata":{},"items":[
@@ -215,22 +217,26 @@ fn whole_objects_are_requested_only_for_kinds_that_controllers_read() {
         serve(path)
     })
     .unwrap();
-    assert_eq!(plain, ["/api/v1/pods?limit=200"]);
-    let pod = read.dump.objects.iter().find_map(|object| match &object.facts {
-        Facts::Pod(pod) => Some(pod),
-        _ => None,
-    });
+    assert_eq!(whole_object_paths, ["/api/v1/pods?limit=200"]);
+    let pod = snapshot
+        .dump
+        .objects
+        .iter()
+        .find_map(|object| match &object.facts {
+            Facts::Pod(pod) => Some(pod),
+            _ => None,
+        });
     assert_eq!(pod.map(|pod| pod.termination_grace_period_s), Some(5));
 }
 
 #[test]
 fn version_and_discovery_failures_are_classified() {
-    let error = |reply: Reply| read(LiveOptions::default(), |_, _| reply.clone()).err();
+    let error = |reply: Reply| run_reader(LiveOptions::default(), |_, _| reply.clone()).err();
     assert_eq!(error(response(200, "<!doctype html>")), Some(LiveError::NoApi));
     assert_eq!(error(response(404, "")), Some(LiveError::NoApi));
     assert_eq!(error(response(401, "")), Some(LiveError::Refused(401)));
     assert_eq!(error(Reply::Unreachable), Some(LiveError::Unreachable));
-    let forbidden = read(LiveOptions::default(), |path, _| match path {
+    let forbidden = run_reader(LiveOptions::default(), |path, _| match path {
         "/version" => response(200, VERSION),
         _ => response(403, ""),
     });
@@ -250,7 +256,7 @@ fn reading_succeeds_if_every_request_is_throttled_ten_times() {
     let mut reader = LiveReader::new(LiveOptions::default());
     let mut paths = Vec::new();
     while let Some(Request {
-        ticket,
+        ticket: request_id,
         path,
         delay_ms,
         ..
@@ -259,13 +265,13 @@ fn reading_succeeds_if_every_request_is_throttled_ten_times() {
         let retries = paths.iter().filter(|earlier| **earlier == path).count();
         assert_eq!(delay_ms, if retries == 0 { 0 } else { 1_000 });
         let reply = if retries < 10 { throttled() } else { serve(&path) };
-        reader.handle_reply(ticket, reply).unwrap();
+        reader.handle_reply(request_id, reply).unwrap();
         paths.push(path);
     }
-    let undisturbed = read(LiveOptions::default(), |path, _| serve(path)).unwrap();
+    let baseline = run_reader(LiveOptions::default(), |path, _| serve(path)).unwrap();
     let retried = reader.finish();
     assert_eq!(retried.dump.objects.len(), 4);
-    assert_eq!(retried.dump.notes, undisturbed.dump.notes);
+    assert_eq!(retried.dump.notes, baseline.dump.notes);
 }
 
 #[test]
@@ -275,7 +281,7 @@ fn a_server_that_stays_busy_is_not_reported_as_no_api() {
         (response(503, ""), LiveError::Unreachable),
     ] {
         for busy_prefix in ["/version", "/api"] {
-            let result = read(LiveOptions::default(), |path, _| {
+            let result = run_reader(LiveOptions::default(), |path, _| {
                 if path.starts_with(busy_prefix) {
                     reply.clone()
                 } else {
@@ -291,13 +297,13 @@ fn a_server_that_stays_busy_is_not_reported_as_no_api() {
 fn the_emulated_version_is_simulated_and_reported() {
     let version =
         r#"{"major":"1","minor":"35","emulationMajor":"1","emulationMinor":"32","gitVersion":"v1.35.0"}"#;
-    let read = read(LiveOptions::default(), |path, _| match path {
+    let snapshot = run_reader(LiveOptions::default(), |path, _| match path {
         "/version" => response(200, version),
         _ => serve(path),
     })
     .unwrap();
-    assert_eq!(read.cluster.minor, 32);
-    assert!(read.dump.notes.contains(&Note::OtherVersion {
+    assert_eq!(snapshot.cluster.minor, 32);
+    assert!(snapshot.dump.notes.contains(&Note::OtherVersion {
         server: "v1.35.0".into(),
         simulated: 32
     }));
@@ -309,6 +315,6 @@ fn exceeding_the_object_limit_is_an_error() {
         limits: Limits::default().with(Limit::Objects, 2),
         ..LiveOptions::default()
     };
-    let error = read(options, |path, _| serve(path));
+    let error = run_reader(options, |path, _| serve(path));
     assert_eq!(error.err(), Some(LiveError::Limit(Limit::Objects, 2)));
 }

@@ -2,7 +2,9 @@
 
 use super::unapplied::has_content;
 use super::{Resolver, drop_node_facts};
-use crate::dump::{Draft, DraftFacts, Note, allowed_fields, define, fields_of, object_of};
+use crate::dump::{
+    Draft, DraftFacts, Note, allowed_fields, draft_to_object, intern_draft_fields, register_crd_kind,
+};
 use crate::error::{LoadError, Problem};
 use crate::scenario::action::{DraftAction, DraftPatch, DraftTarget, DraftVerb};
 use crate::wire::read_patch;
@@ -22,32 +24,33 @@ impl Resolver<'_> {
         let DraftFacts::Definition(definition) = &draft.facts else {
             return None;
         };
-        let known = self.kinds.find_by_group(definition.group, definition.kind);
-        if known.is_some() {
-            return known;
+        let existing_kind = self.kinds.find_by_group(definition.group, definition.kind);
+        if existing_kind.is_some() {
+            return existing_kind;
         }
-        let defined = define(definition, self.names, self.kinds)?;
-        for version in &mut self.kinds.get_mut(defined).versions {
+        let defined_kind = register_crd_kind(definition, self.names, self.kinds)?;
+        for version in &mut self.kinds.get_mut(defined_kind).versions {
             version.served = false;
         }
-        Some(defined)
+        Some(defined_kind)
     }
 
-    /// Resolves one action. `prefix` starts the field path in errors. `defined` is the kind that the action's
+    /// Resolves one action. `prefix` starts the field path in errors. `defined_kind` is the kind that the action's
     /// CustomResourceDefinition defines, as returned by [`Self::define_future_kind`].
-    pub(super) fn action(
+    pub(super) fn resolve_verb(
         &mut self,
         prefix: &str,
         verb: DraftVerb,
-        defined: Option<KindId>,
+        defined_kind: Option<KindId>,
     ) -> Result<Action, LoadError> {
         let (target, verb) = match verb {
             DraftVerb::Create(draft) => {
-                let (target, create) = self.create(&format!("{prefix}create"), *draft, defined, false)?;
+                let (target, create) =
+                    self.resolve_create(&format!("{prefix}create"), *draft, defined_kind, false)?;
                 (target, Verb::Create(Box::new(create)))
             }
             DraftVerb::Update(draft) => {
-                let (target, create) = self.create(&format!("{prefix}update"), *draft, None, true)?;
+                let (target, create) = self.resolve_create(&format!("{prefix}update"), *draft, None, true)?;
                 let target = Target {
                     name: create.object.meta.name,
                     ..target
@@ -55,35 +58,35 @@ impl Resolver<'_> {
                 (target, Verb::Update(Box::new(create.object)))
             }
             DraftVerb::Delete(target, options) => {
-                let target = self.target(&format!("{prefix}delete"), target)?;
+                let target = self.resolve_target(&format!("{prefix}delete"), target)?;
                 (target, Verb::Delete(options))
             }
             DraftVerb::Patch(target, patch) => {
                 let field = format!("{prefix}patch");
-                let target = self.target(&field, target)?;
+                let target = self.resolve_target(&field, target)?;
                 (
                     target,
-                    Verb::Patch(Box::new(self.patch(&field, target.kind, patch)?)),
+                    Verb::Patch(Box::new(self.resolve_patch(&field, target.kind, patch)?)),
                 )
             }
             DraftVerb::Scale(target, replicas) => {
                 let (field, kind) = (format!("{prefix}scale"), target.kind);
-                let target = self.target(&field, target)?;
+                let target = self.resolve_target(&field, target)?;
                 if self.names.text(kind) != "StatefulSet" {
-                    return Ok(ExtendedAction::Scale(replicas).on(target, self.names));
+                    return Ok(ExtendedAction::Scale(replicas).to_action(target, self.names));
                 }
                 // Scale a StatefulSet with a merge patch, because its replicas are stored among the allow-listed JSON
                 // fields, which a patch can change.
                 let patch = DraftPatch {
                     form: PatchForm::Merge,
-                    status: false,
+                    is_status: false,
                     body: [("spec".to_owned(), json!({ "replicas": replicas }))]
                         .into_iter()
                         .collect(),
                 };
                 (
                     target,
-                    Verb::Patch(Box::new(self.patch(&field, target.kind, patch)?)),
+                    Verb::Patch(Box::new(self.resolve_patch(&field, target.kind, patch)?)),
                 )
             }
             DraftVerb::Finalize(target, finalizers) => {
@@ -92,23 +95,23 @@ impl Resolver<'_> {
                     spec_finalizers: finalizers.into(),
                 };
                 (
-                    self.target(&format!("{prefix}finalize"), target)?,
+                    self.resolve_target(&format!("{prefix}finalize"), target)?,
                     Verb::Finalize(Box::new(finalize)),
                 )
             }
-            DraftVerb::Fault(fault) => return self.fault(&format!("{prefix}fault"), fault),
+            DraftVerb::Fault(fault) => return self.resolve_fault(&format!("{prefix}fault"), fault),
         };
         Ok(Action::Client(Box::new(Request { target, verb })))
     }
 
-    fn create(
+    fn resolve_create(
         &mut self,
         field: &str,
         draft: Draft,
-        defined: Option<KindId>,
+        defined_kind: Option<KindId>,
         is_update: bool,
     ) -> Result<(Target, Create), LoadError> {
-        let kind = self.kind(field, draft.api_version, draft.kind)?;
+        let kind = self.resolve_kind(field, draft.api_version, draft.kind)?;
         let api_version = match draft.api_version {
             Name::EMPTY => self.kinds.get(kind).preferred(),
             api_version => api_version,
@@ -123,24 +126,26 @@ impl Resolver<'_> {
         // tolerations.
         if is_update
             && self.nodes.is_some()
-            && let Some(whole) = &mut draft.whole
-            && whole["spec"]["tolerations"].as_array().is_some_and(Vec::is_empty)
+            && let Some(full_json) = &mut draft.full_json
+            && full_json["spec"]["tolerations"]
+                .as_array()
+                .is_some_and(Vec::is_empty)
         {
-            whole["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
+            full_json["spec"]["tolerations"] = crate::snapshot::nodes::default_tolerations(300);
         }
         self.note_unavailable_api(field, &draft);
-        let fields = fields_of(&draft, kind, self.names, self.kinds);
-        let mut object = object_of(draft, kind, defined, self.epoch, self.names, self.kinds);
+        let fields = intern_draft_fields(&draft, kind, self.names, self.kinds);
+        let mut object = draft_to_object(draft, kind, defined_kind, self.epoch, self.names, self.kinds);
         let json = self.names.text(fields.unwrap_or_default()).to_owned();
         self.note_unapplied_body(field, &object.facts, &json, is_update);
         // An update whose body has no allow-listed fields clears the stored ones.
-        if self.reconcilers
+        if self.runs_reconcilers
             && let Some(fields) = fields.or_else(|| is_update.then(|| self.names.intern("{}")))
         {
             kubeloupe_core::controllers::attach_fields(self.names, &mut object, fields);
         }
         if self.nodes.is_none() {
-            drop_node_facts(&mut object, self.reconcilers);
+            drop_node_facts(&mut object, self.runs_reconcilers);
         }
         let namespaced = self.kinds.get(kind).is_namespaced();
         if namespaced && object.meta.namespace == Name::EMPTY {
@@ -165,14 +170,14 @@ impl Resolver<'_> {
         Ok((target, create))
     }
 
-    fn target(&mut self, field: &str, draft: DraftTarget) -> Result<Target, LoadError> {
+    fn resolve_target(&mut self, field: &str, draft: DraftTarget) -> Result<Target, LoadError> {
         let DraftTarget {
             api_version,
             kind,
             namespace,
             name,
         } = draft;
-        let id = self.kind(field, api_version, kind)?;
+        let id = self.resolve_kind(field, api_version, kind)?;
         let kind_info = self.kinds.get(id);
         let kind_name = || self.names.text(kind).to_owned();
         if kind_info.is_namespaced() && namespace == Name::EMPTY {
@@ -194,26 +199,35 @@ impl Resolver<'_> {
         })
     }
 
-    fn patch(&mut self, field: &str, kind: KindId, draft: DraftPatch) -> Result<Patch, LoadError> {
-        let DraftPatch { form, status, body } = draft;
+    fn resolve_patch(&mut self, field: &str, kind: KindId, draft: DraftPatch) -> Result<Patch, LoadError> {
+        let DraftPatch {
+            form,
+            is_status,
+            body,
+        } = draft;
         let body = Value::Object(body);
-        let mut patch = read_patch(self.names, form, status, &body).map_err(|error| {
-            let inside = error.field.strip_prefix("body").unwrap_or(&error.field);
-            self.error_at(&format!("{field}{inside}"), Problem::Patch(error.to_string()))
+        let mut patch = read_patch(self.names, form, is_status, &body).map_err(|error| {
+            let field_suffix = error.field.strip_prefix("body").unwrap_or(&error.field);
+            self.error_at(
+                &format!("{field}{field_suffix}"),
+                Problem::Patch(error.to_string()),
+            )
         })?;
-        let ignored = Note::patched_spec_ignored();
+        let ignored_note = Note::patched_spec_ignored();
         for (key, value) in body["spec"].as_object().into_iter().flatten() {
             match (self.names.text(self.kinds.get(kind).kind), key.as_str()) {
                 ("Node", "taints") if patch.taints.is_some() => {}
                 ("Node", "unschedulable") if patch.unschedulable.is_some() => {}
-                ("PersistentVolume", "persistentVolumeReclaimPolicy") if self.reconcilers && !status => {
+                ("PersistentVolume", "persistentVolumeReclaimPolicy")
+                    if self.runs_reconcilers && !is_status =>
+                {
                     if !matches!(value.as_str(), Some("Delete" | "Recycle" | "Retain")) {
                         let detail = "supported values: \"Delete\", \"Recycle\", \"Retain\"".to_owned();
                         return Err(self.error_at(&format!("{field}.spec.{key}"), Problem::Patch(detail)));
                     }
                     self.attach_spec_field(&mut patch, key, value);
                 }
-                ("StatefulSet", "replicas") if self.reconcilers && !status => {
+                ("StatefulSet", "replicas") if self.runs_reconcilers && !is_status => {
                     if value
                         .as_u64()
                         .is_none_or(|replicas| i32::try_from(replicas).is_err())
@@ -223,17 +237,17 @@ impl Resolver<'_> {
                     }
                     self.attach_spec_field(&mut patch, key, value);
                 }
-                ("StatefulSet", "replicas") if !status => self.note_unapplied(field, "spec.replicas"),
-                _ if self.notes.contains(&ignored) => {}
-                _ => self.notes.push(ignored.clone()),
+                ("StatefulSet", "replicas") if !is_status => self.note_unapplied(field, "spec.replicas"),
+                _ if self.notes.contains(&ignored_note) => {}
+                _ => self.notes.push(ignored_note.clone()),
             }
         }
         if body.get("data").is_some() && self.names.text(self.kinds.get(kind).kind) == "ControllerRevision" {
             self.note_unapplied(field, "data");
         }
         self.note_unapplied_metadata(field, &body["metadata"]);
-        let is_applied =
-            body["status"].is_null() || status && self.patch_status(&mut patch, kind, &body["status"]);
+        let is_applied = body["status"].is_null()
+            || is_status && self.attach_status_fields(&mut patch, kind, &body["status"]);
         if !is_applied {
             self.note_unapplied(field, "status");
         }
@@ -242,7 +256,7 @@ impl Resolver<'_> {
 
     /// Adds the fields of `status` to `patch`, which targets the status subresource. Returns `false` if they should be
     /// reported as not applied.
-    fn patch_status(&mut self, patch: &mut Patch, kind: KindId, status: &Value) -> bool {
+    fn attach_status_fields(&mut self, patch: &mut Patch, kind: KindId, status: &Value) -> bool {
         let kind = self.kinds.get(kind);
         let (group, kind) = (self.names.text(kind.group), self.names.text(kind.kind));
         if (group, kind) == kinds::POD {
@@ -254,7 +268,7 @@ impl Resolver<'_> {
         let is_typed = matches!(group, "apps" | "apiregistration.k8s.io" | "apiextensions.k8s.io")
             || matches!((group, kind), ("", "Node" | "Namespace"));
         let merges_list = patch.form == PatchForm::Strategic && !status["conditions"].is_null();
-        if is_typed || merges_list || !self.reconcilers {
+        if is_typed || merges_list || !self.runs_reconcilers {
             return false;
         }
         let fields = allowed_fields(group, kind, &json!({ "status": status }));

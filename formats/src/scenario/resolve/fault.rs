@@ -22,13 +22,13 @@ pub(super) struct KnownNodes {
 }
 
 impl KnownNodes {
-    pub(super) fn of(objects: &[Object], actions: &[DraftAction], node: Option<KindId>) -> Self {
+    pub(super) fn new(objects: &[Object], actions: &[DraftAction], node_kind: Option<KindId>) -> Self {
         let mut known = KnownNodes {
             names: BTreeSet::new(),
             zones: Some(BTreeSet::new()),
         };
         for object in objects {
-            if Some(object.kind) == node {
+            if Some(object.kind) == node_kind {
                 known.add(object.meta.name, ZoneKey::of(object));
             }
         }
@@ -53,22 +53,29 @@ impl KnownNodes {
 }
 
 impl Resolver<'_> {
-    pub(super) fn fault(&mut self, field: &str, fault: DraftFault) -> Result<Action, LoadError> {
-        let fault = match fault {
+    pub(super) fn resolve_fault(
+        &mut self,
+        field: &str,
+        draft_fault: DraftFault,
+    ) -> Result<Action, LoadError> {
+        let fault = match draft_fault {
             DraftFault::LagEvents(lag) => Fault::Lag {
-                kind: self.kind(field, Name::EMPTY, lag.kind)?,
+                kind: self.resolve_kind(field, Name::EMPTY, lag.kind)?,
                 by: lag.by,
             },
-            DraftFault::LoseEvents(loss) => {
-                crate::compat::lose_events(self.kind(field, Name::EMPTY, loss.kind)?, loss.count.unwrap_or(1))
-            }
+            DraftFault::LoseEvents(loss) => crate::compat::lose_events(
+                self.resolve_kind(field, Name::EMPTY, loss.kind)?,
+                loss.count.unwrap_or(1),
+            ),
             DraftFault::LoseNextAdd(watch) => {
-                EventLoss::Add.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+                EventLoss::Add.fault(self.resolve_kind(field, Name::EMPTY, watch.kind)?)
             }
             DraftFault::LoseNextDeletion(watch) => {
-                EventLoss::Deletion.fault(self.kind(field, Name::EMPTY, watch.kind)?)
+                EventLoss::Deletion.fault(self.resolve_kind(field, Name::EMPTY, watch.kind)?)
             }
-            DraftFault::Relist(relist) => Fault::Relist(self.kind(field, Name::EMPTY, relist.kind)?),
+            DraftFault::Relist(relist) => {
+                Fault::Relist(self.resolve_kind(field, Name::EMPTY, relist.kind)?)
+            }
             DraftFault::Quota(quota) => Fault::Quota {
                 namespace: quota.namespace,
                 pods: quota.pods,
@@ -89,11 +96,11 @@ impl Resolver<'_> {
             }
             DraftFault::MonitorFails(ref monitor) | DraftFault::MonitorRecovers(ref monitor) => {
                 Fault::Monitor {
-                    kind: self.kind(field, monitor.api_version, monitor.kind)?,
-                    fails: matches!(fault, DraftFault::MonitorFails(_)),
+                    kind: self.resolve_kind(field, monitor.api_version, monitor.kind)?,
+                    fails: matches!(draft_fault, DraftFault::MonitorFails(_)),
                 }
             }
-            DraftFault::Node(draft) => Fault::Nodes(self.node_fault(field, draft.fault, &draft)?),
+            DraftFault::Node(draft) => Fault::Nodes(self.resolve_node_fault(field, draft.fault, &draft)?),
         };
         Ok(Action::Fault(fault))
     }
@@ -106,7 +113,7 @@ impl Resolver<'_> {
         zone: &str,
         nodes: impl Iterator<Item = &'o Object>,
     ) -> Result<Vec<NodeFault>, LoadError> {
-        let key = self.zone(zone);
+        let key = self.parse_zone(zone);
         let mut nodes: Vec<Name> = nodes
             .filter(|node| ZoneKey::of(node) == key)
             .map(|node| node.meta.name)
@@ -128,7 +135,7 @@ impl Resolver<'_> {
         let nodes = nodes.into_iter().take(draft.count.unwrap_or(u32::MAX) as usize);
         nodes
             .map(|node| {
-                self.node_fault(
+                self.resolve_node_fault(
                     field,
                     fault,
                     &DraftNodeFault {
@@ -141,7 +148,7 @@ impl Resolver<'_> {
             .collect()
     }
 
-    fn node_fault(
+    fn resolve_node_fault(
         &mut self,
         field: &str,
         fault_name: &'static str,
@@ -152,23 +159,23 @@ impl Resolver<'_> {
             return Err(self.error_at(field, Problem::MissingField("node")));
         }
         let (node, kind) = (draft.node, draft.kind);
-        let zone = draft.zone.as_deref().map(|text| (text, self.zone(text)));
-        let Some(known) = &self.nodes else {
+        let zone = draft.zone.as_deref().map(|text| (text, self.parse_zone(text)));
+        let Some(known_nodes) = &self.nodes else {
             return Err(self.error_at(field, Problem::NodesNotSimulated { fault: fault_name }));
         };
-        if node != Name::EMPTY && !known.names.contains(&node) {
+        if node != Name::EMPTY && !known_nodes.names.contains(&node) {
             let name = self.names.text(node).to_owned();
             return Err(self.error_at(field, Problem::NoSuchNode { name }));
         }
-        if let (Some((text, zone)), Some(zones)) = (zone, &known.zones)
+        if let (Some((text, zone)), Some(zones)) = (zone, &known_nodes.zones)
             && !zones.contains(&(zone.region, zone.zone))
         {
             let name = text.to_owned();
             return Err(self.error_at(field, Problem::NoSuchZone { name }));
         }
-        let kind = |resolver: &Self| {
+        let resolve_fault_kind = |resolver: &Self| {
             let kind = resolver.names.find(kind.unwrap_or_default()).unwrap_or_default();
-            resolver.kind(field, Name::EMPTY, kind)
+            resolver.resolve_kind(field, Name::EMPTY, kind)
         };
         Ok(match fault_name {
             "zoneOutage" | "zoneRecovers" => NodeFault::Zone {
@@ -196,12 +203,12 @@ impl Resolver<'_> {
                 ready: draft.ready.unwrap_or(ConditionStatus::True),
             },
             "cacheStalls" | "cacheResumes" => NodeFault::Cache {
-                kind: kind(self)?,
+                kind: resolve_fault_kind(self)?,
                 stalls: fault_name == "cacheStalls",
             },
             _ => NodeFault::Refuse(RefusedCalls {
                 verb: draft.verb.unwrap_or(RefusedVerb::Get),
-                kind: kind(self)?,
+                kind: resolve_fault_kind(self)?,
                 name: draft.name,
                 times: draft.times.unwrap_or(1),
                 reason: draft.reason.unwrap_or(Reason::InternalError),
@@ -210,7 +217,7 @@ impl Resolver<'_> {
     }
 
     /// Parses a zone: `region:zone`, `zone`, or an empty string for nodes without topology labels.
-    fn zone(&mut self, text: &str) -> ZoneKey {
+    fn parse_zone(&mut self, text: &str) -> ZoneKey {
         let (region, zone) = text.split_once(':').unwrap_or(("", text));
         ZoneKey {
             region: self.names.intern(region),

@@ -5,7 +5,7 @@ mod fault;
 mod unapplied;
 
 use self::fault::KnownNodes;
-use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, plural_of};
+use crate::dump::{Assembled, CustomKind, Draft, DraftFacts, Note, assemble, group_of, guess_plural};
 use crate::epoch::Epoch;
 use crate::error::{LoadError, Place, Problem};
 use crate::limits::{Limit, Limits};
@@ -15,7 +15,7 @@ use crate::scenario::file::File;
 use crate::scenario::schema::DeclaredKind;
 use crate::scenario::{Scenario, TimedAction, Until};
 use crate::snapshot::NodeSnapshot;
-use crate::wire::MINOR;
+use crate::wire::MINOR_KEY;
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_core::nodes::{NodeFlags, ZoneKey};
 use kubeloupe_core::object::{
@@ -36,17 +36,17 @@ pub(super) fn resolve(
     limits: Limits,
 ) -> Result<Scenario, LoadError> {
     let mut config = file.config;
-    let (minor, overrides) = file.choice.resolve().map_err(|(gate, problem)| {
+    let (minor, overrides) = file.version_choice.resolve().map_err(|(gate, problem)| {
         let field = format!("featureGates.{}", gate.name());
-        LoadError::of_field(place.clone(), field, problem)
+        LoadError::for_field(place.clone(), field, problem)
     })?;
     config.minor = minor;
     config.overrides.replace_switches(overrides);
     config.set_random_taint_order(file.schedule == Some(Schedule::Random));
-    let nodes = config.nodes.is_on();
-    for draft in &mut file.collector.drafts {
+    let simulates_nodes = config.nodes.is_on();
+    for draft in &mut file.accumulator.drafts {
         if config.is_snapshot() {
-            draft.whole = None;
+            draft.full_json = None;
         }
         trim_draft(draft, &config, &names);
     }
@@ -55,11 +55,11 @@ pub(super) fn resolve(
             trim_draft(draft, &config, &names);
         }
     }
-    config.nodes.flags = NodeFlags::of(config.switches());
+    config.nodes.flags = NodeFlags::defaults_for(config.switches());
     file.flags.iter().for_each(|flags| flags.apply(&mut config));
     let mut kinds = builtin_kinds(&mut names, config.minor);
-    for declared in &file.kinds {
-        declare_kind(*declared, &mut names, &mut kinds);
+    for declaration in &file.kinds {
+        declare_kind(*declaration, &mut names, &mut kinds);
     }
     let Assembled {
         mut objects,
@@ -68,7 +68,7 @@ pub(super) fn resolve(
         discovery_failure,
         silent_nodes,
         ..
-    } = assemble(&mut names, &mut kinds, file.collector, None);
+    } = assemble(&mut names, &mut kinds, file.accumulator, None);
     if config.nodes.found_running {
         config.silent_nodes.extend(silent_nodes.iter().copied());
         let mut snapshot = NodeSnapshot::new(&names, &kinds, epoch, objects.iter());
@@ -79,18 +79,18 @@ pub(super) fn resolve(
         }
     }
     if let Some(topology) = file.generate {
-        let listed: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
+        let listed_keys: kubeloupe_core::Set<_> = objects.iter().map(Object::key).collect();
         objects.extend(
             topology
                 .objects(&mut names, &kinds)
-                .filter(|object| !listed.contains(&object.key())),
+                .filter(|object| !listed_keys.contains(&object.key())),
         );
     }
     if config.is_snapshot() {
         config.silent_nodes.extend(silent_nodes);
         config.unconfirmed_pods = kubeloupe_core::analyse::unconfirmed_pods(objects.iter());
     }
-    if !nodes {
+    if !simulates_nodes {
         objects
             .iter_mut()
             .for_each(|object| drop_node_facts(object, config.runs_reconcilers()));
@@ -101,12 +101,12 @@ pub(super) fn resolve(
         kinds: &mut kinds,
         epoch,
         place,
-        nodes: nodes.then(|| KnownNodes::of(&objects, &file.actions, node_kind)),
-        reconcilers: config.runs_reconcilers(),
-        notes: file.choice.notes(),
+        nodes: simulates_nodes.then(|| KnownNodes::new(&objects, &file.actions, node_kind)),
+        runs_reconcilers: config.runs_reconcilers(),
+        notes: file.version_choice.notes(),
     };
     let drafts = file.actions;
-    let defined: Vec<Option<KindId>> = drafts
+    let defined_kinds: Vec<Option<KindId>> = drafts
         .iter()
         .map(|draft| resolver.define_future_kind(draft))
         .collect();
@@ -114,10 +114,10 @@ pub(super) fn resolve(
         let field = format!("unsyncedMonitors[{index}]");
         config
             .unsynced_monitors
-            .push(resolver.kind(&field, monitor.api_version, monitor.kind)?);
+            .push(resolver.resolve_kind(&field, monitor.api_version, monitor.kind)?);
     }
     let mut actions = Vec::with_capacity(drafts.len());
-    for (index, (draft, defined)) in drafts.into_iter().zip(defined).enumerate() {
+    for (index, (draft, defined_kind)) in drafts.into_iter().zip(defined_kinds).enumerate() {
         let at = draft.at;
         if let DraftVerb::Fault(DraftFault::Node(fault)) = &draft.verb
             && let Some(zone) = fault.zone_to_expand()
@@ -137,11 +137,11 @@ pub(super) fn resolve(
             }
             continue;
         }
-        let action = resolver.action(&format!("actions[{index}]."), draft.verb, defined)?;
+        let action = resolver.resolve_verb(&format!("actions[{index}]."), draft.verb, defined_kind)?;
         actions.push(TimedAction { at, action });
     }
     // The sort is stable, so simultaneous actions keep the order of the file.
-    sort_by_key(&mut actions, |timed| timed.at);
+    sort_by_key(&mut actions, |timed_action| timed_action.at);
     let mut all_notes = resolver.notes;
     all_notes.extend(notes);
     let is_namespace = |kind: KindId| {
@@ -185,16 +185,16 @@ pub(super) fn resolve_action(
         trim_draft(draft, world.config(), &world.cluster().names);
     }
     let nodes = world.config().nodes.is_on().then(|| {
-        let node = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
-        let stored = node.into_iter().flat_map(|node| world.api().of_kind(node));
+        let node_kind = world.cluster().kinds.find_by_group(Name::EMPTY, Name::NODE);
+        let stored_nodes = node_kind.into_iter().flat_map(|kind| world.api().of_kind(kind));
         let mut known = KnownNodes {
             names: BTreeSet::new(),
             zones: Some(BTreeSet::new()),
         };
-        stored.for_each(|object| known.add(object.meta.name, ZoneKey::of(object)));
+        stored_nodes.for_each(|object| known.add(object.meta.name, ZoneKey::of(object)));
         known
     });
-    let reconcilers = world.config().runs_reconcilers();
+    let runs_reconcilers = world.config().runs_reconcilers();
     let cluster = world.cluster_mut();
     let mut resolver = Resolver {
         names: Arc::make_mut(&mut cluster.names),
@@ -202,14 +202,14 @@ pub(super) fn resolve_action(
         epoch,
         place,
         notes: Vec::new(),
-        reconcilers,
+        runs_reconcilers,
         nodes,
     };
-    resolver.action("", draft.verb, None)
+    resolver.resolve_verb("", draft.verb, None)
 }
 
-/// Drops a parsed object's full JSON unless an enabled controller reads it. If it is kept, the simulated minor is
-/// added, because the hash of a pod template depends on the version.
+/// Drops a parsed object's full JSON unless an enabled controller reads it. If the JSON is kept, the simulated minor
+/// version is added to it, because the hash of a pod template depends on the version.
 fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     let is_pod = matches!(draft.facts, DraftFacts::Pod(..));
     let mut revisioned_kinds = ["StatefulSet", "DaemonSet", "ControllerRevision"].into_iter();
@@ -218,17 +218,19 @@ fn trim_draft(draft: &mut Draft, config: &Config, names: &Names) {
     } else {
         config.runs_workloads()
     };
-    match &mut draft.whole {
-        Some(whole) if is_read || (config.nodes.is_on() && is_pod) => whole[MINOR] = config.minor.into(),
-        whole => *whole = None,
+    match &mut draft.full_json {
+        Some(full_json) if is_read || (config.nodes.is_on() && is_pod) => {
+            full_json[MINOR_KEY] = config.minor.into()
+        }
+        full_json => *full_json = None,
     }
 }
 
-/// Drops the [`Facts`] of Leases and Nodes, for a scenario without node controllers. Nodes keep theirs if `reconcilers`
-/// is set, because the reconcilers read taints.
-fn drop_node_facts(object: &mut Object, reconcilers: bool) {
+/// Drops the [`Facts`] of Leases and Nodes, for a scenario without node controllers. Nodes keep their facts if
+/// `runs_reconcilers` is set, because the reconcilers read taints.
+fn drop_node_facts(object: &mut Object, runs_reconcilers: bool) {
     if matches!(
-        (&object.facts, reconcilers),
+        (&object.facts, runs_reconcilers),
         (Facts::Node(_), false) | (Facts::Lease(_), _)
     ) {
         object.facts = Facts::None;
@@ -236,20 +238,20 @@ fn drop_node_facts(object: &mut Object, reconcilers: bool) {
 }
 
 /// Applies an entry of `kinds`. For a kind that is already known, it only sets whether the version is served.
-fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
+fn declare_kind(declaration: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
     let DeclaredKind {
         api_version,
         kind,
         resource,
         namespaced,
         served,
-    } = declared;
+    } = declaration;
     let (namespaced, served) = (namespaced.unwrap_or(true), served.unwrap_or(true));
     let group = group_of(names, api_version);
     let version = ServedVersion { api_version, served };
-    let Some(known) = kinds.find_by_group(group, kind) else {
+    let Some(existing_id) = kinds.find_by_group(group, kind) else {
         let resource = if resource == Name::EMPTY {
-            plural_of(names, kind)
+            guess_plural(names, kind)
         } else {
             resource
         };
@@ -259,7 +261,7 @@ fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
             Scope::Cluster
         };
         let versions = vec![version];
-        let custom = CustomKind {
+        let custom_kind = CustomKind {
             group,
             kind,
             resource,
@@ -267,19 +269,19 @@ fn declare_kind(declared: DeclaredKind, names: &mut Names, kinds: &mut Kinds) {
             versions,
             known_from: KindSource::Stated,
         };
-        kinds.add(custom.into_kind());
+        kinds.add(custom_kind.into_kind());
         return;
     };
-    let mut extended = kinds.get(known).clone();
-    match extended
+    let mut updated_kind = kinds.get(existing_id).clone();
+    match updated_kind
         .versions
         .iter_mut()
         .find(|version| version.api_version == api_version)
     {
         Some(version) => version.served = served,
-        None => extended.versions.push(version),
+        None => updated_kind.versions.push(version),
     }
-    kinds.add(extended);
+    kinds.add(updated_kind);
 }
 
 struct Resolver<'a> {
@@ -290,44 +292,44 @@ struct Resolver<'a> {
     notes: Vec<Note>,
     /// Whether any reconciler runs ([`Config::runs_reconcilers`]). Request bodies then keep the JSON fields that those
     /// controllers read.
-    reconcilers: bool,
+    runs_reconcilers: bool,
     /// `None` if no node controller runs.
     nodes: Option<KnownNodes>,
 }
 
 impl Resolver<'_> {
     /// Resolves an apiVersion and kind. Without an apiVersion, a built-in kind takes precedence over custom ones.
-    fn kind(&self, field: &str, api_version: Name, kind: Name) -> Result<KindId, LoadError> {
+    fn resolve_kind(&self, field: &str, api_version: Name, kind_name: Name) -> Result<KindId, LoadError> {
         let text = |name: Name| self.names.text(name).to_owned();
-        let unknown = Problem::UnknownKind {
+        let unknown_kind = Problem::UnknownKind {
             api_version: text(api_version),
-            kind: text(kind),
+            kind: text(kind_name),
         };
         if api_version != Name::EMPTY {
             return self
                 .kinds
-                .known(api_version, kind)
-                .ok_or_else(|| self.error_at(field, unknown));
+                .known(api_version, kind_name)
+                .ok_or_else(|| self.error_at(field, unknown_kind));
         }
         let candidates: Vec<KindId> = self
             .kinds
             .ids()
-            .filter(|&id| self.kinds.get(id).kind == kind)
+            .filter(|&id| self.kinds.get(id).kind == kind_name)
             .collect();
-        let built_in = |id: &&KindId| self.kinds.get(**id).known_from == KindSource::BuiltIn;
-        match (candidates.as_slice(), candidates.iter().find(built_in)) {
-            ([], _) => Err(self.error_at(field, unknown)),
-            ([only], _) => Ok(*only),
-            (_, Some(built_in)) => Ok(*built_in),
-            (several, None) => {
-                let versions = several
+        let is_built_in = |id: &&KindId| self.kinds.get(**id).known_from == KindSource::BuiltIn;
+        match (candidates.as_slice(), candidates.iter().find(is_built_in)) {
+            ([], _) => Err(self.error_at(field, unknown_kind)),
+            ([id], _) => Ok(*id),
+            (_, Some(id)) => Ok(*id),
+            (ids, None) => {
+                let versions = ids
                     .iter()
                     .map(|&id| text(self.kinds.get(id).preferred()))
                     .collect();
                 Err(self.error_at(
                     field,
                     Problem::AmbiguousKind {
-                        kind: text(kind),
+                        kind: text(kind_name),
                         candidates: versions,
                     },
                 ))
@@ -336,6 +338,6 @@ impl Resolver<'_> {
     }
 
     fn error_at(&self, field: &str, problem: Problem) -> LoadError {
-        LoadError::of_field(self.place.clone(), field.to_owned(), problem)
+        LoadError::for_field(self.place.clone(), field.to_owned(), problem)
     }
 }

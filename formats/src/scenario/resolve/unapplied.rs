@@ -90,7 +90,8 @@ impl Resolver<'_> {
                 continue;
             }
             let is_read = |key: &String| {
-                annotations_read().any(|read| read == key) || crate::wire::is_workload_annotation(key)
+                annotations_read().any(|known_key| known_key == key)
+                    || crate::wire::is_workload_annotation(key)
             };
             if value.as_object().is_none_or(|keys| keys.keys().any(is_read)) {
                 self.note_unapplied(action, "metadata.annotations");

@@ -1,6 +1,6 @@
 //! Compares the garbage collector's calls, queues, graph and caches with a recorded step.
 
-use super::{Replay, StepEffects, check_eq, path_of, strings, text};
+use super::{Replay, StepEffects, call_path, check_eq, strings, text};
 use crate::replay::{recorded_event, recorded_object};
 use kubeloupe_core::apiserver::WatchEvent;
 use kubeloupe_core::gc::{GraphChangeKind, NodeId};
@@ -20,8 +20,8 @@ impl Replay {
         // Upstream patches the dependents in parallel, so compare those calls in sorted order.
         if queue == QueueName::AttemptToOrphan {
             for calls in [&mut recorded, &mut calls] {
-                let patches = calls.len() - count_finalizer_calls(calls);
-                calls[..patches].sort_by_key(path_of);
+                let patch_count = calls.len() - count_finalizer_calls(calls);
+                calls[..patch_count].sort_by_key(call_path);
             }
         }
         self.symbols
@@ -56,17 +56,21 @@ impl Replay {
             )
         });
         check_eq("graphChanges", changes.collect(), strings(&step["graphChanges"]))?;
-        for (queue, listed, delayed) in [
+        for (queue, queued_field, delayed_field) in [
             (QueueName::AttemptToDelete, "attemptToDelete", "delayedDelete"),
             (QueueName::AttemptToOrphan, "attemptToOrphan", "delayedOrphan"),
         ] {
-            self.apply_recorded_queue_order(queue, &strings(&step[listed]), &effects.unordered_groups)?;
-            check_eq(listed, self.queued_items(queue), strings(&step[listed]))?;
+            self.apply_recorded_queue_order(queue, &strings(&step[queued_field]), &effects.unordered_groups)?;
+            check_eq(
+                queued_field,
+                self.queued_items(queue),
+                strings(&step[queued_field]),
+            )?;
             let simulated = self.render_delayed(queue);
-            let mut recorded = step[delayed].as_array().cloned().unwrap_or_default();
+            let mut recorded = step[delayed_field].as_array().cloned().unwrap_or_default();
             // Use a stable sort: items are recorded in requeue order, which breaks ties between equal due times.
             recorded.sort_by_key(|item| item["dueMs"].as_i64());
-            check_eq(delayed, simulated, recorded)?;
+            check_eq(delayed_field, simulated, recorded)?;
         }
         Ok(())
     }
@@ -87,10 +91,10 @@ impl Replay {
         let mut remaining: Vec<NodeId> = simulated.clone();
         let mut order = Vec::new();
         for (index, name) in recorded.iter().enumerate() {
-            let expected = simulated.get(index).and_then(group);
+            let expected_group = simulated.get(index).and_then(group);
             let found = remaining
                 .iter()
-                .position(|node| self.format_node(*node) == *name && group(node) == expected);
+                .position(|node| self.format_node(*node) == *name && group(node) == expected_group);
             let Some(found) = found else {
                 return check_eq("list", self.queued_items(queue), recorded.to_vec());
             };
@@ -109,7 +113,7 @@ impl Replay {
             return Err(format!("graph invariant violated: {violation:?}"));
         }
         let names = &self.world.cluster().names;
-        let mut now = BTreeMap::new();
+        let mut current = BTreeMap::new();
         for (id, node) in graph.nodes() {
             let mut rendered = json!({ "id": node.identity().describe(names) });
             let flags = [
@@ -143,15 +147,15 @@ impl Replay {
             if !dependents.is_empty() {
                 rendered["dependents"] = dependents.into();
             }
-            now.insert(self.uid_symbol(node.identity().uid), rendered);
+            current.insert(self.uid_symbol(node.identity().uid), rendered);
         }
         let mut changed = Map::new();
-        for (uid, rendered) in &now {
+        for (uid, rendered) in &current {
             if self.graph.get(uid) != Some(rendered) {
                 changed.insert(uid.clone(), rendered.clone());
             }
         }
-        for uid in self.graph.keys().filter(|uid| !now.contains_key(*uid)) {
+        for uid in self.graph.keys().filter(|uid| !current.contains_key(*uid)) {
             changed.insert(uid.clone(), Value::Null);
         }
         let mut recorded = step["graph"].as_object().cloned().unwrap_or_default();
@@ -160,18 +164,18 @@ impl Replay {
                 dependents.sort_by_key(Value::to_string);
             }
         }
-        self.graph = now;
+        self.graph = current;
         check_eq("graph", Value::Object(changed), Value::Object(recorded))
     }
 
     pub(super) fn compare_absent_owners(&mut self, step: &Value) -> Result<(), String> {
         let names = &self.world.cluster().names;
         let owners = self.world.gc().absent_owners().owners();
-        let now: Vec<String> = owners
+        let current: Vec<String> = owners
             .map(|owner| format!("{}#{}", owner.describe(names), self.uid_symbol(owner.uid)))
             .collect();
-        let changed = (now != self.absent_owners).then(|| now.clone());
-        self.absent_owners = now;
+        let changed = (current != self.absent_owners).then(|| current.clone());
+        self.absent_owners = current;
         let recorded = step.get("absentOwnerCache").map(strings);
         check_eq("absentOwnerCache", changed, recorded)
     }
@@ -184,12 +188,12 @@ impl Replay {
             && queues.iter().all(|queue| !gc.can_take(*queue));
         // Ignore a recorded `quiet: true` if the last step still shows a queued item; see docs/recordings.md.
         let last = recording["steps"].as_array().and_then(|steps| steps.last());
-        let queued = last.is_some_and(|step| {
+        let has_queued_item = last.is_some_and(|step| {
             ["attemptToDelete", "attemptToOrphan"]
                 .iter()
                 .any(|queue| step.get(queue).is_some())
         });
-        let recorded = recording["quiet"].as_bool().map(|flag| flag && !queued);
+        let recorded = recording["quiet"].as_bool().map(|flag| flag && !has_queued_item);
         check_eq("quiet", Some(quiet), recorded)?;
         let cluster = self.world.cluster();
         let sorted = |mut list: Vec<Value>| {

@@ -10,8 +10,8 @@ use kubeloupe_core::apiserver::{Reason, Request, WatchEvent};
 use kubeloupe_core::gc::{Identity, NodeId};
 use kubeloupe_core::object::Duration;
 use kubeloupe_core::sim::{
-    Action, Call, Config, Effect, EventRecord, InformerId, Injected, Item, QueueName, QueueReason, Watcher,
-    WorkerId, World,
+    Action, Call, Config, Effect, EventRecord, InformerId, InjectedError, Item, QueueName, QueueReason,
+    Watcher, WorkerId, World,
 };
 use kubeloupe_core::versions::{Overrides, Switch};
 use kubeloupe_formats::wire;
@@ -57,7 +57,7 @@ struct StepEffects {
 impl Replay {
     fn new(recording: &Value) -> Result<Self, String> {
         let minor = super::minor_of(recording)?;
-        let server = match recording.get("serverKubernetes") {
+        let server_minor = match recording.get("serverKubernetes") {
             Some(version) => super::minor_of(&json!({ "kubernetes": version }))?,
             None => minor,
         };
@@ -79,8 +79,8 @@ impl Replay {
             api_latency: Duration::ZERO,
             ..Config::default()
         };
-        let mut world = World::new(config, recording_cluster(server), 1);
-        world.cluster_mut().minor = server;
+        let mut world = World::new(config, recording_cluster(server_minor), 1);
+        world.cluster_mut().minor = server_minor;
         let mut replay = Replay {
             world,
             symbols: SymbolTable::default(),
@@ -132,9 +132,9 @@ impl Replay {
             .map_err(|rejected| format!("rejected: {rejected:?}"))?;
         let mut effects = StepEffects::default();
         let at = self.world.now();
-        let mut group = None;
+        let mut previous_group = None;
         for effect in step.effects {
-            let mut in_group = None;
+            let mut current_group = None;
             match effect {
                 Effect::Call(call) => effects.calls.push(*call),
                 Effect::Written { change, after, .. } => {
@@ -151,21 +151,21 @@ impl Replay {
                 } => effects.outcome = Some("requeue"),
                 Effect::Enqueued {
                     item: Item::Node { node, .. },
-                    why: why @ (QueueReason::OwnerRemoved | QueueReason::OwnerWaits),
+                    why: reason @ (QueueReason::OwnerRemoved | QueueReason::OwnerWaits),
                     rule,
                     ..
                 } => {
-                    if group != Some((why, rule)) {
+                    if previous_group != Some((reason, rule)) {
                         effects.unordered_groups.push(BTreeSet::new());
                     }
                     if let Some(last) = effects.unordered_groups.last_mut() {
                         last.insert(node);
                     }
-                    in_group = Some((why, rule));
+                    current_group = Some((reason, rule));
                 }
                 _ => {}
             }
-            group = in_group;
+            previous_group = current_group;
         }
         Ok(effects)
     }
@@ -253,8 +253,11 @@ impl Replay {
             {
                 self.client_request(&interrupt["request"])?;
             }
-            let answer = self.injected_fault(&request, calls.len(), queue, recorded);
-            let mut call_effects = self.apply(&Action::Call { worker, answer })?;
+            let injected = self.injected_fault(&request, calls.len(), queue, recorded);
+            let mut call_effects = self.apply(&Action::Call {
+                worker,
+                answer: injected,
+            })?;
             calls.append(&mut call_effects.calls);
             effects.watch.append(&mut call_effects.watch);
             effects.events.append(&mut call_effects.events);
@@ -277,13 +280,13 @@ impl Replay {
         number: usize,
         queue: QueueName,
         recorded: &[Value],
-    ) -> Option<Injected> {
+    ) -> Option<InjectedError> {
         let recorded = match queue {
             QueueName::AttemptToOrphan => {
                 let simulated = self.request_path(request);
                 recorded
                     .iter()
-                    .find(|call| path_of(call) == simulated && call["injected"] == true)
+                    .find(|call| call_path(call) == simulated && call["injected"] == true)
             }
             _ => recorded.get(number),
         }?;
@@ -294,7 +297,7 @@ impl Replay {
             "Timeout" => Reason::Timeout,
             _ => Reason::InternalError,
         };
-        Some(Injected { reason })
+        Some(InjectedError { reason })
     }
 
     /// Puts the dependents that the worker will orphan in the order of the step's recorded watch events. Upstream
@@ -325,7 +328,7 @@ impl Replay {
     }
 }
 
-fn path_of(call: &Value) -> [String; 4] {
+fn call_path(call: &Value) -> [String; 4] {
     ["apiVersion", "resource", "namespace", "name"].map(|field| text(&call[field]).to_owned())
 }
 

@@ -3,7 +3,7 @@
 use super::{check_eq, template_of};
 use crate::replay::hash::RECORDED_MINOR;
 use kubeloupe_core::hash::analyse::field_changes;
-use kubeloupe_core::hash::{Form, Zone, prepare};
+use kubeloupe_core::hash::{Form, LocalTimeZone, prepare};
 use serde_json::Value;
 
 /// Compares the hashes and the equality of two templates, both as decoded and as stored.
@@ -15,7 +15,7 @@ pub fn replay_equality(recording: &Value) -> Result<usize, String> {
             |template| prepare(template, form, RECORDED_MINOR).map_err(|error| format!("{error:?}"));
         let (mut a, mut b) = (prepare(&a)?, prepare(&b)?);
         // Unlike the other hash recordings, these were made on a machine with `/etc/localtime` set to UTC (SP-12).
-        (a.zone, b.zone) = (Zone::LocaltimeUtc, Zone::LocaltimeUtc);
+        (a.zone, b.zone) = (LocalTimeZone::LocaltimeUtc, LocalTimeZone::LocaltimeUtc);
         let recorded = &recording[field];
         let text = |name: &str| recorded[name].as_str().unwrap_or_default().to_owned();
         let flag = |name: &str| recorded[name].as_bool();

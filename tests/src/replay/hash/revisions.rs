@@ -9,7 +9,7 @@ use kubeloupe_core::hash::{
 };
 use serde_json::Value;
 
-fn prepared(recording: &Value) -> Result<Prepared, String> {
+fn prepared_template(recording: &Value) -> Result<Prepared, String> {
     let minor = match recording.get("kubernetes") {
         Some(_) => super::minor_of(recording)?,
         None => RECORDED_MINOR,
@@ -28,7 +28,7 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
     let kind = string_field(recording, "kind");
     let template = match kind {
         "raw" => None,
-        _ => Some(prepared(recording)?),
+        _ => Some(prepared_template(recording)?),
     };
     if let Some(template) = &template {
         let integers = if kind == "StatefulSet" {
@@ -68,7 +68,7 @@ pub fn replay_revision(recording: &Value) -> Result<usize, String> {
 
 /// Compares what a controller does when an object with the computed name already exists.
 pub fn replay_collision(recording: &Value) -> Result<usize, String> {
-    let template = prepared(recording)?;
+    let template = prepared_template(recording)?;
     match string_field(recording, "kind") {
         "DeploymentCollision" => replay_deployment(recording, &template),
         "StatefulSetCollision" => replay_stateful_set(recording, &template),
@@ -82,8 +82,8 @@ fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, St
     // The ReplicaSets that occupy a name. They accumulate from one step to the next.
     let mut occupied: Vec<(String, ExistingReplicaSet)> = Vec::new();
     for (index, step) in steps.iter().enumerate() {
-        let before = as_i32(&step["collisionCountBefore"]);
-        let hash = template.hash(before).encoded();
+        let count_before = as_i32(&step["collisionCountBefore"]);
+        let hash = template.hash(count_before).encoded();
         let name = replica_set_name(string_field(recording, "parent"), &hash, true);
         let occupant = match string_field(step, "occupied") {
             "free" => occupied
@@ -96,16 +96,16 @@ fn replay_deployment(recording: &Value, template: &Prepared) -> Result<usize, St
             other => return Err(format!("unknown occupant {other}")),
         };
         occupied.extend(occupant.map(|occupant| (name.clone(), occupant)));
-        let (after, error, used_name) = match occupant.map(|occupant| deployment_collision(before, occupant))
-        {
-            None | Some(DeploymentCollision::Use) => (before, None, Some(name.clone())),
-            Some(DeploymentCollision::NotFound) => (before, Some("NotFound"), None),
-            Some(DeploymentCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
-        };
+        let (count_after, error, used_name) =
+            match occupant.map(|occupant| deployment_collision(count_before, occupant)) {
+                None | Some(DeploymentCollision::Use) => (count_before, None, Some(name.clone())),
+                Some(DeploymentCollision::NotFound) => (count_before, Some("NotFound"), None),
+                Some(DeploymentCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
+            };
         let label = |field: &str| format!("step {index}, {field}");
         check_eq(&label("hash"), hash.as_str(), string_field(step, "triedHash"))?;
         check_eq(&label("name"), name.as_str(), string_field(step, "triedName"))?;
-        check_eq(&label("count"), after, as_i32(&step["collisionCountAfter"]))?;
+        check_eq(&label("count"), count_after, as_i32(&step["collisionCountAfter"]))?;
         check_eq(&label("error"), error, step["error"].as_str())?;
         check_eq(
             &label("ReplicaSet"),
@@ -137,9 +137,9 @@ fn replay_stateful_set(recording: &Value, template: &Prepared) -> Result<usize, 
     let mut reused = false;
     let occupied = recording["occupied"].as_array().ok_or("no occupied names")?;
     for (index, occupant) in occupied.iter().enumerate() {
-        let tried = name(count);
+        let tried_name = name(count);
         let recorded = recording["occupiedNames"][index].as_str().unwrap_or_default();
-        check_eq(&format!("occupied name {index}"), tried.as_str(), recorded)?;
+        check_eq(&format!("occupied name {index}"), tried_name.as_str(), recorded)?;
         match stateful_set_collision(count, occupant == "same") {
             StatefulSetCollision::Use => {
                 reused = true;
@@ -161,22 +161,22 @@ fn replay_stateful_set(recording: &Value, template: &Prepared) -> Result<usize, 
 }
 
 fn replay_daemon_set(recording: &Value, template: &Prepared) -> Result<usize, String> {
-    let cached = as_i32(&recording["collisionCountCached"]);
-    let live = as_i32(&recording["collisionCountLive"]);
+    let cached_count = as_i32(&recording["collisionCountCached"]);
+    let live_count = as_i32(&recording["collisionCountLive"]);
     let name = format!(
         "{}-{}",
         string_field(recording, "parent"),
-        template.hash(cached).encoded()
+        template.hash(cached_count).encoded()
     );
     check_eq("name", name.as_str(), string_field(recording, "triedName"))?;
     let occupant = recording["occupied"][0].as_str();
-    let outcome = occupant.map(|occupant| daemon_set_collision(cached, live, occupant == "same"));
-    let (after, error, used_name) = match outcome {
-        None | Some(DaemonSetCollision::Use) => (live, None, Some(name.as_str())),
-        Some(DaemonSetCollision::Stale) => (live, Some("stale"), None),
+    let outcome = occupant.map(|occupant| daemon_set_collision(cached_count, live_count, occupant == "same"));
+    let (count_after, error, used_name) = match outcome {
+        None | Some(DaemonSetCollision::Use) => (live_count, None, Some(name.as_str())),
+        Some(DaemonSetCollision::Stale) => (live_count, Some("stale"), None),
         Some(DaemonSetCollision::Count(count)) => (Some(count), Some("AlreadyExists"), None),
     };
-    check_eq("count", after, as_i32(&recording["collisionCountAfter"]))?;
+    check_eq("count", count_after, as_i32(&recording["collisionCountAfter"]))?;
     check_eq("error", error, recording["error"].as_str())?;
     check_eq("revision", used_name, recording["result"].as_str())?;
     Ok(1)

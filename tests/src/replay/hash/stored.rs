@@ -16,14 +16,14 @@ pub fn replay_stored(recording: &Value) -> Result<usize, String> {
     let prepared = prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))?;
     let mut expected = value_of(recorded);
     for field in &prepared.unknown {
-        remove(&mut expected, field);
+        remove_field(&mut expected, field);
     }
     check_eq("re-encoded template", prepared.encoded(), expected)?;
     Ok(1)
 }
 
 /// Removes the field at a path such as `spec.containers[0].name`.
-fn remove(value: &mut kubeloupe_core::hash::Value, field: &str) {
+fn remove_field(value: &mut kubeloupe_core::hash::Value, field: &str) {
     use kubeloupe_core::hash::Value;
     let (segment, rest) = match field.split_once('.') {
         Some((segment, rest)) => (segment, Some(rest)),
@@ -43,10 +43,10 @@ fn remove(value: &mut kubeloupe_core::hash::Value, field: &str) {
         }
         (Some(rest), Some(index), Some(Value::List(elements))) => {
             if let Some(element) = elements.get_mut(index) {
-                remove(element, rest);
+                remove_field(element, rest);
             }
         }
-        (Some(rest), None, Some(value)) => remove(value, rest),
+        (Some(rest), None, Some(value)) => remove_field(value, rest),
         _ => {}
     }
 }

@@ -83,19 +83,19 @@ fn compare_hashes(prepared: &Prepared, recording: &Value) -> Result<usize, Strin
     if let Some(recorded) = recording["dump"].as_str()
         && dump != recorded
     {
-        let at = dump
+        let offset = dump
             .bytes()
             .zip(recorded.bytes())
             .take_while(|(simulated, recorded)| simulated == recorded)
             .count();
-        let around = |text: &str| {
-            let from = text.floor_char_boundary(at.saturating_sub(60));
-            text[from..text.floor_char_boundary(at + 60)].to_owned()
+        let excerpt = |text: &str| {
+            let from = text.floor_char_boundary(offset.saturating_sub(60));
+            text[from..text.floor_char_boundary(offset + 60)].to_owned()
         };
         return Err(format!(
-            "dump from byte {at}: simulated …{}…, recorded …{}…",
-            around(&dump),
-            around(recorded)
+            "dump from byte {offset}: simulated …{}…, recorded …{}…",
+            excerpt(&dump),
+            excerpt(recorded)
         ));
     }
     check_eq(

@@ -32,7 +32,7 @@ pub(super) struct Client<'a> {
 
 impl ModelCluster {
     /// Adds the fault that a `fail` input describes.
-    pub(super) fn fail(&mut self, input: &Value) -> Result<(), String> {
+    pub(super) fn add_fault(&mut self, input: &Value) -> Result<(), String> {
         let string_field = |field: &str| text(&input[field], field).map(str::to_owned);
         let reason = match input["code"].as_u64() {
             Some(403) => Reason::Forbidden,
@@ -65,7 +65,7 @@ impl NodeClient for Client<'_> {
             "" | "kube-node-lease" => names.text(target.name).to_owned(),
             namespace => format!("{namespace}/{}", names.text(target.name)),
         };
-        let (verb, status) = match &request.verb {
+        let (verb, is_status) = match &request.verb {
             Verb::Get => ("get", false),
             Verb::Patch(patch) => ("patch", patch.status),
             Verb::Update(_) => ("update", false),
@@ -74,7 +74,7 @@ impl NodeClient for Client<'_> {
             _ => ("other", false),
         };
         let mut call = json!({ "verb": verb, "res": resource, "name": name });
-        if status {
+        if is_status {
             call["sub"] = json!("status");
         }
         if cached {
@@ -86,7 +86,7 @@ impl NodeClient for Client<'_> {
         let fault = self.faults.iter_mut().position(|fault| {
             let matches = fault.verb == verb
                 && fault.resource == resource
-                && (fault.subresource == "status") == status
+                && (fault.subresource == "status") == is_status
                 && (fault.name.is_empty() || fault.name == name);
             if matches && fault.skip > 0 {
                 fault.skip -= 1;
@@ -101,7 +101,7 @@ impl NodeClient for Client<'_> {
                 if self.faults[index].times == 0 {
                     self.faults.remove(index);
                 }
-                Response::refused(reason)
+                Response::failure(reason)
             }
             None => self
                 .api
@@ -191,10 +191,10 @@ fn conditions_body(names: &Names, condition: &PodCondition, stored: Option<&Obje
             });
         }
     }
-    let new = (!kinds.contains(&condition.kind)).then_some(condition.kind);
+    let new_kind = (!kinds.contains(&condition.kind)).then_some(condition.kind);
     let order: Vec<Value> = kinds
         .into_iter()
-        .chain(new)
+        .chain(new_kind)
         .map(|kind| json!({ "type": names.text(kind) }))
         .collect();
     json!({ "$setElementOrder/conditions": order, "conditions": [body] })

@@ -48,11 +48,11 @@ pub(super) fn check_eq(label: &str, simulated: &Value, recorded: &Value) -> Resu
     }
 }
 
-/// Compares a limiter with a recorded `{kind, qps, tokens, last}`. `time` parses `last`.
+/// Compares a limiter with a recorded `{kind, qps, tokens, last}`. `parse_time` parses `last`.
 pub(super) fn check_limiter(
     limiter: &Limiter,
     recorded: &Value,
-    time: impl Fn(&Value) -> Result<Time, String>,
+    parse_time: impl Fn(&Value) -> Result<Time, String>,
 ) -> Result<(), String> {
     let kind = match limiter {
         Limiter::Bucket { .. } => "bucket",
@@ -69,7 +69,7 @@ pub(super) fn check_limiter(
         check_tokens(tokens, &recorded["tokens"])?;
         let recorded_last = match &recorded["last"] {
             Value::Null => None,
-            last => Some(time(last)?),
+            last => Some(parse_time(last)?),
         };
         if last != recorded_last {
             return Err(format!("last: simulated {last:?}, recorded {recorded_last:?}"));

@@ -10,13 +10,13 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
     let mut names = Names::default();
     let mut store = ConsistencyStore::default();
     let mut last_sync: Vec<(Name, String)> = Vec::new();
-    for registered in recording["stores"].as_array().into_iter().flatten() {
-        last_sync.push((names.intern(text(registered, "store")?), String::new()));
+    for entry in recording["stores"].as_array().into_iter().flatten() {
+        last_sync.push((names.intern(text(entry, "store")?), String::new()));
     }
     let steps = recording["steps"].as_array().ok_or("no steps")?;
     for (number, step) in steps.iter().enumerate() {
-        let mut name = |field: &str| names.intern(step[field].as_str().unwrap_or_default());
-        let (uid, resource) = (name("uid"), name("resource"));
+        let mut intern_field = |field: &str| names.intern(step[field].as_str().unwrap_or_default());
+        let (uid, resource) = (intern_field("uid"), intern_field("resource"));
         let (namespace, owner_name) = step["owner"]
             .as_str()
             .and_then(|owner| owner.split_once('/'))
@@ -32,14 +32,16 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
             "clear" => store.clear(owner, uid),
             "ensureReady" => {
                 let synced_version = |resource: Name| {
-                    let found = last_sync.iter().find(|(known, _)| *known == resource);
+                    let found = last_sync
+                        .iter()
+                        .find(|(store_resource, _)| *store_resource == resource);
                     found.map(|(_, version)| version.clone())
                 };
                 ready = json!(store.ensure_ready(owner, synced_version));
             }
             "lastSync" => {
-                for (known, synced_version) in &mut last_sync {
-                    if resource == Name::EMPTY || *known == resource {
+                for (store_resource, synced_version) in &mut last_sync {
+                    if resource == Name::EMPTY || *store_resource == resource {
                         *synced_version = version.to_owned();
                     }
                 }
@@ -48,15 +50,16 @@ pub fn replay_consistency_store(recording: &Value) -> Result<usize, String> {
         }
         let with_context = |difference: String| format!("step {number}, {}: {difference}", step["op"]);
         check_eq("ready", &ready, &step["ready"]).map_err(with_context)?;
-        let rendered = |owner: Owner| format!("{}/{}", names.text(owner.namespace), names.text(owner.name));
+        let format_owner =
+            |owner: Owner| format!("{}/{}", names.text(owner.namespace), names.text(owner.name));
         let mut records = Map::new();
         for (owner, _, resource, version) in store.records() {
-            let versions = records.entry(rendered(owner)).or_insert_with(|| json!({}));
+            let versions = records.entry(format_owner(owner)).or_insert_with(|| json!({}));
             versions[names.text(resource)] = json!(version);
         }
         let uids: Map<String, Value> = store
             .owners()
-            .map(|(owner, uid)| (rendered(owner), json!(names.text(uid))))
+            .map(|(owner, uid)| (format_owner(owner), json!(names.text(uid))))
             .collect();
         check_eq("records", &Value::Object(records), &step["records"]).map_err(with_context)?;
         check_eq("uids", &Value::Object(uids), &step["uids"]).map_err(with_context)?;

@@ -4,7 +4,7 @@
 //! (`doNoExecuteTaintingPass`), and node or pod work items.
 
 use super::compare::{check_eq, parse_micros, render_time};
-use super::lifecycle_outputs::Expected;
+use super::lifecycle_outputs::ExpectedOutputs;
 use super::model_cluster::ModelCluster;
 use kubeloupe_core::apiserver::Change;
 use kubeloupe_core::nodes::{NodeFlags, NodeLifecycle, NodeSwitches, Rate, SkipReason, ZoneOrder};
@@ -19,18 +19,18 @@ pub(super) struct Replay<'r> {
     pub(super) config: Config,
     /// The recorded runs that have not been compared yet.
     runs: std::iter::Peekable<std::vec::IntoIter<&'r Value>>,
-    pub(super) expected: Expected,
-    pub(super) frozen: Frozen,
+    pub(super) expected: ExpectedOutputs,
+    pub(super) frozen: FrozenCaches,
     pub(super) lease_events: VecDeque<(Change, Arc<Object>)>,
     /// The lease cache was cleared, and is relisted at its next sync.
     pub(super) leases_need_relist: bool,
     /// The resourceVersion of the latest lease event.
-    pub(super) last_lease: String,
+    pub(super) last_lease_version: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
     pub(super) last_sync_empty: bool,
     /// The index of the current or next monitor pass.
-    pass: usize,
-    compared: usize,
+    pass_index: usize,
+    compared_runs: usize,
     /// Set for test vectors, in which only the `expect` steps are compared.
     expect_steps_only: bool,
 }
@@ -49,12 +49,12 @@ pub(super) struct Config {
     /// Whether the recording includes the controller's node health map.
     pub(super) health_recorded: bool,
     /// How API calls were recorded: `full`, `noBodies` or `counts`.
-    pub(super) calls_recorded: String,
+    pub(super) call_format: String,
 }
 
 /// For each informer cache, `true` while it receives no updates.
 #[derive(Default)]
-pub(super) struct Frozen {
+pub(super) struct FrozenCaches {
     pub(super) nodes: bool,
     pub(super) leases: bool,
     pub(super) pods: bool,
@@ -62,7 +62,7 @@ pub(super) struct Frozen {
 
 /// An entry of the schedule. Entries with the same time run in the order of the variants.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Scheduled {
+enum ScheduleEntry {
     /// The start and end index of the input steps that share one time.
     Inputs(usize, usize),
     Tick,
@@ -77,39 +77,39 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
     let mut replay = Replay {
         model: ModelCluster::new(),
         controller: config.controller(),
-        expected: Expected::default(),
+        expected: ExpectedOutputs::default(),
         config,
         runs: runs.into_iter().peekable(),
-        frozen: Frozen::default(),
+        frozen: FrozenCaches::default(),
         lease_events: VecDeque::new(),
         leases_need_relist: false,
-        last_lease: String::new(),
+        last_lease_version: String::new(),
         last_sync_empty: false,
-        pass: 0,
-        compared: 0,
+        pass_index: 0,
+        compared_runs: 0,
         expect_steps_only: steps.iter().any(|step| step["in"] == "expect"),
     };
-    for (at, entry) in schedule(recording, steps)? {
-        replay.model.now = replay.model.now.max(at);
+    for (time, entry) in schedule(recording, steps)? {
+        replay.model.now = replay.model.now.max(time);
         match entry {
-            Scheduled::Inputs(from, to) => {
+            ScheduleEntry::Inputs(from, to) => {
                 for input in &steps[from..to] {
                     if input["in"].is_string() {
                         replay
-                            .input(input)
+                            .apply_input(input)
                             .map_err(|difference| format!("{input}: {difference}"))?;
                     }
                 }
                 replay.settle()?;
             }
-            Scheduled::Tick => {
+            ScheduleEntry::Tick => {
                 let before = replay.model.api.last_version();
-                replay.tick()?;
+                replay.run_taint_tick()?;
                 if replay.model.api.last_version() != before {
                     replay.settle()?;
                 }
             }
-            Scheduled::Pass => replay.pass()?,
+            ScheduleEntry::Pass => replay.run_monitor_pass()?,
         }
         if replay.controller.crash().is_some() {
             break;
@@ -117,45 +117,46 @@ pub fn replay_node_lifecycle(recording: &Value) -> Result<usize, String> {
     }
     match replay.runs.next() {
         Some(run) => Err(format!("recorded but not simulated: {run}")),
-        None => Ok(replay.compared),
+        None => Ok(replay.compared_runs),
     }
 }
 
 /// Returns the inputs, taint ticks and monitor passes in chronological order.
-fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, Scheduled)>, String> {
+fn schedule(recording: &Value, steps: &[Value]) -> Result<Vec<(Time, ScheduleEntry)>, String> {
     let until = parse_micros(&recording["until"])?;
     let mut schedule = Vec::new();
     let mut from = 0;
     while from < steps.len() {
-        let at = &steps[from]["t"];
-        let same_instant = |step: &Value| step["in"].is_string() && step["t"] == *at;
+        let time = &steps[from]["t"];
+        let same_instant = |step: &Value| step["in"].is_string() && step["t"] == *time;
         let mut to = from + 1;
         if steps[from]["in"].is_string() {
             while to < steps.len() && same_instant(&steps[to]) {
                 to += 1;
             }
-            schedule.push((parse_micros(at)?, Scheduled::Inputs(from, to)));
+            schedule.push((parse_micros(time)?, ScheduleEntry::Inputs(from, to)));
         }
         from = to;
     }
-    let times = |list: &str, first: &str, every: &str| -> Result<Vec<Time>, String> {
-        if let Some(times) = recording[list].as_array() {
-            return times.iter().map(parse_micros).collect();
-        }
-        let (first, every) = (
-            parse_micros(&recording["config"][first])?,
-            parse_micros(&recording["config"][every])?,
-        );
-        if every <= Time::START {
-            return Ok(Vec::new());
-        }
-        let times = (0..).map(|number| Time(first.0 + number * every.0));
-        Ok(times.take_while(|time| *time <= until).collect())
-    };
-    let ticks = times("tickTimes", "tickFirst", "tickEvery")?;
-    schedule.extend(ticks.into_iter().map(|time| (time, Scheduled::Tick)));
-    let passes = times("passTimes", "passFirst", "passEvery")?;
-    schedule.extend(passes.into_iter().map(|time| (time, Scheduled::Pass)));
+    let read_times =
+        |list_field: &str, first_field: &str, interval_field: &str| -> Result<Vec<Time>, String> {
+            if let Some(times) = recording[list_field].as_array() {
+                return times.iter().map(parse_micros).collect();
+            }
+            let (first, interval) = (
+                parse_micros(&recording["config"][first_field])?,
+                parse_micros(&recording["config"][interval_field])?,
+            );
+            if interval <= Time::START {
+                return Ok(Vec::new());
+            }
+            let times = (0..).map(|number| Time(first.0 + number * interval.0));
+            Ok(times.take_while(|time| *time <= until).collect())
+        };
+    let ticks = read_times("tickTimes", "tickFirst", "tickEvery")?;
+    schedule.extend(ticks.into_iter().map(|time| (time, ScheduleEntry::Tick)));
+    let passes = read_times("passTimes", "passFirst", "passEvery")?;
+    schedule.extend(passes.into_iter().map(|time| (time, ScheduleEntry::Pass)));
     schedule.sort();
     Ok(schedule)
 }
@@ -169,7 +170,7 @@ impl Config {
             .as_i64()
             .ok_or("no threshold")?;
         let ticks = config["tickInPass"].as_array().into_iter().flatten();
-        let number = |value: &Value| usize::try_from(value.as_u64().unwrap_or(0)).unwrap_or(0);
+        let to_index = |value: &Value| usize::try_from(value.as_u64().unwrap_or(0)).unwrap_or(0);
         Ok(Config {
             flags: NodeFlags {
                 monitor_period: Duration::from_secs(5),
@@ -193,9 +194,11 @@ impl Config {
             },
             node_order: config["nodeOrder"].as_str().unwrap_or("name").to_owned(),
             time_per_node: period("evalStep")?,
-            ticks_in_pass: ticks.map(|tick| (number(&tick[0]), number(&tick[1]))).collect(),
+            ticks_in_pass: ticks
+                .map(|tick| (to_index(&tick[0]), to_index(&tick[1])))
+                .collect(),
             health_recorded: config["healthRecorded"] == true,
-            calls_recorded: config["callsRecorded"].as_str().unwrap_or("full").to_owned(),
+            call_format: config["callsRecorded"].as_str().unwrap_or("full").to_owned(),
         })
     }
 
@@ -247,8 +250,8 @@ impl Replay<'_> {
         if !succeeded {
             run["error"] = json!(true);
         }
-        let recorded = !self.model.calls.is_empty() || !succeeded;
-        self.compare_run(run, start, recorded)
+        let is_recorded = !self.model.calls.is_empty() || !succeeded;
+        self.compare_run(run, start, is_recorded)
     }
 
     fn process_pod(&mut self) -> Result<(), String> {
@@ -266,20 +269,20 @@ impl Replay<'_> {
         self.compare_run(run, start, true)
     }
 
-    fn tick(&mut self) -> Result<(), String> {
+    fn run_taint_tick(&mut self) -> Result<(), String> {
         let start = self.model.now;
         self.model.run(|cx| self.controller.taint_tick(cx));
         // Only ticks with an effect are recorded. The comparison fails if an unrecorded tick had one.
-        let recorded = self
+        let is_recorded = self
             .runs
             .peek()
             .is_some_and(|run| run["run"] == "tick" && run["t"] == render_time(start));
-        self.compare_run(json!({ "run": "tick" }), start, recorded)
+        self.compare_run(json!({ "run": "tick" }), start, is_recorded)
     }
 
-    fn pass(&mut self) -> Result<(), String> {
+    fn run_monitor_pass(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let order = self.order();
+        let order = self.next_pass_order();
         self.model
             .run(|cx| self.controller.begin_pass(cx, order.as_deref()));
         let mut index = 0;
@@ -288,7 +291,7 @@ impl Replay<'_> {
                 break;
             }
             self.model.now = self.model.now + self.config.time_per_node;
-            if self.config.ticks_in_pass.contains(&(self.pass, index)) {
+            if self.config.ticks_in_pass.contains(&(self.pass_index, index)) {
                 let controller = &mut self.controller;
                 self.model
                     .sync_nodes(|cluster, change, _, node| controller.observe_node(cluster, change, node));
@@ -300,13 +303,13 @@ impl Replay<'_> {
         if !self.crashed() {
             self.model.run(|cx| self.controller.end_pass(cx));
         }
-        self.pass += 1;
+        self.pass_index += 1;
         if self.crashed() {
-            let recorded = self.runs.peek().map_or(Value::Null, |run| run["panic"].clone());
-            if recorded.is_null() {
+            let recorded_panic = self.runs.peek().map_or(Value::Null, |run| run["panic"].clone());
+            if recorded_panic.is_null() {
                 return Err(format!("pass at {start}: {:?}", self.controller.crash()));
             }
-            run["panic"] = recorded;
+            run["panic"] = recorded_panic;
         }
         let skipped = self.controller.skipped();
         if !skipped.is_empty() {
@@ -332,9 +335,9 @@ impl Replay<'_> {
     }
 
     /// Returns the order in which the pass lists the nodes, or `None` for name order.
-    fn order(&mut self) -> Option<Vec<Name>> {
+    fn next_pass_order(&mut self) -> Option<Vec<Name>> {
         match self.config.node_order.as_str() {
-            "reverse" => Some(self.controller.listed().iter().rev().copied().collect()),
+            "reverse" => Some(self.controller.node_names().iter().rev().copied().collect()),
             "shuffle" => {
                 let run = self.runs.peek()?;
                 let order = run["order"].as_array()?;
@@ -350,16 +353,16 @@ impl Replay<'_> {
         }
     }
 
-    /// Compares a run that began at `start` with the next recorded run. If `recorded` is false, the recording omits
-    /// this run, and the only check is that the run had no visible effect.
-    fn compare_run(&mut self, mut run: Value, start: Time, recorded: bool) -> Result<(), String> {
+    /// Compares a run that began at `start` with the next recorded run. If `is_recorded` is false, the recording
+    /// omits this run, and the only check is that the run had no visible effect.
+    fn compare_run(&mut self, mut run: Value, start: Time, is_recorded: bool) -> Result<(), String> {
         if self.expect_steps_only {
             return Ok(());
         }
         run["t"] = render_time(start);
         let context = format!("{} at {start}", run["run"]);
-        let recorded = if recorded {
-            self.compared += 1;
+        let recorded = if is_recorded {
+            self.compared_runs += 1;
             self.runs.next().unwrap_or(&Value::Null)
         } else {
             &Value::Null

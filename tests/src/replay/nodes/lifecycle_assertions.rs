@@ -14,9 +14,9 @@ impl Replay<'_> {
     pub(super) fn check_expect_step(&mut self, expect: &Value) -> Result<(), String> {
         let calls = count_occurrences(std::mem::take(&mut self.model.calls).iter().map(|call| {
             let string_field = |field: &str| call[field].as_str().unwrap_or_default();
-            let subresource = if string_field("sub").is_empty() { "" } else { "/" };
+            let separator = if string_field("sub").is_empty() { "" } else { "/" };
             format!(
-                "{} {}{subresource}{}",
+                "{} {}{separator}{}",
                 string_field("verb"),
                 string_field("res"),
                 string_field("sub")
@@ -50,11 +50,11 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Returns the value of `field` for each node in `named`.
-    fn node_values(&self, field: &str, named: &Value) -> Value {
+    /// Returns the value of `field` for each node that is a key of `expected_by_node`.
+    fn node_values(&self, field: &str, expected_by_node: &Value) -> Value {
         let nodes = stored_nodes(&self.model);
         let mut simulated = Map::new();
-        for (name, _) in named.as_object().into_iter().flatten() {
+        for (name, _) in expected_by_node.as_object().into_iter().flatten() {
             let node = nodes.get(name).cloned().unwrap_or_default();
             let conditions = node["cond"].as_array().cloned().unwrap_or_default();
             let value = match field {

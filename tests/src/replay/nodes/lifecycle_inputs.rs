@@ -12,31 +12,31 @@ use serde_json::Value;
 use std::sync::Arc;
 
 impl Replay<'_> {
-    pub(super) fn input(&mut self, input: &Value) -> Result<(), String> {
-        match text(&input["in"], "in")? {
+    pub(super) fn apply_input(&mut self, step: &Value) -> Result<(), String> {
+        match text(&step["in"], "in")? {
             "node-add" => {
-                for node in input["add"].as_array().into_iter().flatten() {
+                for node in step["add"].as_array().into_iter().flatten() {
                     self.add_node(node)?;
                 }
             }
             "node-delete" => {
-                for name in names(input) {
+                for name in node_names(step) {
                     let key = self.node_key(name);
                     self.model.remove(key);
                 }
             }
             "labels" => {
-                let labels = self.labels(&input["labels"]);
-                let (key, now) = (self.node_key(text(&input["node"], "node")?), self.model.now);
+                let labels = self.parse_labels(&step["labels"]);
+                let (key, now) = (self.node_key(text(&step["node"], "node")?), self.model.now);
                 self.model
                     .put(key, Name::EMPTY, now, |node| node.meta.labels = labels);
             }
             "unschedulable" => {
-                let value = input["value"] == true;
-                self.change_node(text(&input["node"], "node")?, |facts| facts.unschedulable = value);
+                let value = step["value"] == true;
+                self.change_node(text(&step["node"], "node")?, |facts| facts.unschedulable = value);
             }
             "taints" => {
-                let taints: Vec<_> = input["taints"]
+                let taints: Vec<_> = step["taints"]
                     .as_array()
                     .into_iter()
                     .flatten()
@@ -50,64 +50,64 @@ impl Replay<'_> {
                     .collect();
                 let taints: List<_> = taints
                     .iter()
-                    .map(|(taint, added)| parse_taint(&mut self.model, taint, *added))
+                    .map(|(taint, time_added)| parse_taint(&mut self.model, taint, *time_added))
                     .collect();
-                self.change_node(text(&input["node"], "node")?, |facts| facts.taints = taints);
+                self.change_node(text(&step["node"], "node")?, |facts| facts.taints = taints);
             }
             "heartbeat" => {
-                let ready = ConditionStatus::parse(input["ready"].as_str().unwrap_or("True"));
-                for name in names(input) {
+                let ready = ConditionStatus::parse(step["ready"].as_str().unwrap_or("True"));
+                for name in node_names(step) {
                     self.heartbeat(name, ready);
                 }
             }
             "conditions" => {
-                let conditions = self.conditions(&input["cond"])?;
-                self.change_node(text(&input["node"], "node")?, |facts| {
+                let conditions = self.parse_conditions(&step["cond"])?;
+                self.change_node(text(&step["node"], "node")?, |facts| {
                     facts.conditions = conditions
                 });
             }
             "renew" => {
                 let now = self.model.now;
-                for name in names(input) {
+                for name in node_names(step) {
                     self.write_lease(name, |_| Some(now));
                 }
             }
             "lease-touch" => {
-                let clear = input["clearRenewTime"] == true;
-                for name in names(input) {
-                    self.write_lease(name, |renewed| renewed.filter(|_| !clear));
+                let clear = step["clearRenewTime"] == true;
+                for name in node_names(step) {
+                    self.write_lease(name, |renew_time| renew_time.filter(|_| !clear));
                 }
             }
             "lease-delete" => {
-                for name in names(input) {
-                    let name = self.model.name(name);
+                for name in node_names(step) {
+                    let name = self.model.intern(name);
                     let key = self.model.lease_key(name);
                     self.model.remove(key);
                     self.collect_lease_events();
                 }
             }
-            "pod-add" => self.add_pod(input)?,
+            "pod-add" => self.add_pod(step)?,
             "pod-bind" => {
-                let node = self.model.name(text(&input["node"], "node")?);
-                self.change_pod(input, |facts| facts.node = node)?;
+                let node = self.model.intern(text(&step["node"], "node")?);
+                self.change_pod(step, |facts| facts.node = node)?;
             }
             "pod-ready" => {
-                let ready = self.ready_condition(&input["ready"]);
-                self.change_pod(input, |facts| {
+                let ready = self.ready_condition(&step["ready"]);
+                self.change_pod(step, |facts| {
                     Arc::make_mut(facts.detail.get_or_insert_default()).conditions = ready;
                 })?;
             }
             "pod-delete" => {
-                let key = self.pod_key(input)?;
+                let key = self.pod_key(step)?;
                 self.model.remove(key);
             }
             "pod-requeue" => {
-                let pod = self.model.pod(text(&input["pod"], "pod")?);
+                let pod = self.model.parse_pod_id(text(&step["pod"], "pod")?);
                 self.controller.requeue_pod(pod);
             }
             "freeze" | "thaw" => {
-                let frozen = input["in"] == "freeze";
-                match text(&input["res"], "res")? {
+                let frozen = step["in"] == "freeze";
+                match text(&step["res"], "res")? {
                     "nodes" => self.frozen.nodes = frozen,
                     "leases" => self.frozen.leases = frozen,
                     "pods" => self.frozen.pods = frozen,
@@ -115,42 +115,42 @@ impl Replay<'_> {
                 }
             }
             "deliver" => {
-                let count = input["count"]
+                let count = step["count"]
                     .as_u64()
                     .and_then(|count| usize::try_from(count).ok());
                 self.sync_leases(count.unwrap_or(1));
             }
-            "last-sync" => self.model.caches.last_sync = text(&input["rv"], "rv")?.to_owned(),
-            "last-sync-empty" => self.last_sync_empty = input["value"] == true,
-            "fail" => self.model.fail(input)?,
+            "last-sync" => self.model.caches.last_sync_version = text(&step["rv"], "rv")?.to_owned(),
+            "last-sync-empty" => self.last_sync_empty = step["value"] == true,
+            "fail" => self.model.add_fault(step)?,
             "pod-list-fail" | "node-lister-fail" => {
-                let node = self.model.name(text(&input["node"], "node")?);
-                let times = input["times"].as_u64().unwrap_or(1);
+                let node = self.model.intern(text(&step["node"], "node")?);
+                let times = step["times"].as_u64().unwrap_or(1);
                 let caches = &mut self.model.caches;
-                let list = if input["in"] == "pod-list-fail" {
-                    &mut caches.pod_lists
+                let list = if step["in"] == "pod-list-fail" {
+                    &mut caches.pod_list_faults
                 } else {
-                    &mut caches.node_reads
+                    &mut caches.node_read_faults
                 };
                 list.push((node, times));
             }
             "restart" => self.restart(),
-            "expect" => self.check_expect_step(input)?,
+            "expect" => self.check_expect_step(step)?,
             other => return Err(format!("unknown input {other}")),
         }
         self.model.caches.last_sync_reads_empty = self.last_sync_empty;
-        self.expected.inputs_changed(&self.model);
+        self.expected.snapshot_nodes(&self.model);
         Ok(())
     }
 
     fn restart(&mut self) {
         self.controller = self.config.controller();
-        self.expected.restarted();
+        self.expected.record_restart();
         let caches = &mut self.model.caches;
         caches.nodes.clear();
         caches.pods.clear();
         caches.leases.clear();
-        caches.last_sync.clear();
+        caches.last_sync_version.clear();
         self.lease_events.clear();
         self.leases_need_relist = true;
     }
@@ -158,9 +158,9 @@ impl Replay<'_> {
     /// Applies up to `count` pending lease events to the cache.
     pub(super) fn sync_leases(&mut self, count: usize) {
         if std::mem::take(&mut self.leases_need_relist) {
-            let leases = self.model.stored(self.model.kinds.lease);
-            if !leases.is_empty() || !self.last_lease.is_empty() {
-                self.model.caches.last_sync = self.last_lease.clone();
+            let leases = self.model.stored_objects(self.model.kinds.lease);
+            if !leases.is_empty() || !self.last_lease_version.is_empty() {
+                self.model.caches.last_sync_version = self.last_lease_version.clone();
             }
             self.model.caches.leases = leases.into_iter().map(|lease| (lease.meta.name, lease)).collect();
             self.lease_events.clear();
@@ -169,7 +169,7 @@ impl Replay<'_> {
             let Some((change, lease)) = self.lease_events.pop_front() else {
                 break;
             };
-            self.model.caches.last_sync = lease.meta.resource_version.to_string();
+            self.model.caches.last_sync_version = lease.meta.resource_version.to_string();
             if change == Change::Deleted {
                 self.model.caches.leases.remove(&lease.meta.name);
             } else {
@@ -178,19 +178,19 @@ impl Replay<'_> {
         }
     }
 
-    fn write_lease(&mut self, name: &str, renew: impl FnOnce(Option<Time>) -> Option<Time>) {
+    fn write_lease(&mut self, name: &str, update_renew_time: impl FnOnce(Option<Time>) -> Option<Time>) {
         let (name, uid) = (
-            self.model.name(name),
-            self.model.name(&format!("uid-lease-{name}")),
+            self.model.intern(name),
+            self.model.intern(&format!("uid-lease-{name}")),
         );
         let (key, now) = (self.model.lease_key(name), self.model.now);
         self.model.put(key, uid, now, |lease| {
-            let renewed = match lease.facts {
+            let renew_time = match lease.facts {
                 Facts::Lease(facts) => facts.renew_time,
                 _ => None,
             };
             lease.facts = Facts::Lease(LeaseFacts {
-                renew_time: renew(renewed),
+                renew_time: update_renew_time(renew_time),
             });
             // Force a new resourceVersion even if no simulated field changed.
             lease.meta.generation += 1;
@@ -198,7 +198,7 @@ impl Replay<'_> {
         let Some(lease) = self.model.api.get(&key).cloned() else {
             return;
         };
-        self.last_lease = lease.meta.resource_version.to_string();
+        self.last_lease_version = lease.meta.resource_version.to_string();
         self.lease_events.push_back((Change::Modified, lease));
     }
 
@@ -206,14 +206,14 @@ impl Replay<'_> {
     fn collect_lease_events(&mut self) {
         for event in self.model.api.take_log() {
             if event.object.kind == self.model.kinds.lease {
-                self.last_lease = event.object.meta.resource_version.to_string();
+                self.last_lease_version = event.object.meta.resource_version.to_string();
                 self.lease_events.push_back((event.change, event.object));
             }
         }
     }
 
     fn node_key(&mut self, name: &str) -> ObjectKey {
-        let name = self.model.name(name);
+        let name = self.model.intern(name);
         self.model.node_key(name)
     }
 
@@ -222,8 +222,8 @@ impl Replay<'_> {
         let uid = node["uid"]
             .as_str()
             .map_or_else(|| format!("uid-{name}"), str::to_owned);
-        let (uid, created) = (self.model.name(&uid), parse_micros(&node["created"])?);
-        let labels = self.labels(&node["labels"]);
+        let (uid, created_at) = (self.model.intern(&uid), parse_micros(&node["created"])?);
+        let labels = self.parse_labels(&node["labels"]);
         let mut facts = NodeFacts {
             unschedulable: node["unschedulable"] == true,
             ..NodeFacts::default()
@@ -231,10 +231,10 @@ impl Replay<'_> {
         // `std` abbreviates a kubelet's four standard conditions as `[Ready status, time]`.
         if let Some(standard) = node["std"].as_array() {
             let status = ConditionStatus::parse(standard[0].as_str().unwrap_or_default());
-            let at = parse_micros(&standard[1])?;
-            facts.conditions = self.kubelet_conditions(status, at, |_, _| at);
+            let time = parse_micros(&standard[1])?;
+            facts.conditions = self.kubelet_conditions(status, time, |_, _| time);
         } else if node["cond"].is_array() {
-            facts.conditions = self.conditions(&node["cond"])?;
+            facts.conditions = self.parse_conditions(&node["cond"])?;
         }
         let taints: Vec<(String, Option<Time>)> = node["taints"]
             .as_array()
@@ -250,10 +250,10 @@ impl Replay<'_> {
             .collect();
         facts.taints = taints
             .iter()
-            .map(|(taint, added)| parse_taint(&mut self.model, taint, *added))
+            .map(|(taint, time_added)| parse_taint(&mut self.model, taint, *time_added))
             .collect();
         let key = self.node_key(name);
-        self.model.put(key, uid, created, |node| {
+        self.model.put(key, uid, created_at, |node| {
             node.meta.labels = labels;
             node.facts = Facts::Node(Arc::new(facts));
         });
@@ -265,7 +265,7 @@ impl Replay<'_> {
     fn kubelet_conditions(
         &mut self,
         ready: ConditionStatus,
-        at: Time,
+        heartbeat_time: Time,
         transition: impl Fn(Name, ConditionStatus) -> Time,
     ) -> List<NodeCondition> {
         let reason = match ready {
@@ -273,22 +273,22 @@ impl Replay<'_> {
             ConditionStatus::False => "KubeletNotReady",
             ConditionStatus::Unknown => "NodeStatusUnknown",
         };
-        let rest = [
+        let pressure_reasons = [
             (Name::MEMORY_PRESSURE, "KubeletHasSufficientMemory"),
             (Name::DISK_PRESSURE, "KubeletHasNoDiskPressure"),
             (Name::PID_PRESSURE, "KubeletHasSufficientPID"),
         ];
-        let rest = rest.map(|(kind, reason)| match ready {
+        let pressure_conditions = pressure_reasons.map(|(kind, reason)| match ready {
             ConditionStatus::Unknown => (kind, ConditionStatus::Unknown, "NodeStatusUnknown"),
             _ => (kind, ConditionStatus::False, reason),
         });
         std::iter::once((Name::READY, ready, reason))
-            .chain(rest)
+            .chain(pressure_conditions)
             .map(|(kind, status, reason)| NodeCondition {
                 kind,
                 status,
-                reason: self.model.name(reason),
-                last_heartbeat: Some(at.as_stored()),
+                reason: self.model.intern(reason),
+                last_heartbeat: Some(heartbeat_time.as_stored()),
                 last_transition: Some(transition(kind, status)),
             })
             .collect()
@@ -311,13 +311,13 @@ impl Replay<'_> {
         self.change_node(name, |facts| facts.conditions = conditions);
     }
 
-    fn conditions(&mut self, rows: &Value) -> Result<List<NodeCondition>, String> {
+    fn parse_conditions(&mut self, rows: &Value) -> Result<List<NodeCondition>, String> {
         let mut conditions = Vec::new();
         for row in rows.as_array().into_iter().flatten() {
             conditions.push(NodeCondition {
-                kind: self.model.name(text(&row[0], "type")?),
+                kind: self.model.intern(text(&row[0], "type")?),
                 status: ConditionStatus::parse(text(&row[1], "status")?),
-                reason: self.model.name(text(&row[2], "reason")?),
+                reason: self.model.intern(text(&row[2], "reason")?),
                 last_heartbeat: Some(parse_micros(&row[3])?.as_stored()),
                 last_transition: Some(parse_micros(&row[4])?.as_stored()),
             });
@@ -325,8 +325,8 @@ impl Replay<'_> {
         Ok(conditions.into())
     }
 
-    fn labels(&mut self, labels: &Value) -> List<(Name, Name)> {
-        let mut sorted: Vec<(String, String)> = labels
+    fn parse_labels(&mut self, recorded: &Value) -> List<(Name, Name)> {
+        let mut sorted: Vec<(String, String)> = recorded
             .as_object()
             .into_iter()
             .flatten()
@@ -335,7 +335,7 @@ impl Replay<'_> {
         sorted.sort();
         sorted
             .iter()
-            .map(|(key, value)| (self.model.name(key), self.model.name(value)))
+            .map(|(key, value)| (self.model.intern(key), self.model.intern(value)))
             .collect()
     }
 
@@ -352,16 +352,16 @@ impl Replay<'_> {
     }
 
     fn pod_key(&mut self, input: &Value) -> Result<ObjectKey, String> {
-        let pod = self.model.pod(text(&input["pod"], "pod")?);
+        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
         Ok(self.model.pod_key(pod))
     }
 
     fn add_pod(&mut self, input: &Value) -> Result<(), String> {
         let key = self.pod_key(input)?;
         let uid = format!("pod-{}", self.model.cluster.names.text(key.name));
-        let (uid, now) = (self.model.name(&uid), self.model.now);
+        let (uid, now) = (self.model.intern(&uid), self.model.now);
         let facts = PodFacts {
-            node: self.model.name(input["node"].as_str().unwrap_or_default()),
+            node: self.model.intern(input["node"].as_str().unwrap_or_default()),
             phase: PodPhase::Running,
             termination_grace_period_s: 30,
             detail: Some(Arc::new(PodDetail {
@@ -396,7 +396,7 @@ impl Replay<'_> {
     }
 }
 
-fn names(input: &Value) -> Vec<&str> {
+fn node_names(input: &Value) -> Vec<&str> {
     let names = input["nodes"].as_array().into_iter().flatten();
     names.filter_map(Value::as_str).collect()
 }

@@ -11,19 +11,19 @@ use kubeloupe_core::sim::{Effect, EventReason};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
 
-type Json = Map<String, Value>;
+type JsonObject = Map<String, Value>;
 
 /// The latest recorded value of each output.
 #[derive(Default)]
-pub(super) struct Expected {
-    zones: Json,
-    queues: Json,
-    metrics: Json,
-    health: Json,
+pub(super) struct ExpectedOutputs {
+    zones: JsonObject,
+    queues: JsonObject,
+    metrics: JsonObject,
+    health: JsonObject,
     /// The names of the nodes that the controller will retry.
-    retry: Value,
+    nodes_to_retry: Value,
     /// The resourceVersion of the Lease in the consistency store, or `null`.
-    store: Value,
+    stored_lease_version: Value,
     /// The controller has restarted, so it may lack entries that were recorded earlier.
     restarted: bool,
     /// No monitor pass has run since the restart.
@@ -32,15 +32,15 @@ pub(super) struct Expected {
     nodes: BTreeMap<String, Value>,
 }
 
-impl Expected {
+impl ExpectedOutputs {
     /// Remembers the stored nodes after an input step, so that the step's changes are not attributed to the next run.
-    pub(super) fn inputs_changed(&mut self, model: &ModelCluster) {
+    pub(super) fn snapshot_nodes(&mut self, model: &ModelCluster) {
         self.nodes = stored_nodes(model);
     }
 
     /// Notes a restart. The new controller has no state until its first pass, and that pass records only the
     /// values that differ from those before the restart.
-    pub(super) fn restarted(&mut self) {
+    pub(super) fn record_restart(&mut self) {
         self.restarted = true;
         self.awaits_pass = true;
     }
@@ -63,8 +63,8 @@ impl Replay<'_> {
         let nodes = stored_nodes(&self.model);
         let changed = changes(&self.expected.nodes, &nodes);
         self.expected.nodes = nodes;
-        let none = json!({});
-        let recorded_field = |field: &str| recorded.get(field).unwrap_or(&none).clone();
+        let empty = json!({});
+        let recorded_field = |field: &str| recorded.get(field).unwrap_or(&empty).clone();
         check_eq("changed", &Value::Object(changed), &recorded_field("changed"))?;
         for field in ["zones", "queues", "metrics", "health"] {
             let latest = match field {
@@ -78,8 +78,8 @@ impl Replay<'_> {
             }
         }
         for (field, latest) in [
-            ("retry", &mut self.expected.retry),
-            ("store", &mut self.expected.store),
+            ("retry", &mut self.expected.nodes_to_retry),
+            ("store", &mut self.expected.stored_lease_version),
         ] {
             if let Some(value) = recorded.get(field) {
                 *latest = value.clone();
@@ -98,7 +98,7 @@ impl Replay<'_> {
 
     fn compare_calls(&mut self, recorded: &Value) -> Result<(), String> {
         let mut calls = std::mem::take(&mut self.model.calls);
-        if self.config.calls_recorded == "counts" {
+        if self.config.call_format == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for call in &calls {
                 let string_field = |field: &str| call[field].as_str().unwrap_or_default();
@@ -117,7 +117,7 @@ impl Replay<'_> {
                 recorded.get("apiCount").unwrap_or(&json!({})),
             );
         }
-        if self.config.calls_recorded == "noBodies" {
+        if self.config.call_format == "noBodies" {
             for call in &mut calls {
                 call.as_object_mut().map(|call| call.remove("body"));
             }
@@ -155,7 +155,7 @@ impl Replay<'_> {
                 "reason": reason,
             }));
         }
-        if self.config.calls_recorded == "counts" {
+        if self.config.call_format == "counts" {
             let mut counts: BTreeMap<String, u64> = BTreeMap::new();
             for event in &events {
                 let string_field = |field: &str| event[field].as_str().unwrap_or_default();
@@ -195,12 +195,12 @@ impl Replay<'_> {
                 .map_or(Value::Null, |state| json!(ZoneState::text(state)));
             check_eq(&format!("state of {key:?}"), &state, &recorded["state"])?;
             if let Some(queue) = &zone.queue {
-                let limiter = check_limiter(
+                let limiter_check = check_limiter(
                     queue.limiter(),
                     &recorded["limiter"],
                     super::compare::parse_micros,
                 );
-                limiter.map_err(|difference| format!("limiter of {key:?}: {difference}"))?;
+                limiter_check.map_err(|difference| format!("limiter of {key:?}: {difference}"))?;
                 let heap: Vec<Value> = queue
                     .queue()
                     .heap()
@@ -213,14 +213,18 @@ impl Replay<'_> {
                         Value::from(row)
                     })
                     .collect();
-                let mut set_only: Vec<&str> = queue.queue().set_only().map(|name| names.text(name)).collect();
+                let mut set_only: Vec<&str> = queue
+                    .queue()
+                    .processed_values()
+                    .map(|name| names.text(name))
+                    .collect();
                 set_only.sort_unstable();
                 let simulated = json!({ "heap": heap, "setOnly": set_only });
-                let none = json!({ "heap": [], "setOnly": [] });
+                let empty = json!({ "heap": [], "setOnly": [] });
                 check_eq(
                     &format!("queue of {key:?}"),
                     &simulated,
-                    self.expected.queues.get(&key).unwrap_or(&none),
+                    self.expected.queues.get(&key).unwrap_or(&empty),
                 )?;
             }
             compared_keys.push(key);
@@ -241,8 +245,8 @@ impl Replay<'_> {
         for zone in self.controller.zones() {
             let key = zone.key.text(names);
             let metrics = &zone.metrics;
-            let none = json!([0, 0, 0, 0]);
-            let recorded = self.expected.metrics.get(&key).unwrap_or(&none);
+            let zeros = json!([0, 0, 0, 0]);
+            let recorded = self.expected.metrics.get(&key).unwrap_or(&zeros);
             let integer_metrics = [
                 (0, u64::from(metrics.size)),
                 (2, u64::from(metrics.unhealthy)),
@@ -274,15 +278,15 @@ impl Replay<'_> {
             .map(|name| names.text(name))
             .collect();
         retry.sort_unstable();
-        let recorded = if self.expected.retry.is_null() {
+        let recorded = if self.expected.nodes_to_retry.is_null() {
             json!([])
         } else {
-            self.expected.retry.clone()
+            self.expected.nodes_to_retry.clone()
         };
         check_eq("retry", &json!(retry), &recorded)?;
         let store = self.controller.consistency().records().next();
         let store = store.map_or(Value::Null, |(_, _, _, version)| json!(version));
-        check_eq("store", &store, &self.expected.store)?;
+        check_eq("store", &store, &self.expected.stored_lease_version)?;
         if !self.config.health_recorded {
             return Ok(());
         }
@@ -297,7 +301,7 @@ impl Replay<'_> {
             });
             (names.text(name).to_owned(), rendered)
         });
-        let simulated: Json = entries.collect();
+        let simulated: JsonObject = entries.collect();
         let mut recorded = self.expected.health.clone();
         if self.expected.restarted {
             recorded.retain(|name, _| simulated.contains_key(name));
@@ -340,18 +344,18 @@ fn render_node(model: &ModelCluster, node: &Object) -> Value {
         .map(|taint| json!([format_taint(names, taint), time(taint.time_added)]))
         .collect();
     let labels = node.meta.labels.iter();
-    let labels: Json = labels
+    let labels: JsonObject = labels
         .map(|&(key, value)| (text(key), json!(text(value))))
         .collect();
     json!({ "cond": conditions, "taints": taints, "labels": labels, "uid": text(node.meta.uid) })
 }
 
 /// Returns the changed fields of each node.
-fn changes(before: &BTreeMap<String, Value>, after: &BTreeMap<String, Value>) -> Json {
-    let mut changed = Json::new();
+fn changes(before: &BTreeMap<String, Value>, after: &BTreeMap<String, Value>) -> JsonObject {
+    let mut changed = JsonObject::new();
     for (name, new) in after {
         let old = before.get(name);
-        let mut fields = Json::new();
+        let mut fields = JsonObject::new();
         for field in ["cond", "taints", "labels"] {
             if old.is_none_or(|old| old[field] != new[field]) {
                 fields.insert(field.to_owned(), new[field].clone());

@@ -31,13 +31,13 @@ pub(super) struct Caches {
     pub(super) leases: Map<Name, Arc<Object>>,
     pub(super) pods: Map<PodId, Arc<Object>>,
     /// The lease informer's last synced resourceVersion.
-    pub(super) last_sync: String,
+    pub(super) last_sync_version: String,
     /// Makes the lease informer's last synced resourceVersion read as empty.
     pub(super) last_sync_reads_empty: bool,
     /// Injected failures of the node lister: the node name and the remaining count.
-    pub(super) node_reads: Vec<(Name, u64)>,
+    pub(super) node_read_faults: Vec<(Name, u64)>,
     /// Injected failures of the pod lister: the node name and the remaining count.
-    pub(super) pod_lists: Vec<(Name, u64)>,
+    pub(super) pod_list_faults: Vec<(Name, u64)>,
 }
 
 impl ModelCluster {
@@ -84,7 +84,7 @@ impl ModelCluster {
         })
     }
 
-    pub(super) fn name(&mut self, text: &str) -> Name {
+    pub(super) fn intern(&mut self, text: &str) -> Name {
         match self.cluster.names.find(text) {
             Some(name) => name,
             None => Arc::make_mut(&mut self.cluster.names).intern(text),
@@ -107,11 +107,11 @@ impl ModelCluster {
         self.key(self.kinds.lease, Name::NODE_LEASE_NAMESPACE, name)
     }
 
-    pub(super) fn pod(&mut self, text: &str) -> PodId {
+    pub(super) fn parse_pod_id(&mut self, text: &str) -> PodId {
         let (namespace, name) = text.split_once('/').unwrap_or(("default", text));
         PodId {
-            namespace: self.name(namespace),
-            name: self.name(name),
+            namespace: self.intern(namespace),
+            name: self.intern(name),
         }
     }
 
@@ -120,7 +120,13 @@ impl ModelCluster {
     }
 
     /// Creates or changes an object as another client would. The resourceVersion advances only if the object changes.
-    pub(super) fn put(&mut self, key: ObjectKey, uid: Name, created: Time, change: impl FnOnce(&mut Object)) {
+    pub(super) fn put(
+        &mut self,
+        key: ObjectKey,
+        uid: Name,
+        created_at: Time,
+        change: impl FnOnce(&mut Object),
+    ) {
         let mut object = match self.api.get(&key) {
             Some(stored) => Object::clone(stored),
             // Callers pass a UID only to create an object. Without one, a missing object is not created.
@@ -131,7 +137,7 @@ impl ModelCluster {
                     name: key.name,
                     namespace: key.namespace,
                     uid,
-                    creation_timestamp: Some(created.as_stored()),
+                    creation_timestamp: Some(created_at.as_stored()),
                     ..ObjectMeta::default()
                 },
                 facts: Facts::None,
@@ -175,7 +181,7 @@ impl ModelCluster {
     }
 
     /// Returns the stored objects of a kind, sorted by name.
-    pub(super) fn stored(&self, kind: KindId) -> Vec<Arc<Object>> {
+    pub(super) fn stored_objects(&self, kind: KindId) -> Vec<Arc<Object>> {
         self.api.list(&self.cluster.names, kind, Name::EMPTY)
     }
 
@@ -186,12 +192,12 @@ impl ModelCluster {
         &mut self,
         mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
     ) -> bool {
-        let stored = self.stored(self.kinds.node);
-        let keyed = stored
+        let stored = self.stored_objects(self.kinds.node);
+        let keyed_objects = stored
             .into_iter()
             .map(|object| (object.meta.name, object))
             .collect();
-        sync(&mut self.caches.nodes, keyed, &self.cluster, &mut handler)
+        sync_cache(&mut self.caches.nodes, keyed_objects, &self.cluster, &mut handler)
     }
 
     /// Like [`Self::sync_nodes`], for the pod cache.
@@ -199,16 +205,16 @@ impl ModelCluster {
         &mut self,
         mut handler: impl FnMut(&Cluster, Change, Option<&Object>, &Object),
     ) -> bool {
-        let stored = self.stored(self.kinds.pod);
-        let keyed = stored
+        let stored = self.stored_objects(self.kinds.pod);
+        let keyed_objects = stored
             .into_iter()
             .map(|object| (PodId::of(&object), object))
             .collect();
-        sync(&mut self.caches.pods, keyed, &self.cluster, &mut handler)
+        sync_cache(&mut self.caches.pods, keyed_objects, &self.cluster, &mut handler)
     }
 }
 
-fn sync<K: Copy + Ord + std::hash::Hash>(
+fn sync_cache<K: Copy + Ord + std::hash::Hash>(
     cache: &mut Map<K, Arc<Object>>,
     stored: Vec<(K, Arc<Object>)>,
     cluster: &Cluster,
@@ -230,8 +236,8 @@ fn sync<K: Copy + Ord + std::hash::Hash>(
             continue;
         }
         changed = true;
-        if let Some(other) = old.take_if(|old| old.meta.uid != new.meta.uid) {
-            handler(cluster, Change::Deleted, Some(&other), &other);
+        if let Some(replaced_object) = old.take_if(|old| old.meta.uid != new.meta.uid) {
+            handler(cluster, Change::Deleted, Some(&replaced_object), &replaced_object);
         }
         let change = if old.is_some() {
             Change::Modified
@@ -260,15 +266,15 @@ impl NodeStores for Caches {
         if self.last_sync_reads_empty {
             return String::new();
         }
-        self.last_sync.clone()
+        self.last_sync_version.clone()
     }
 
     fn node_read_fails(&mut self, name: Name) -> bool {
-        consume_failure(&mut self.node_reads, name)
+        consume_failure(&mut self.node_read_faults, name)
     }
 
     fn pod_list_fails(&mut self, node: Name) -> bool {
-        consume_failure(&mut self.pod_lists, node)
+        consume_failure(&mut self.pod_list_faults, node)
     }
 }
 
@@ -288,9 +294,9 @@ pub(super) fn parse_taint(model: &mut ModelCluster, text: &str, time_added: Opti
     let (pair, effect) = text.rsplit_once(':').unwrap_or((text, ""));
     let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
     Taint {
-        key: model.name(key),
-        value: model.name(value),
-        effect: model.name(effect),
+        key: model.intern(key),
+        value: model.intern(value),
+        effect: model.intern(effect),
         time_added,
     }
 }

@@ -49,12 +49,12 @@ impl Replay {
         match text(&step["op"], "op")? {
             "advance" => self.now = self.now + Duration(step["ns"].as_i64().ok_or("no ns")?),
             "add" => {
-                let value = self.name(&step["value"])?;
+                let value = self.intern(&step["value"])?;
                 let added = self.add(value);
                 check_eq("result", &json!(added), &step["result"])?;
             }
             "remove" => {
-                let value = self.name(&step["value"])?;
+                let value = self.intern(&step["value"])?;
                 let removed = self.queue.remove(value);
                 check_eq("result", &json!(removed), &step["result"])?;
             }
@@ -70,7 +70,7 @@ impl Replay {
                     ));
                 }
             }
-            "try" => self.try_all(step)?,
+            "try" => self.replay_try(step)?,
             other => return Err(format!("unknown operation {other}")),
         }
         check_eq("clock", &json!(self.now.0), &step["clock"])?;
@@ -88,18 +88,18 @@ impl Replay {
 
     /// Replays one call of `Try`. Long recordings omit the calls that did nothing, and give the time of each
     /// remaining call in `tick`.
-    fn try_all(&mut self, step: &Value) -> Result<(), String> {
+    fn replay_try(&mut self, step: &Value) -> Result<(), String> {
         if let Some(tick) = step["tick"].as_i64() {
             self.now = Time(tick);
         }
         let mut calls = step["calls"].as_array().into_iter().flatten();
         loop {
             let now = self.now;
-            let turn = self.queue.try_next(now);
-            if matches!(turn, TryOutcome::NotDue | TryOutcome::Due(_)) {
+            let outcome = self.queue.try_next(now);
+            if matches!(outcome, TryOutcome::NotDue | TryOutcome::Due(_)) {
                 self.now = self.now + self.clock_step_per_read;
             }
-            let TryOutcome::Due(entry) = turn else { break };
+            let TryOutcome::Due(entry) = outcome else { break };
             let Some(call) = calls.next() else {
                 return Err(format!("unrecorded call for {}", self.names.text(entry.value)));
             };
@@ -108,11 +108,11 @@ impl Replay {
             for action in call["do"].as_array().into_iter().flatten() {
                 match text(&action[0], "do")? {
                     "remove" => {
-                        let value = self.name(&action[1])?;
+                        let value = self.intern(&action[1])?;
                         self.queue.remove(value);
                     }
                     "add" => {
-                        let value = self.name(&action[1])?;
+                        let value = self.intern(&action[1])?;
                         self.add(value);
                     }
                     "advance" => self.now = self.now + Duration(action[1].as_i64().ok_or("no ns")?),
@@ -132,7 +132,7 @@ impl Replay {
         }
     }
 
-    fn name(&mut self, value: &Value) -> Result<Name, String> {
+    fn intern(&mut self, value: &Value) -> Result<Name, String> {
         Ok(self.names.intern(text(value, "value")?))
     }
 }
@@ -147,7 +147,7 @@ fn replay_unique(steps: &[Value]) -> Result<usize, String> {
             added_at: Time(step["addedAt"].as_i64().unwrap_or(0)),
             process_at: Time(step["processAt"].as_i64().unwrap_or(0)),
         };
-        let rendered = |got: Option<QueueEntry>| match got {
+        let render_entry = |entry: Option<QueueEntry>| match entry {
             None => json!({ "addedAt": 0, "processAt": 0, "result": false, "value": "" }),
             Some(entry) => json!({
                 "addedAt": entry.added_at.0,
@@ -161,20 +161,20 @@ fn replay_unique(steps: &[Value]) -> Result<usize, String> {
             "replace" => ("result", json!(queue.replace(entry))),
             "remove" => ("result", json!(queue.remove(value))),
             "removeFromQueue" => ("result", json!(queue.remove_from_queue(value))),
-            "get" => ("got", rendered(queue.get())),
-            "head" => ("got", rendered(queue.head())),
+            "get" => ("got", render_entry(queue.get())),
+            "head" => ("got", render_entry(queue.head())),
             "clear" => {
                 queue.clear();
                 ("result", Value::Null)
             }
             other => return Err(format!("unknown operation {other}")),
         };
-        let compared = if field == "got" && result["result"] == false {
+        let comparison = if field == "got" && result["result"] == false {
             check_eq("result", &json!(false), &step["got"]["result"])
         } else {
             check_eq(field, &result, &step[field])
         };
-        compared
+        comparison
             .and_then(|()| check_queue(&names, &queue, step))
             .map_err(|difference| format!("step {number}, {}: {difference}", step["op"]))?;
     }
@@ -188,7 +188,7 @@ fn check_queue(names: &Names, queue: &UniqueQueue, step: &Value) -> Result<(), S
         .map(|entry| json!([names.text(entry.value), entry.process_at.0, entry.added_at.0]))
         .collect();
     check_eq("heap", &Value::from(heap), &step["heap"])?;
-    let mut set_only: Vec<&str> = queue.set_only().map(|value| names.text(value)).collect();
+    let mut set_only: Vec<&str> = queue.processed_values().map(|value| names.text(value)).collect();
     set_only.sort_unstable();
     check_eq("setOnly", &json!(set_only), &step["setOnly"])
 }

@@ -27,7 +27,7 @@ struct Replay<'r> {
     /// The rendered timers after the previous run. A run records them only if they changed.
     timers: Value,
     /// The rendered tainted nodes after the previous run, also recorded only if they changed.
-    tainted: Value,
+    tainted_nodes: Value,
     /// Pod work items are processed before node work items.
     pods_first: bool,
     /// Deletions run after all queued work items, instead of after each one.
@@ -37,7 +37,7 @@ struct Replay<'r> {
     deletions_paused: bool,
     /// The pod cache receives no updates.
     pods_frozen: bool,
-    compared: usize,
+    compared_runs: usize,
 }
 
 /// Replays a taint eviction recording. Returns the number of runs compared, or the first difference.
@@ -58,13 +58,13 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         controller: TaintEviction::new(NodeSwitches::of_minor(37)),
         runs: runs.into_iter().peekable(),
         timers: json!({}),
-        tainted: json!({}),
+        tainted_nodes: json!({}),
         pods_first: recording["order"] == "podsFirst",
         deletions_last: recording["deletions"] == "afterAll",
         items_paused: false,
         deletions_paused: false,
         pods_frozen: false,
-        compared: 0,
+        compared_runs: 0,
     };
     let until = parse_micros(&recording["until"])?;
     for group in steps.chunk_by(|step, next| {
@@ -74,9 +74,9 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
         if group[0]["run"].is_string() {
             continue;
         }
-        let at = parse_micros(&group[0]["t"])?;
-        replay.fire_until(at, false)?;
-        replay.model.now = replay.model.now.max(at);
+        let time = parse_micros(&group[0]["t"])?;
+        replay.fire_until(time, false)?;
+        replay.model.now = replay.model.now.max(time);
         for (number, input) in group.iter().enumerate() {
             if number + 1 == group.len() && recording["id"] == LATE_INPUT_RECORDING {
                 // In this recording, the last input reached the caches only after the controller had processed the pod,
@@ -84,7 +84,7 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
                 replay.settle()?;
             }
             replay
-                .input(input)
+                .apply_input(input)
                 .map_err(|difference| format!("{input}: {difference}"))?;
         }
         replay.settle()?;
@@ -93,11 +93,11 @@ pub fn replay_taint_eviction(recording: &Value) -> Result<usize, String> {
     if let Some(run) = replay.runs.next() {
         return Err(format!("recorded but not simulated: {run}"));
     }
-    let pods = replay.model.stored(replay.model.kinds.pod);
+    let pods = replay.model.stored_objects(replay.model.kinds.pod);
     let mut remaining: Vec<String> = pods.iter().map(|pod| replay.format_pod(PodId::of(pod))).collect();
     remaining.sort();
     check_eq("podsLeft", &json!(remaining), &recording["podsLeft"])?;
-    Ok(replay.compared)
+    Ok(replay.compared_runs)
 }
 
 /// Compares `getMinTolerationTime` for lists of `tolerationSeconds`. Results are in nanoseconds; -1 means forever.
@@ -148,7 +148,7 @@ impl Replay<'_> {
             if let Some((_, elapsed)) = fired {
                 self.model.now = start + elapsed;
             }
-            self.compare(json!({ "run": "timer" }), start)?;
+            self.compare_run(json!({ "run": "timer" }), start)?;
             self.settle()?;
         }
         Ok(())
@@ -169,12 +169,12 @@ impl Replay<'_> {
             if nodes + pods == 0 {
                 return Ok(());
             }
-            let is_node_queue = if self.pods_first {
+            let queue_order = if self.pods_first {
                 [false, true]
             } else {
                 [true, false]
             };
-            for is_node in is_node_queue {
+            for is_node in queue_order {
                 for _ in 0..if is_node { nodes } else { pods } {
                     if is_node {
                         self.process_node()?;
@@ -191,28 +191,28 @@ impl Replay<'_> {
 
     fn process_node(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let processed = self.model.run(|cx| self.controller.work_on_next_node(cx));
-        let Some(node) = processed else { return Ok(()) };
+        let work_item = self.model.run(|cx| self.controller.work_on_next_node(cx));
+        let Some(node) = work_item else { return Ok(()) };
         let run = json!({ "run": "node", "node": self.model.cluster.names.text(node) });
-        self.after_item(run, start)
+        self.finish_work_item(run, start)
     }
 
     fn process_pod(&mut self) -> Result<(), String> {
         let start = self.model.now;
-        let processed = self.model.run(|cx| self.controller.work_on_next_pod(cx));
-        let Some((pod, node)) = processed else {
+        let work_item = self.model.run(|cx| self.controller.work_on_next_pod(cx));
+        let Some((pod, node)) = work_item else {
             return Ok(());
         };
         let node = self.model.cluster.names.text(node);
         let run = json!({ "run": "pod", "pod": self.format_pod(pod), "node": node });
-        self.after_item(run, start)
+        self.finish_work_item(run, start)
     }
 
-    fn after_item(&mut self, run: Value, start: Time) -> Result<(), String> {
+    fn finish_work_item(&mut self, run: Value, start: Time) -> Result<(), String> {
         if !self.deletions_last && !self.deletions_paused {
             self.run_started_deletions();
         }
-        self.compare(run, start)
+        self.compare_run(run, start)
     }
 
     fn run_started_deletions(&mut self) -> usize {
@@ -231,7 +231,7 @@ impl Replay<'_> {
         if count == 0 {
             return Ok(());
         }
-        self.compare(json!({ "run": "deletions", "count": count }), start)
+        self.compare_run(json!({ "run": "deletions", "count": count }), start)
     }
 
     fn sync(&mut self) {
@@ -244,23 +244,23 @@ impl Replay<'_> {
         }
     }
 
-    fn input(&mut self, input: &Value) -> Result<(), String> {
+    fn apply_input(&mut self, step: &Value) -> Result<(), String> {
         let now = self.model.now;
-        match text(&input["in"], "in")? {
+        match text(&step["in"], "in")? {
             "node-add" | "node-taints" => {
-                let name = text(&input["node"], "node")?;
-                let added = match &input["timeAdded"] {
+                let name = text(&step["node"], "node")?;
+                let time_added = match &step["timeAdded"] {
                     Value::Null => None,
                     time => Some(parse_micros(time)?),
                 };
-                let taints: Vec<Taint> = input["taints"]
+                let taints: Vec<Taint> = step["taints"]
                     .as_array()
                     .into_iter()
                     .flatten()
                     .filter_map(Value::as_str)
-                    .map(|taint| parse_taint(&mut self.model, taint, added))
+                    .map(|taint| parse_taint(&mut self.model, taint, time_added))
                     .collect();
-                let (node, uid) = (self.model.name(name), self.model.name(&format!("uid-{name}")));
+                let (node, uid) = (self.model.intern(name), self.model.intern(&format!("uid-{name}")));
                 let key = self.model.node_key(node);
                 self.model.put(key, uid, now, |node| {
                     node.facts = Facts::Node(Arc::new(NodeFacts {
@@ -270,37 +270,37 @@ impl Replay<'_> {
                 });
             }
             "node-touch" => {
-                let key = self.node_key(input)?;
+                let key = self.node_key(step)?;
                 self.touch(key);
             }
             "node-delete" => {
-                let key = self.node_key(input)?;
+                let key = self.node_key(step)?;
                 self.model.remove(key);
             }
-            "pod-add" => self.pod_add(input)?,
+            "pod-add" => self.add_pod(step)?,
             "pod-bind" => {
-                let node = self.model.name(text(&input["node"], "node")?);
-                self.change_pod(input, |facts| facts.node = node)?;
+                let node = self.model.intern(text(&step["node"], "node")?);
+                self.change_pod(step, |facts| facts.node = node)?;
             }
             "pod-tolerations" => {
-                let tolerations = self.tolerations(&input["tolerations"])?;
-                self.change_pod(input, |facts| {
+                let tolerations = self.parse_tolerations(&step["tolerations"])?;
+                self.change_pod(step, |facts| {
                     Arc::make_mut(facts.detail.get_or_insert_default()).tolerations = tolerations.into();
                 })?;
             }
             "pod-touch" => {
-                let key = self.pod_key(input)?;
+                let key = self.pod_key(step)?;
                 self.touch(key);
             }
             "pod-terminate" => {
-                let key = self.pod_key(input)?;
+                let key = self.pod_key(step)?;
                 self.model.put(key, Name::EMPTY, now, |pod| {
                     pod.meta.deletion_timestamp = Some(now.as_stored());
                     pod.meta.deletion_grace_period_s = Some(30);
                 });
             }
             "pod-gone" => {
-                let key = self.pod_key(input)?;
+                let key = self.pod_key(step)?;
                 self.model.remove(key);
             }
             "restart" => {
@@ -308,11 +308,11 @@ impl Replay<'_> {
                 self.model.caches.nodes.clear();
                 self.model.caches.pods.clear();
             }
-            "fail" => self.model.fail(input)?,
-            "hold-items" => self.items_paused = input["value"] == true,
-            "freeze-pods" => self.pods_frozen = input["value"] == true,
+            "fail" => self.model.add_fault(step)?,
+            "hold-items" => self.items_paused = step["value"] == true,
+            "freeze-pods" => self.pods_frozen = step["value"] == true,
             "hold-deletions" => {
-                self.deletions_paused = input["value"] == true;
+                self.deletions_paused = step["value"] == true;
                 if !self.deletions_paused {
                     self.run_deletions()?;
                 }
@@ -322,11 +322,11 @@ impl Replay<'_> {
         Ok(())
     }
 
-    fn pod_add(&mut self, input: &Value) -> Result<(), String> {
-        let pod = self.model.pod(text(&input["pod"], "pod")?);
+    fn add_pod(&mut self, input: &Value) -> Result<(), String> {
+        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
         let pod_name = self.model.cluster.names.text(pod.name).to_owned();
-        let uid = self.model.name(&format!("uid-{pod_name}"));
-        let tolerations = self.tolerations(&input["tolerations"])?;
+        let uid = self.model.intern(&format!("uid-{pod_name}"));
+        let tolerations = self.parse_tolerations(&input["tolerations"])?;
         let mut conditions = Vec::new();
         if let Some(status) = input["disruptionTarget"]
             .as_str()
@@ -343,16 +343,16 @@ impl Replay<'_> {
                 status: ConditionStatus::parse(status),
                 reason: self
                     .model
-                    .name(input["disruptionReason"].as_str().unwrap_or(defaults.0)),
+                    .intern(input["disruptionReason"].as_str().unwrap_or(defaults.0)),
                 message: self
                     .model
-                    .name(input["disruptionMessage"].as_str().unwrap_or(defaults.1)),
+                    .intern(input["disruptionMessage"].as_str().unwrap_or(defaults.1)),
                 last_transition: Some(self.model.now.as_stored()),
                 observed_generation: 0,
             });
         }
         let facts = PodFacts {
-            node: self.model.name(text(&input["node"], "node")?),
+            node: self.model.intern(text(&input["node"], "node")?),
             phase: match input["phase"].as_str() {
                 Some("Succeeded") => PodPhase::Succeeded,
                 Some("Failed") => PodPhase::Failed,
@@ -388,10 +388,10 @@ impl Replay<'_> {
             .put(key, Name::EMPTY, now, |object| object.meta.generation += 1);
     }
 
-    fn tolerations(&mut self, list: &Value) -> Result<Vec<Toleration>, String> {
+    fn parse_tolerations(&mut self, list: &Value) -> Result<Vec<Toleration>, String> {
         let mut tolerations = Vec::new();
         for entry in list.as_array().into_iter().flatten() {
-            let mut name = |field: &str| self.model.name(entry[field].as_str().unwrap_or_default());
+            let mut name = |field: &str| self.model.intern(entry[field].as_str().unwrap_or_default());
             tolerations.push(Toleration {
                 key: name("key"),
                 value: name("value"),
@@ -404,17 +404,17 @@ impl Replay<'_> {
     }
 
     fn node_key(&mut self, input: &Value) -> Result<kubeloupe_core::object::ObjectKey, String> {
-        let name = self.model.name(text(&input["node"], "node")?);
+        let name = self.model.intern(text(&input["node"], "node")?);
         Ok(self.model.node_key(name))
     }
 
     fn pod_key(&mut self, input: &Value) -> Result<kubeloupe_core::object::ObjectKey, String> {
-        let pod = self.model.pod(text(&input["pod"], "pod")?);
+        let pod = self.model.parse_pod_id(text(&input["pod"], "pod")?);
         Ok(self.model.pod_key(pod))
     }
 
     /// Compares a run that began at `start` with the next recorded run.
-    fn compare(&mut self, mut run: Value, start: Time) -> Result<(), String> {
+    fn compare_run(&mut self, mut run: Value, start: Time) -> Result<(), String> {
         run["t"] = render_time(start);
         if self.model.now != start {
             run["end"] = render_time(self.model.now);
@@ -423,25 +423,25 @@ impl Replay<'_> {
         if !calls.is_empty() {
             run["api"] = Value::from(calls);
         }
-        let events = self.events();
+        let events = self.take_events();
         if !events.is_empty() {
             run["events"] = Value::from(events);
         }
-        let (timers, tainted) = (self.render_timers(), self.render_tainted());
+        let (timers, tainted_nodes) = (self.render_timers(), self.render_tainted_nodes());
         if timers != self.timers {
             run["timers"] = timers.clone();
             self.timers = timers;
         }
-        if tainted != self.tainted {
-            run["tainted"] = tainted.clone();
-            self.tainted = tainted;
+        if tainted_nodes != self.tainted_nodes {
+            run["tainted"] = tainted_nodes.clone();
+            self.tainted_nodes = tainted_nodes;
         }
         let recorded = self.runs.next().unwrap_or(&Value::Null);
-        self.compared += 1;
-        check_eq(&format!("run {}", self.compared), &run, recorded)
+        self.compared_runs += 1;
+        check_eq(&format!("run {}", self.compared_runs), &run, recorded)
     }
 
-    fn events(&mut self) -> Vec<Value> {
+    fn take_events(&mut self) -> Vec<Value> {
         let mut events = Vec::new();
         for effect in self.model.fx.take() {
             let Effect::EventRecorded(record) = effect else {
@@ -469,7 +469,7 @@ impl Replay<'_> {
     fn render_timers(&self) -> Value {
         let timers = self.controller.timers().map(|timer| {
             let rendered = match timer.waiting {
-                Some((created, fires)) => json!([render_time(created), render_time(fires)]),
+                Some((created_at, fires_at)) => json!([render_time(created_at), render_time(fires_at)]),
                 None => json!("running"),
             };
             (self.format_pod(timer.pod), rendered)
@@ -477,16 +477,16 @@ impl Replay<'_> {
         Value::Object(timers.collect::<Map<_, _>>())
     }
 
-    fn render_tainted(&self) -> Value {
+    fn render_tainted_nodes(&self) -> Value {
         let names = &self.model.cluster.names;
-        let tainted = self.controller.tainted().map(|(node, taints)| {
+        let tainted_nodes = self.controller.tainted().map(|(node, taints)| {
             let taints: Vec<Value> = taints
                 .iter()
                 .map(|taint| json!([format_taint(names, taint), render_optional_time(taint.time_added)]))
                 .collect();
             (names.text(node).to_owned(), Value::from(taints))
         });
-        Value::Object(tainted.collect::<Map<_, _>>())
+        Value::Object(tainted_nodes.collect::<Map<_, _>>())
     }
 
     fn format_pod(&self, pod: PodId) -> String {

@@ -23,15 +23,15 @@ pub fn replay_token_bucket(recording: &Value) -> Result<usize, String> {
     for (number, step) in steps.iter().enumerate() {
         now = now + Duration(step[0].as_i64().ok_or("no advance")?);
         let taken = bucket.try_take(now);
-        let (tokens, last) = bucket.last_taken();
+        let (tokens, last_take_time) = bucket.last_taken();
         let with_context = |label: &str| format!("step {number} at {now}: {label}");
         if Some(taken) != step[1].as_bool() {
             return Err(with_context(&format!("simulated {taken}, recorded {}", step[1])));
         }
         check_tokens(tokens, &step[2]).map_err(|difference| with_context(&difference))?;
-        if last.map(|last| last.0) != step[3].as_i64() {
+        if last_take_time.map(|last| last.0) != step[3].as_i64() {
             return Err(with_context(&format!(
-                "last: simulated {last:?}, recorded {}",
+                "last: simulated {last_take_time:?}, recorded {}",
                 step[3]
             )));
         }

@@ -14,23 +14,23 @@ use std::sync::Arc;
 /// Replays a claim recording. Returns the number of calls, or the first difference.
 pub fn replay_claim(recording: &Value) -> Result<usize, String> {
     let mut codec = Codec::new(recording);
-    let names = |codec: &mut Codec, list: &Value| -> List<Name> {
+    let intern_list = |codec: &mut Codec, list: &Value| -> List<Name> {
         strings(list).iter().map(|text| codec.intern(text)).collect()
     };
-    let finalizers = names(&mut codec, &recording["finalizers"]);
+    let finalizers = intern_list(&mut codec, &recording["finalizers"]);
     if recording["manager"] == "patch-only" {
-        let owners = names(&mut codec, &recording["owners"]);
+        let owners = intern_list(&mut codec, &recording["owners"]);
         let uid = codec.intern(recording["dependent"].as_str().unwrap_or_default());
         let text = format_patch(&codec, &release_patch(uid, &owners, finalizers));
         check_eq("patch", &text.into(), &recording["out"]["patch"])?;
         return Ok(1);
     }
-    let (controller, reference) = controller(&mut codec, &recording["controller"])?;
+    let (controller, reference) = read_controller(&mut codec, &recording["controller"])?;
     let resource = recording["manager"].as_str().unwrap_or_default().to_owned();
     let kind = codec.kind(&resource);
     let mut objects = Vec::new();
     for recorded in recording["objects"].as_array().into_iter().flatten() {
-        let mut object = Object::clone(&*codec.object(kind, &json!({ "metadata": recorded }))?);
+        let mut object = Object::clone(&*codec.parse_object(kind, &json!({ "metadata": recorded }))?);
         if recorded["deleting"] == true {
             object.meta.deletion_timestamp = Some(Time::START);
         }
@@ -59,13 +59,13 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         position.is_none_or(|position| recording["objects"][position]["filterAccepts"] != false)
     };
     let (mut response_batches, mut calls, mut rechecks) = (Vec::new(), Vec::new(), 0);
-    let claimed = loop {
+    let claim_result = loop {
         let mut context: SyncContext<'_, ()> =
             SyncContext::new(&mut codec.cluster, Time::START, &response_batches);
         let result = claimer.claim(&mut context, objects.iter().cloned(), filter_accepts, |_| None);
         let requests = context.finish().wanted;
-        if let Ok(claimed) = result {
-            break claimed;
+        if let Ok(claim_result) = result {
+            break claim_result;
         }
         let mut responses = Vec::new();
         for request in requests {
@@ -101,9 +101,9 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         });
     };
     let out = &recording["out"];
-    let none = json!([]);
-    check_eq("calls", &calls.into(), out.get("calls").unwrap_or(&none))?;
-    let owned: Vec<&str> = claimed
+    let empty = json!([]);
+    check_eq("calls", &calls.into(), out.get("calls").unwrap_or(&empty))?;
+    let owned: Vec<&str> = claim_result
         .owned
         .iter()
         .map(|object| codec.text(object.meta.name))
@@ -115,7 +115,7 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
         recording["controller"]["kind"].as_str().unwrap_or_default(),
         codec.text(controller.meta.namespace)
     );
-    let errors: Vec<String> = claimed
+    let errors: Vec<String> = claim_result
         .errors
         .iter()
         // Remove the kind and namespace from this message: real controllers include them, but the recorder did not.
@@ -125,14 +125,14 @@ pub fn replay_claim(recording: &Value) -> Result<usize, String> {
     Ok(out["calls"].as_array().map_or(0, Vec::len))
 }
 
-fn controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, OwnerReference), String> {
+fn read_controller(codec: &mut Codec, recorded: &Value) -> Result<(Arc<Object>, OwnerReference), String> {
     let kind_name = recorded["kind"].as_str().unwrap_or_default();
     let ids: Vec<_> = codec.cluster.kinds.ids().collect();
     let kind = ids
         .into_iter()
         .find(|&id| codec.text(codec.cluster.kinds.get(id).kind) == kind_name);
     let kind = kind.ok_or("unknown kind")?;
-    let mut object = Object::clone(&*codec.object(kind, &json!({ "metadata": recorded, "spec": {} }))?);
+    let mut object = Object::clone(&*codec.parse_object(kind, &json!({ "metadata": recorded, "spec": {} }))?);
     if recorded["deleting"] == true {
         object.meta.deletion_timestamp = Some(Time::START);
     }

@@ -76,8 +76,8 @@ impl Codec {
     }
 
     /// Parses a recorded object.
-    pub(super) fn object(&mut self, kind: KindId, recorded: &Value) -> Result<Arc<Object>, String> {
-        let meta = self.meta(&recorded["metadata"])?;
+    pub(super) fn parse_object(&mut self, kind: KindId, recorded: &Value) -> Result<Arc<Object>, String> {
+        let meta = self.parse_meta(&recorded["metadata"])?;
         if let Some(template) = recorded["spec"].get("template") {
             let mut without_hash_label = template.clone();
             if let Some(labels) = without_hash_label["metadata"]["labels"].as_object_mut() {
@@ -105,7 +105,7 @@ impl Codec {
         Ok(Arc::new(Object { kind, meta, facts }))
     }
 
-    fn meta(&mut self, meta: &Value) -> Result<ObjectMeta, String> {
+    fn parse_meta(&mut self, recorded: &Value) -> Result<ObjectMeta, String> {
         let time = |text: &Value| match text.as_str() {
             None => Ok(None),
             Some(text) => match Epoch::parse(text) {
@@ -114,29 +114,32 @@ impl Codec {
             },
         };
         let (creation_timestamp, deletion_timestamp) = (
-            time(&meta["creationTimestamp"])?,
-            time(&meta["deletionTimestamp"])?,
+            time(&recorded["creationTimestamp"])?,
+            time(&recorded["deletionTimestamp"])?,
         );
-        let references = meta["ownerReferences"].as_array().cloned().unwrap_or_default();
+        let references = recorded["ownerReferences"]
+            .as_array()
+            .cloned()
+            .unwrap_or_default();
         let owner_references: Vec<OwnerReference> = references
             .iter()
-            .map(|reference| self.reference(reference))
+            .map(|reference| self.parse_owner_reference(reference))
             .collect();
         let mut labels: Vec<(Name, Name)> = Vec::new();
-        for (key, value) in meta["labels"].as_object().into_iter().flatten() {
+        for (key, value) in recorded["labels"].as_object().into_iter().flatten() {
             labels.push((self.intern(key), self.intern(value.as_str().unwrap_or_default())));
         }
-        let finalizers: List<Name> = super::strings(&meta["finalizers"])
+        let finalizers: List<Name> = super::strings(&recorded["finalizers"])
             .iter()
             .map(|name| self.intern(name))
             .collect();
-        let field = |name: &str| meta[name].as_str().unwrap_or_default().to_owned();
+        let field = |name: &str| recorded[name].as_str().unwrap_or_default().to_owned();
         Ok(ObjectMeta {
             name: self.intern(&field("name")),
             namespace: self.intern(&field("namespace")),
             uid: self.intern(&field("uid")),
-            resource_version: self.version(&meta["resourceVersion"]),
-            generation: meta["generation"].as_i64().unwrap_or(0),
+            resource_version: self.parse_version(&recorded["resourceVersion"]),
+            generation: recorded["generation"].as_i64().unwrap_or(0),
             creation_timestamp,
             deletion_timestamp,
             finalizers,
@@ -146,9 +149,9 @@ impl Codec {
         })
     }
 
-    fn reference(&mut self, reference: &Value) -> OwnerReference {
+    fn parse_owner_reference(&mut self, recorded: &Value) -> OwnerReference {
         let mut name = |field: &str| {
-            let text = reference[field].as_str().unwrap_or_default();
+            let text = recorded[field].as_str().unwrap_or_default();
             Arc::make_mut(&mut self.cluster.names).intern(text)
         };
         OwnerReference {
@@ -156,14 +159,14 @@ impl Codec {
             kind: name("kind"),
             name: name("name"),
             uid: name("uid"),
-            controller: reference["controller"].as_bool(),
-            block_owner_deletion: reference["blockOwnerDeletion"].as_bool(),
+            controller: recorded["controller"].as_bool(),
+            block_owner_deletion: recorded["blockOwnerDeletion"].as_bool(),
         }
     }
 
     /// Parses a resourceVersion. All numbers too large for `u64` map to the same value. Each distinct non-numeric
     /// string maps to a value of its own.
-    pub(super) fn version(&mut self, recorded: &Value) -> u64 {
+    pub(super) fn parse_version(&mut self, recorded: &Value) -> u64 {
         let text = recorded.as_str().unwrap_or_default();
         if text.is_empty() {
             return 0;
@@ -172,15 +175,15 @@ impl Codec {
         if is_numeric {
             return text.parse().unwrap_or(FIRST_NON_NUMERIC_VERSION - 1);
         }
-        let known = self.non_numeric_versions.iter().position(|other| other == text);
-        let index = known.unwrap_or_else(|| {
+        let known_index = self.non_numeric_versions.iter().position(|other| other == text);
+        let index = known_index.unwrap_or_else(|| {
             self.non_numeric_versions.push(text.to_owned());
             self.non_numeric_versions.len() - 1
         });
         FIRST_NON_NUMERIC_VERSION + index as u64
     }
 
-    /// Formats a value returned by [`Self::version`].
+    /// Formats a value returned by [`Self::parse_version`].
     pub(super) fn format_version(&self, version: u64) -> String {
         match version.checked_sub(FIRST_NON_NUMERIC_VERSION) {
             Some(index) => {
@@ -191,14 +194,14 @@ impl Codec {
     }
 
     /// Renders a pod template as the API returns it.
-    pub(super) fn template(&self, template: &PodTemplate) -> Value {
+    pub(super) fn render_template(&self, pod_template: &PodTemplate) -> Value {
         let mut rendered = self
             .templates
-            .get(&template.content)
+            .get(&pod_template.content)
             .cloned()
             .unwrap_or_else(|| json!({}));
-        if !template.labels.is_empty() {
-            rendered["metadata"]["labels"] = self.string_map(&template.labels);
+        if !pod_template.labels.is_empty() {
+            rendered["metadata"]["labels"] = self.string_map(&pod_template.labels);
         } else if let Some(meta) = rendered.get_mut("metadata").and_then(Value::as_object_mut) {
             meta.remove("labels");
         }
@@ -213,15 +216,15 @@ impl Codec {
     }
 }
 
-fn collect_names<'r>(value: &'r Value, into: &mut BTreeSet<&'r str>) {
+fn collect_names<'r>(value: &'r Value, names: &mut BTreeSet<&'r str>) {
     match value {
         Value::Object(fields) => {
             if let Some(name) = fields.get("name").and_then(Value::as_str) {
-                into.insert(name);
+                names.insert(name);
             }
-            fields.values().for_each(|field| collect_names(field, into));
+            fields.values().for_each(|field| collect_names(field, names));
         }
-        Value::Array(elements) => elements.iter().for_each(|element| collect_names(element, into)),
+        Value::Array(elements) => elements.iter().for_each(|element| collect_names(element, names)),
         _ => {}
     }
 }

@@ -2,7 +2,7 @@
 
 use super::codec::{Codec, EPOCH};
 use super::memory_api::MemoryApi;
-use super::normalize::{compare_reported, merge_duplicates, sorted};
+use super::normalize::{compare_logged_errors, merge_duplicates, sorted};
 use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, Facts, KindId, Object, ReplicaSetFacts, Time};
 use kubeloupe_core::queue::QueueConfig;
@@ -21,8 +21,8 @@ pub fn replay_deployments(recording: &Value) -> Result<usize, String> {
     let mut simulation = Simulation::new(recording)?;
     let mut calls = 0;
     for (number, step) in steps.iter().enumerate() {
-        let at = |difference| format!("step {number}, {}: {difference}", op(&step["in"]));
-        calls += simulation.step(step).map_err(at)?;
+        let with_context = |difference| format!("step {number}, {}: {difference}", op(&step["in"]));
+        calls += simulation.step(step).map_err(with_context)?;
     }
     Ok(calls)
 }
@@ -35,7 +35,7 @@ struct Simulation {
     /// The Deployment's `namespace/name`.
     key: String,
     now: Time,
-    emitted: Vec<ControllerEvent>,
+    controller_events: Vec<ControllerEvent>,
 }
 
 impl Simulation {
@@ -56,7 +56,7 @@ impl Simulation {
             controller: DeploymentController::new(config, QueueConfig::CONTROLLER),
             key: String::new(),
             now: Time::START,
-            emitted: Vec::new(),
+            controller_events: Vec::new(),
             codec,
         };
         let cache = &recording["cache"];
@@ -79,7 +79,7 @@ impl Simulation {
             (&deployment, deployments),
         ] {
             for recorded in list.as_array().into_iter().flatten() {
-                let object = simulation.codec.object(kind, recorded)?;
+                let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.store(object.clone());
                 if recording["live"].is_null() {
                     simulation.api.put(object);
@@ -87,7 +87,7 @@ impl Simulation {
             }
         }
         for recorded in cache["otherDeployments"].as_array().into_iter().flatten() {
-            let object = simulation.codec.object(deployments, recorded)?;
+            let object = simulation.codec.parse_object(deployments, recorded)?;
             simulation.store(object);
         }
         for recorded in recording["live"].as_array().into_iter().flatten() {
@@ -98,7 +98,7 @@ impl Simulation {
                 (_, true) => sets,
                 _ => pods,
             };
-            let object = simulation.codec.object(kind, recorded)?;
+            let object = simulation.codec.parse_object(kind, recorded)?;
             simulation.api.put(object);
         }
         Ok(simulation)
@@ -127,13 +127,13 @@ impl Simulation {
         store.remove(meta.namespace, meta.name, meta.resource_version);
     }
 
-    fn run(&mut self, emitted: Vec<ControllerEvent>) -> Option<SyncError> {
-        let mut emitted = emitted;
+    fn run_sync(&mut self, new_events: Vec<ControllerEvent>) -> Option<SyncError> {
+        let mut new_events = new_events;
         loop {
-            for event in emitted {
+            for event in new_events {
                 match event {
                     ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
-                    other => self.emitted.push(other),
+                    other => self.controller_events.push(other),
                 }
             }
             let request = self
@@ -142,7 +142,7 @@ impl Simulation {
                 .cloned()
                 .expect("an unfinished sync has a pending request");
             let response = self.api.handle(&mut self.codec, self.now, &request, |_| None);
-            emitted = self
+            new_events = self
                 .controller
                 .respond(&mut self.codec.cluster, 0, response, self.now);
         }
@@ -150,7 +150,7 @@ impl Simulation {
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
         let (input, out) = (&step["in"], &step["out"]);
-        self.emitted.clear();
+        self.controller_events.clear();
         self.api.calls.clear();
         let key = input["key"].as_str().unwrap_or(&self.key).to_owned();
         let mut sync_result = None;
@@ -158,26 +158,26 @@ impl Simulation {
         match op(input) {
             "sync" => {
                 let key = self.codec.intern(&key);
-                let emitted = self
-                    .controller
-                    .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-                sync_result = self.run(emitted);
+                let new_events =
+                    self.controller
+                        .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
+                sync_result = self.run_sync(new_events);
                 self.controller.abandon(0);
             }
             "enqueue" => {
                 let key = self.codec.intern(&key);
                 self.controller.queue_mut().add(key);
-                self.emitted.push(ControllerEvent::Added(key));
+                self.controller_events.push(ControllerEvent::Added(key));
             }
             "work" => match self
                 .controller
                 .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
                 None => idle = true,
-                Some((key, emitted)) => {
-                    let error = self.run(emitted);
-                    let settled = self.controller.settle(0, key, error, self.now);
-                    self.emitted.extend(settled);
+                Some((key, new_events)) => {
+                    let error = self.run_sync(new_events);
+                    let finish_events = self.controller.finish_sync(0, key, error, self.now);
+                    self.controller_events.extend(finish_events);
                 }
             },
             "advance" => {
@@ -186,7 +186,7 @@ impl Simulation {
             }
             "rsStatus" => return self.set_status(&input["set"]).map(|()| 0),
             "cacheFromApi" => {
-                self.cache_from_api();
+                self.rebuild_cache_from_api();
                 return Ok(0);
             }
             event => self.handle_event(event, input)?,
@@ -196,8 +196,8 @@ impl Simulation {
     }
 
     /// Sets the status of ReplicaSets directly, because no ReplicaSet controller or kubelet runs in these recordings.
-    fn set_status(&mut self, set: &Value) -> Result<(), String> {
-        for (name, status) in set.as_object().into_iter().flatten() {
+    fn set_status(&mut self, statuses: &Value) -> Result<(), String> {
+        for (name, status) in statuses.as_object().into_iter().flatten() {
             let name = self.codec.intern(name);
             let kind = self.codec.replica_sets;
             let found = self
@@ -206,15 +206,17 @@ impl Simulation {
                 .values()
                 .find(|object| object.kind == kind && object.meta.name == name);
             let mut object = Object::clone(found.ok_or("status for an unknown ReplicaSet")?);
-            let read = self
+            let parsed = self
                 .codec
-                .object(kind, &json!({ "spec": {}, "status": status }))?;
-            let (Facts::ReplicaSet(known), Facts::ReplicaSet(read)) = (&object.facts, &read.facts) else {
+                .parse_object(kind, &json!({ "spec": {}, "status": status }))?;
+            let (Facts::ReplicaSet(stored_facts), Facts::ReplicaSet(parsed_facts)) =
+                (&object.facts, &parsed.facts)
+            else {
                 return Err("not a ReplicaSet".to_owned());
             };
             object.facts = Facts::ReplicaSet(Arc::new(ReplicaSetFacts {
-                status: read.status.clone(),
-                ..ReplicaSetFacts::clone(known)
+                status: parsed_facts.status.clone(),
+                ..ReplicaSetFacts::clone(stored_facts)
             }));
             object.meta.resource_version = self.api.next_version();
             self.api.put(Arc::new(object));
@@ -222,13 +224,13 @@ impl Simulation {
         Ok(())
     }
 
-    fn cache_from_api(&mut self) {
+    fn rebuild_cache_from_api(&mut self) {
         // Keep the Deployments that exist only in the cache.
-        let cached: Vec<Arc<Object>> = self.cache.deployments.iter().cloned().collect();
+        let cached_deployments: Vec<Arc<Object>> = self.cache.deployments.iter().cloned().collect();
         self.cache = WorkloadCache::default();
-        for other in cached {
-            if !self.api.objects.contains_key(&other.key()) {
-                self.store(other);
+        for deployment in cached_deployments {
+            if !self.api.objects.contains_key(&deployment.key()) {
+                self.store(deployment);
             }
         }
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
@@ -242,8 +244,8 @@ impl Simulation {
             "addRS" | "updateRS" | "deleteRS" => (self.codec.replica_sets, "rs", "oldRS"),
             _ => (self.codec.deployments, "deployment", "oldDeployment"),
         };
-        let object = self.object(kind, &input[field])?;
-        let old = self.object(kind, &input[old_field])?;
+        let object = self.parse_optional_object(kind, &input[field])?;
+        let old = self.parse_optional_object(kind, &input[old_field])?;
         let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
@@ -252,7 +254,7 @@ impl Simulation {
             (None, None) => return Err("no object".to_owned()),
         };
         if input["cacheUnchanged"] != true
-            && let Some(object) = self.object(kind, &input[field])?
+            && let Some(object) = self.parse_optional_object(kind, &input[field])?
         {
             if event.starts_with("delete") {
                 self.remove(&object);
@@ -261,29 +263,33 @@ impl Simulation {
             }
         }
         let (cluster, cache, controller) = (&mut self.codec.cluster, &self.cache, &mut self.controller);
-        let emitted = match (event, &payload, old) {
+        let new_events = match (event, &payload, old) {
             ("addDeployment", Payload::Object(deployment), _)
             | ("updateDeployment", Payload::Object(deployment), Some(_)) => {
                 controller.deployment_changed(cluster, deployment)
             }
             ("deleteDeployment", payload, _) => controller.deployment_deleted(cluster, payload),
-            ("addRS", Payload::Object(set), _) => controller.set_added(cluster, cache, set),
+            ("addRS", Payload::Object(set), _) => controller.replica_set_added(cluster, cache, set),
             ("updateRS", Payload::Object(set), Some(old)) => {
-                controller.set_updated(cluster, cache, &old, set)
+                controller.replica_set_updated(cluster, cache, &old, set)
             }
-            ("deleteRS", payload, _) => controller.set_deleted(cluster, cache, payload),
+            ("deleteRS", payload, _) => controller.replica_set_deleted(cluster, cache, payload),
             ("deletePod", payload, _) => controller.pod_deleted(cluster, cache, payload),
             (other, ..) => return Err(format!("unknown operation {other}")),
         };
-        self.emitted.extend(emitted);
+        self.controller_events.extend(new_events);
         Ok(())
     }
 
-    fn object(&mut self, kind: KindId, recorded: &Value) -> Result<Option<Arc<Object>>, String> {
+    fn parse_optional_object(
+        &mut self,
+        kind: KindId,
+        recorded: &Value,
+    ) -> Result<Option<Arc<Object>>, String> {
         if recorded.is_null() {
             return Ok(None);
         }
-        self.codec.object(kind, recorded).map(Some)
+        self.codec.parse_object(kind, recorded).map(Some)
     }
 
     fn error_text(&self, error: &SyncError) -> String {
@@ -292,9 +298,9 @@ impl Simulation {
 
     fn compare(&mut self, step: &Value, sync_result: Option<SyncError>, idle: bool) -> Result<(), String> {
         let out = &step["out"];
-        let none = json!([]);
+        let empty = json!([]);
         let calls: Value = std::mem::take(&mut self.api.calls).into();
-        check_eq("calls", &calls, out.get("calls").unwrap_or(&none))?;
+        check_eq("calls", &calls, out.get("calls").unwrap_or(&empty))?;
         check_eq(
             "queueLen",
             &self.controller.queue().len().into(),
@@ -303,15 +309,15 @@ impl Simulation {
         check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
         let mut operations = Vec::new();
         let mut events = Vec::new();
-        let mut reported = Vec::new();
+        let mut logged_errors = Vec::new();
         if op(&step["in"]) == "work" && !idle {
-            let key = self.emitted.iter().rev().find_map(|event| match event {
+            let key = self.controller_events.iter().rev().find_map(|event| match event {
                 ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
             operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
-        for event in &self.emitted {
+        for event in &self.controller_events {
             let text = |key| self.codec.text(key);
             match event {
                 ControllerEvent::Added(key) => operations.push(json!({ "op": "add", "key": text(*key) })),
@@ -329,18 +335,18 @@ impl Simulation {
                     operations.push(json!({ "op": "forget", "key": text(*key) }));
                     operations.push(json!({ "op": "done", "key": text(*key) }));
                 }
-                ControllerEvent::Reported(error) => reported.push(self.error_text(error)),
+                ControllerEvent::Reported(error) => logged_errors.push(self.error_text(error)),
                 ControllerEvent::Did(_, SyncAction::Records(event)) => events.push(self.render_event(event)),
                 ControllerEvent::Failed(..) | ControllerEvent::Did(..) => {}
             }
         }
-        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
+        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&empty))?;
         check_eq(
             "events",
             &merge_duplicates(events),
-            &sorted(out.get("events").unwrap_or(&none)),
+            &sorted(out.get("events").unwrap_or(&empty)),
         )?;
-        compare_reported(&reported, &strings(out.get("reported").unwrap_or(&none)))?;
+        compare_logged_errors(&logged_errors, &strings(out.get("reported").unwrap_or(&empty)))?;
         if matches!(op(&step["in"]), "sync" | "enqueue" | "work") {
             check_eq(
                 "liveCollisionCount",

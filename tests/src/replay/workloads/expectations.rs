@@ -13,20 +13,20 @@ pub fn replay_expectations(recording: &Value) -> Result<usize, String> {
         store: if recording["tracked"] == true {
             Store::Tracking(TrackingExpectations::default())
         } else {
-            Store::Plain(Expectations::default())
+            Store::Counters(Expectations::default())
         },
         keys: strings(&recording["controllers"]),
         now: Time::START,
     };
     for (number, step) in steps.iter().enumerate() {
-        let at = |difference| format!("step {number}, {}: {difference}", step["do"]);
-        replay.step(step).map_err(at)?;
+        let with_context = |difference| format!("step {number}, {}: {difference}", step["do"]);
+        replay.step(step).map_err(with_context)?;
     }
     Ok(steps.len())
 }
 
 enum Store {
-    Plain(Expectations),
+    Counters(Expectations),
     Tracking(TrackingExpectations),
 }
 
@@ -42,7 +42,7 @@ impl Replay {
         let input = &step["do"];
         let number = |field: &str| input[field].as_i64().unwrap_or(0);
         let key = self.names.intern(input["key"].as_str().unwrap_or_default());
-        let mut pod = |text: &str| {
+        let mut parse_pod_key = |text: &str| {
             let (namespace, name) = text.split_once('/').unwrap_or(("", text));
             PodKey {
                 namespace: self.names.intern(namespace),
@@ -50,16 +50,19 @@ impl Replay {
             }
         };
         let now = self.now;
-        let plain = match &mut self.store {
-            Store::Plain(plain) => plain,
+        let counters = match &mut self.store {
+            Store::Counters(counters) => counters,
             Store::Tracking(tracking) => match op(input) {
                 "expectDeletions" => {
-                    let pods: Vec<PodKey> = strings(&input["keys"]).iter().map(|key| pod(key)).collect();
+                    let pods: Vec<PodKey> = strings(&input["keys"])
+                        .iter()
+                        .map(|key| parse_pod_key(key))
+                        .collect();
                     tracking.expect_deletions(key, pods, now);
                     return self.compare(step);
                 }
                 "deletionObserved" => {
-                    tracking.deletion_observed(key, pod(input["pod"].as_str().unwrap_or_default()));
+                    tracking.deletion_observed(key, parse_pod_key(input["pod"].as_str().unwrap_or_default()));
                     return self.compare(step);
                 }
                 "delete" => {
@@ -70,14 +73,14 @@ impl Replay {
             },
         };
         match op(input) {
-            "expectCreations" => plain.expect_creations(key, number("n"), now),
-            "expectDeletions" => plain.expect_deletions(key, number("n"), now),
-            "set" => plain.set(key, number("add"), number("del"), now),
-            "raise" => drop(plain.raise(key, number("add"), number("del"))),
-            "lower" => drop(plain.lower(key, number("add"), number("del"))),
-            "creationObserved" => drop(plain.creation_observed(key)),
-            "deletionObserved" => drop(plain.deletion_observed(key)),
-            "delete" => drop(plain.delete(key)),
+            "expectCreations" => counters.expect_creations(key, number("n"), now),
+            "expectDeletions" => counters.expect_deletions(key, number("n"), now),
+            "set" => counters.set(key, number("add"), number("del"), now),
+            "raise" => drop(counters.raise(key, number("add"), number("del"))),
+            "lower" => drop(counters.lower(key, number("add"), number("del"))),
+            "creationObserved" => drop(counters.creation_observed(key)),
+            "deletionObserved" => drop(counters.deletion_observed(key)),
+            "delete" => drop(counters.delete(key)),
             "advance" => self.now = now + Duration(number("ns")),
             other => return Err(format!("unknown operation {other}")),
         }
@@ -100,14 +103,15 @@ impl Replay {
 
     fn state(&mut self, key: &str) -> Value {
         let key = self.names.intern(key);
-        let (plain, keys) = match &self.store {
-            Store::Plain(plain) => (plain, None),
+        let (counters, keys) = match &self.store {
+            Store::Counters(counters) => (counters, None),
             Store::Tracking(tracking) => (tracking.counters(), Some(tracking.tracked(key))),
         };
-        let record = plain.get(key).map(
+        let record = counters.get(key).map(
             |record| json!({ "add": record.add, "del": record.del, "ageNs": (self.now - record.set_at).0 }),
         );
-        let mut state = json!({ "record": record, "satisfied": plain.verdict(key, self.now).is_satisfied() });
+        let mut state =
+            json!({ "record": record, "satisfied": counters.verdict(key, self.now).is_satisfied() });
         if let Some(keys) = keys {
             state["keys"] = keys.map_or(Value::Null, |keys| pod_keys(&self.names, keys.iter().copied()));
         }

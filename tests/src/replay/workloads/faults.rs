@@ -15,9 +15,9 @@ pub(super) struct Fault {
     to: Option<u64>,
     pub(super) error: String,
     /// The number of matching calls so far.
-    calls: u64,
+    call_count: u64,
     /// If not empty, only the calls with these numbers fail.
-    listed: Vec<u64>,
+    failing_calls: Vec<u64>,
 }
 
 impl Fault {
@@ -30,15 +30,15 @@ impl Fault {
             from,
             to,
             error: error.to_owned(),
-            calls: 0,
-            listed: Vec::new(),
+            call_count: 0,
+            failing_calls: Vec::new(),
         }
     }
 
-    /// Returns a rule that fails the calls with these numbers.
-    pub(super) fn listed(verb: &str, resource: &str, error: &str, listed: Vec<u64>) -> Fault {
+    /// Returns a fault that fails the calls with these numbers.
+    pub(super) fn failing_calls(verb: &str, resource: &str, error: &str, listed: Vec<u64>) -> Fault {
         Fault {
-            listed,
+            failing_calls: listed,
             ..Fault::new(verb, resource, error, 1, None)
         }
     }
@@ -59,7 +59,7 @@ impl Fault {
     }
 
     /// Counts the call if it matches, and returns whether it must fail.
-    pub(super) fn fires(
+    pub(super) fn should_fail(
         &mut self,
         verb: &str,
         resource: &str,
@@ -73,10 +73,10 @@ impl Fault {
         if !matches {
             return false;
         }
-        self.calls += 1;
-        (self.listed.is_empty() || self.listed.contains(&self.calls))
-            && self.calls >= self.from
-            && self.to.is_none_or(|to| self.calls <= to)
+        self.call_count += 1;
+        (self.failing_calls.is_empty() || self.failing_calls.contains(&self.call_count))
+            && self.call_count >= self.from
+            && self.to.is_none_or(|to| self.call_count <= to)
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::codec::Codec;
 use super::faults::{Fault, fault_error};
-use super::request_bodies::{created_body, format_patch, status_body, updated_body};
+use super::request_bodies::{format_patch, render_create_body, render_status_body, render_update_body};
 use kubeloupe_core::apiserver::{OwnerDirective, OwnerPatch, Request, Response, Verb};
 use kubeloupe_core::object::{
     DeploymentFacts, Facts, Name, Object, ObjectKey, OwnerReference, ReplicaSetFacts, Time,
@@ -22,8 +22,8 @@ pub(super) struct MemoryApi {
     /// The latest resourceVersion.
     pub(super) version: u64,
     /// The number of objects created, from which new UIDs are derived.
-    created: u64,
-    generated_names: u64,
+    created_count: u64,
+    generated_name_count: u64,
 }
 
 impl MemoryApi {
@@ -35,8 +35,8 @@ impl MemoryApi {
             calls: Vec::new(),
             counts: BTreeMap::new(),
             version: 1000,
-            created: 0,
-            generated_names: 0,
+            created_count: 0,
+            generated_name_count: 0,
         }
     }
 
@@ -88,7 +88,7 @@ impl MemoryApi {
         let fault = self.faults.iter_mut().find_map(|fault| {
             let name = codec.cluster.names.text(name);
             fault
-                .fires(verb, &resource, subresource, name)
+                .should_fail(verb, &resource, subresource, name)
                 .then(|| fault.error.clone())
         });
         let response = match fault {
@@ -120,10 +120,10 @@ impl MemoryApi {
                 call["patchType"] = "strategic".into();
             }
             Verb::Create(create) => {
-                call["body"] = created_body(codec, &create.object, create.generate_name, controller_of);
+                call["body"] = render_create_body(codec, &create.object, create.generate_name, controller_of);
             }
-            Verb::Update(object) => call["body"] = updated_body(codec, object),
-            Verb::UpdateStatus(object) => call["body"] = status_body(codec, object),
+            Verb::Update(object) => call["body"] = render_update_body(codec, object),
+            Verb::UpdateStatus(object) => call["body"] = render_status_body(codec, object),
             _ => {}
         }
         match response.as_object() {
@@ -156,16 +156,16 @@ impl MemoryApi {
             object.meta.namespace = target.namespace;
             let name = object.meta.name;
             if name == Name::EMPTY {
-                self.generated_names += 1;
+                self.generated_name_count += 1;
                 let prefix = codec.text(create.generate_name).to_owned();
-                object.meta.name = codec.intern(&format!("{prefix}{:05}", self.generated_names));
+                object.meta.name = codec.intern(&format!("{prefix}{:05}", self.generated_name_count));
             }
             if self.objects.contains_key(&object.key()) {
                 return fault_error(codec, "AlreadyExists", target.kind, name);
             }
             object.meta.generation = 1;
-            self.created += 1;
-            object.meta.uid = codec.intern(&format!("new-{:04}", self.created));
+            self.created_count += 1;
+            object.meta.uid = codec.intern(&format!("new-{:04}", self.created_count));
             object.meta.creation_timestamp = Some(now.as_stored());
             object.meta.resource_version = self.next_version();
             let object = Arc::new(object);
@@ -205,17 +205,17 @@ impl MemoryApi {
                     object.meta.owner_references = references.into();
                 }
             }
-            Verb::Update(sent) | Verb::UpdateStatus(sent) => {
-                let stale = sent.meta.resource_version != stored.meta.resource_version;
-                if stale || sent.meta.uid != stored.meta.uid {
+            Verb::Update(submitted_object) | Verb::UpdateStatus(submitted_object) => {
+                let stale = submitted_object.meta.resource_version != stored.meta.resource_version;
+                if stale || submitted_object.meta.uid != stored.meta.uid {
                     return fault_error(codec, "Conflict", target.kind, target.name);
                 }
                 let is_spec_update = matches!(request.verb, Verb::Update(_));
                 if is_spec_update {
-                    object.meta.labels = sent.meta.labels.clone();
-                    object.meta.owner_references = sent.meta.owner_references.clone();
+                    object.meta.labels = submitted_object.meta.labels.clone();
+                    object.meta.owner_references = submitted_object.meta.owner_references.clone();
                 }
-                match (&stored.facts, &sent.facts) {
+                match (&stored.facts, &submitted_object.facts) {
                     (Facts::ReplicaSet(old), Facts::ReplicaSet(new)) => {
                         let mut facts = ReplicaSetFacts::clone(new);
                         if is_spec_update {

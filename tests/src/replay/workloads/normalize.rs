@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 
 /// Compares logged errors in any order. Only the start of each message is compared, because some of upstream's messages
 /// contain pointers or whole objects.
-pub(super) fn compare_reported(simulated: &[String], recorded: &[String]) -> Result<(), String> {
+pub(super) fn compare_logged_errors(simulated: &[String], recorded: &[String]) -> Result<(), String> {
     const PREFIXES: [&str; 4] = [
         "ReplicaSet has no controller",
         "couldn't get object from tombstone",
@@ -72,9 +72,9 @@ pub(super) fn normalize_calls(calls: Vec<Value>) -> Value {
         rendered.append(deletions);
     };
     let is_claim = |call: &Value| call["verb"] == "patch" || call["verb"] == "get";
-    let claims = calls.iter().take_while(|call| is_claim(call)).count();
+    let claim_count = calls.iter().take_while(|call| is_claim(call)).count();
     let mut calls = calls;
-    let rest = calls.split_off(claims);
+    let rest = calls.split_off(claim_count);
     calls.sort_by_key(|call| {
         let is_patch = call["verb"] == "patch";
         (is_patch, call["name"].as_str().unwrap_or_default().to_owned())

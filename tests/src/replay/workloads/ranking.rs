@@ -11,9 +11,9 @@ use std::sync::Arc;
 /// Compares the computed ranks, the ordering of every pair of pods, and the sorted order. Returns the number of pairs.
 pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
     let mut codec = Codec::new(recording);
-    let pods = read(&mut codec, recording, "pods")?;
-    let related = read(&mut codec, recording, "related")?;
-    let given: Vec<u32> = recording["ranks"]
+    let pods = read_pods(&mut codec, recording, "pods")?;
+    let related = read_pods(&mut codec, recording, "related")?;
+    let recorded_ranks: Vec<u32> = recording["ranks"]
         .as_array()
         .into_iter()
         .flatten()
@@ -31,25 +31,30 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
         sidecar_restarts: true,
         ready,
     };
-    let ranked = |(pod, &rank): (&Arc<Object>, &u32)| RankedPod {
+    let to_ranked_pod = |(pod, &rank): (&Arc<Object>, &u32)| RankedPod {
         pod: pod.clone(),
         rank,
     };
-    let mut ranked: Vec<RankedPod> = pods.iter().zip(&given).map(ranked).collect();
-    let mark = |left: &RankedPod, right: &RankedPod| match ranking.compare(left, right) {
+    let mut ranked_pods: Vec<RankedPod> = pods.iter().zip(&recorded_ranks).map(to_ranked_pod).collect();
+    let ordering_symbol = |left: &RankedPod, right: &RankedPod| match ranking.compare(left, right) {
         Ordering::Less => '<',
         Ordering::Greater => '>',
         Ordering::Equal => '=',
     };
-    let row = |left: &RankedPod| ranked.iter().map(|right| mark(left, right)).collect::<String>();
-    let pairs: Vec<String> = ranked.iter().map(row).collect();
-    check_eq("pairs", &Value::from(pairs), &recording["pairs"])?;
-    let compared = ranked.len() * ranked.len();
-    if let Some(groups) = recording["order"].as_array() {
-        sort(&ranking, &mut ranked);
-        let mut order = ranked
+    let row = |left: &RankedPod| {
+        ranked_pods
             .iter()
-            .map(|ranked| codec.text(ranked.pod.meta.name).to_owned());
+            .map(|right| ordering_symbol(left, right))
+            .collect::<String>()
+    };
+    let pairs: Vec<String> = ranked_pods.iter().map(row).collect();
+    check_eq("pairs", &Value::from(pairs), &recording["pairs"])?;
+    let pair_count = ranked_pods.len() * ranked_pods.len();
+    if let Some(groups) = recording["order"].as_array() {
+        sort(&ranking, &mut ranked_pods);
+        let mut order = ranked_pods
+            .iter()
+            .map(|ranked_pod| codec.text(ranked_pod.pod.meta.name).to_owned());
         for group in groups {
             let mut group = super::strings(group);
             let mut simulated: Vec<String> = order.by_ref().take(group.len()).collect();
@@ -58,14 +63,14 @@ pub fn replay_ranking(recording: &Value) -> Result<usize, String> {
             check_eq("order", &Value::from(simulated), &Value::from(group))?;
         }
     }
-    Ok(compared)
+    Ok(pair_count)
 }
 
-fn read(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc<Object>>, String> {
+fn read_pods(codec: &mut Codec, recording: &Value, list: &str) -> Result<Vec<Arc<Object>>, String> {
     let kind = codec.pods;
     let mut pods = Vec::new();
     for (number, recorded) in recording[list].as_array().into_iter().flatten().enumerate() {
-        let mut pod = Object::clone(&*codec.object(kind, recorded)?);
+        let mut pod = Object::clone(&*codec.parse_object(kind, recorded)?);
         if list == "pods" {
             set_exact_ages(codec, &mut pod, &recording["ages"][number]);
         }

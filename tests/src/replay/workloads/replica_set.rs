@@ -3,7 +3,7 @@
 use super::codec::{Codec, EPOCH};
 use super::expectations::pod_keys;
 use super::memory_api::MemoryApi;
-use super::normalize::{compare_reported, merge_duplicates, normalize_calls, sorted, sorted_strings};
+use super::normalize::{compare_logged_errors, merge_duplicates, normalize_calls, sorted, sorted_strings};
 use super::{check_eq, op, strings};
 use kubeloupe_core::object::{Duration, KindId, Object, Time};
 use kubeloupe_core::queue::QueueConfig;
@@ -21,13 +21,13 @@ pub fn replay_replica_sets(recording: &Value) -> Result<usize, String> {
     let mut simulation = Simulation::new(recording)?;
     let mut calls = 0;
     for (number, step) in steps.iter().enumerate() {
-        let at = |difference| format!("step {number}, {}: {difference}", abbreviated(&step["in"]));
-        calls += simulation.step(step).map_err(at)?;
+        let with_context = |difference| format!("step {number}, {}: {difference}", abbreviate(&step["in"]));
+        calls += simulation.step(step).map_err(with_context)?;
     }
     Ok(calls)
 }
 
-fn abbreviated(step: &Value) -> String {
+fn abbreviate(step: &Value) -> String {
     let text = step.to_string();
     text.chars().take(160).collect()
 }
@@ -39,7 +39,7 @@ pub(super) struct Simulation {
     cache: WorkloadCache,
     controller: ReplicaSetController,
     now: Time,
-    emitted: Vec<ControllerEvent>,
+    controller_events: Vec<ControllerEvent>,
     /// The size of each slow-start batch of pod creations.
     pub(super) batches: Vec<u32>,
 }
@@ -70,14 +70,14 @@ impl Simulation {
             cache: WorkloadCache::default(),
             controller: ReplicaSetController::new(config, QueueConfig::CONTROLLER),
             now: Time::START,
-            emitted: Vec::new(),
+            controller_events: Vec::new(),
             batches: Vec::new(),
             codec,
         };
         let (pods, sets) = (simulation.codec.pods, simulation.codec.replica_sets);
         for (list, kind) in [("pods", pods), ("replicasets", sets)] {
             for recorded in recording["cache"][list].as_array().into_iter().flatten() {
-                let object = simulation.codec.object(kind, recorded)?;
+                let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.store(object);
             }
         }
@@ -88,7 +88,7 @@ impl Simulation {
                 } else {
                     pods
                 };
-                let object = simulation.codec.object(kind, recorded)?;
+                let object = simulation.codec.parse_object(kind, recorded)?;
                 simulation.api.put(object);
             }
         } else {
@@ -127,23 +127,23 @@ impl Simulation {
     /// Runs one sync to completion, bypassing the queue. Returns its error message, if any.
     pub(super) fn sync(&mut self, key: &str) -> Option<String> {
         let key = self.codec.intern(key);
-        let emitted = self
+        let new_events = self
             .controller
             .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-        let sync_result = self.run(emitted);
+        let sync_result = self.run_sync(new_events);
         self.controller.abandon(0);
         sync_result.map(|error| self.error_text(&error))
     }
 
     /// Serves the controller's requests until the sync ends.
-    fn run(&mut self, emitted: Vec<ControllerEvent>) -> Option<SyncError> {
-        let mut emitted = emitted;
+    fn run_sync(&mut self, new_events: Vec<ControllerEvent>) -> Option<SyncError> {
+        let mut new_events = new_events;
         loop {
-            for event in emitted {
+            for event in new_events {
                 match event {
                     ControllerEvent::Did(_, SyncAction::Ends(sync_result)) => return sync_result,
                     ControllerEvent::Did(_, SyncAction::StartsBatch { size, .. }) => self.batches.push(size),
-                    other => self.emitted.push(other),
+                    other => self.controller_events.push(other),
                 }
             }
             let request = self
@@ -152,12 +152,14 @@ impl Simulation {
                 .cloned()
                 .expect("an unfinished sync has a pending request");
             let sets: Vec<Arc<Object>> = self.cache.replica_sets.iter().cloned().collect();
-            let owner = |pod: &Object| {
+            let controller_of = |pod: &Object| {
                 let uid = pod.meta.owner_references.first()?.uid;
                 sets.iter().find(|set| set.meta.uid == uid).cloned()
             };
-            let response = self.api.handle(&mut self.codec, self.now, &request, owner);
-            emitted = self
+            let response = self
+                .api
+                .handle(&mut self.codec, self.now, &request, controller_of);
+            new_events = self
                 .controller
                 .respond(&mut self.codec.cluster, 0, response, self.now);
         }
@@ -165,18 +167,18 @@ impl Simulation {
 
     fn step(&mut self, step: &Value) -> Result<usize, String> {
         let (input, out) = (&step["in"], &step["out"]);
-        self.emitted.clear();
+        self.controller_events.clear();
         self.api.calls.clear();
-        let before = self.expectations();
+        let expectations_before = self.render_expectations();
         let mut sync_result: Option<SyncError> = None;
         let mut idle = false;
         match op(input) {
             "sync" => {
                 let key = self.codec.intern(input["key"].as_str().unwrap_or_default());
-                let emitted = self
-                    .controller
-                    .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
-                sync_result = self.run(emitted);
+                let new_events =
+                    self.controller
+                        .start(&mut self.codec.cluster, &self.cache, 0, key, self.now);
+                sync_result = self.run_sync(new_events);
                 self.controller.abandon(0);
             }
             "work" => match self
@@ -184,10 +186,10 @@ impl Simulation {
                 .take(&mut self.codec.cluster, &self.cache, 0, self.now)
             {
                 None => idle = true,
-                Some((key, emitted)) => {
-                    sync_result = self.run(emitted);
-                    let settled = self.controller.settle(0, key, sync_result.clone(), self.now);
-                    self.emitted.extend(settled);
+                Some((key, new_events)) => {
+                    sync_result = self.run_sync(new_events);
+                    let finish_events = self.controller.finish_sync(0, key, sync_result.clone(), self.now);
+                    self.controller_events.extend(finish_events);
                 }
             },
             "advance" => {
@@ -213,7 +215,7 @@ impl Simulation {
                     .expect_deletions(key, keys, self.now);
             }
             "bookmark" => {
-                let version = self.codec.version(&input["rv"]);
+                let version = self.codec.parse_version(&input["rv"]);
                 match input["store"].as_str() {
                     Some("pods") => self.cache.pods.set_last_seen_version(version),
                     _ => self.cache.replica_sets.set_last_seen_version(version),
@@ -226,14 +228,14 @@ impl Simulation {
                     .objects
                     .retain(|key, _| key.kind != sets || key.name != web);
             }
-            "cacheFromApi" => self.cache_from_api(),
+            "cacheFromApi" => self.rebuild_cache_from_api(),
             event => self.handle_event(event, input)?,
         }
-        self.compare(step, &before, sync_result, idle)?;
+        self.compare(step, &expectations_before, sync_result, idle)?;
         Ok(out["calls"].as_array().map_or(0, Vec::len))
     }
 
-    fn cache_from_api(&mut self) {
+    fn rebuild_cache_from_api(&mut self) {
         let mut cache = WorkloadCache::default();
         std::mem::swap(&mut self.cache, &mut cache);
         for object in self.api.objects.values().cloned().collect::<Vec<_>>() {
@@ -249,8 +251,8 @@ impl Simulation {
         } else {
             (self.codec.replica_sets, "rs", "oldRS")
         };
-        let object = self.object(kind, &input[field])?;
-        let old = self.object(kind, &input[old_field])?;
+        let object = self.parse_optional_object(kind, &input[field])?;
+        let old = self.parse_optional_object(kind, &input[old_field])?;
         let payload = match (input["wrap"].as_str(), object) {
             (Some("tombstone"), Some(object)) => Payload::Tombstone(object),
             (Some("tombstone of another kind"), _) => Payload::ForeignTombstone,
@@ -260,7 +262,7 @@ impl Simulation {
         };
         let is_deletion = event.starts_with("delete");
         if input["cacheUnchanged"] != true
-            && let Some(object) = self.object(kind, &input[field])?
+            && let Some(object) = self.parse_optional_object(kind, &input[field])?
         {
             if is_deletion {
                 self.remove(&object);
@@ -270,26 +272,32 @@ impl Simulation {
         }
         let (cluster, cache) = (&mut self.codec.cluster, &self.cache);
         let controller = &mut self.controller;
-        let emitted = match (event, &payload, old) {
+        let new_events = match (event, &payload, old) {
             ("addPod", Payload::Object(pod), _) => controller.pod_added(cluster, cache, pod),
             ("updatePod", Payload::Object(pod), Some(old)) => {
                 controller.pod_updated(cluster, cache, &old, pod, self.now)
             }
             ("deletePod", payload, _) => controller.pod_deleted(cluster, cache, payload),
-            ("addRS", Payload::Object(set), _) => controller.set_added(cluster, set),
-            ("updateRS", Payload::Object(set), Some(old)) => controller.set_updated(cluster, &old, set),
-            ("deleteRS", payload, _) => controller.set_deleted(cluster, payload),
+            ("addRS", Payload::Object(set), _) => controller.replica_set_added(cluster, set),
+            ("updateRS", Payload::Object(set), Some(old)) => {
+                controller.replica_set_updated(cluster, &old, set)
+            }
+            ("deleteRS", payload, _) => controller.replica_set_deleted(cluster, payload),
             (other, ..) => return Err(format!("unknown operation {other}")),
         };
-        self.emitted.extend(emitted);
+        self.controller_events.extend(new_events);
         Ok(())
     }
 
-    fn object(&mut self, kind: KindId, recorded: &Value) -> Result<Option<Arc<Object>>, String> {
+    fn parse_optional_object(
+        &mut self,
+        kind: KindId,
+        recorded: &Value,
+    ) -> Result<Option<Arc<Object>>, String> {
         if recorded.is_null() {
             return Ok(None);
         }
-        self.codec.object(kind, recorded).map(Some)
+        self.codec.parse_object(kind, recorded).map(Some)
     }
 
     fn pod_key(&mut self, text: &str) -> PodKey {
@@ -314,7 +322,7 @@ impl Simulation {
         )
     }
 
-    fn expectations(&self) -> Value {
+    fn render_expectations(&self) -> Value {
         let store = self.controller.expectations();
         let records = store.counters().records().map(|(key, record)| {
             let mut rendered = json!({
@@ -323,8 +331,8 @@ impl Simulation {
                 "ageNs": (self.now - record.set_at).0,
                 "satisfied": store.counters().verdict(key, self.now).is_satisfied(),
             });
-            if let Some(tracked) = store.tracked(key) {
-                rendered["keys"] = pod_keys(&self.codec.cluster.names, tracked.iter().copied());
+            if let Some(tracked_pods) = store.tracked(key) {
+                rendered["keys"] = pod_keys(&self.codec.cluster.names, tracked_pods.iter().copied());
             }
             (self.codec.text(key).to_owned(), rendered)
         });
@@ -334,17 +342,17 @@ impl Simulation {
     fn compare(
         &mut self,
         step: &Value,
-        before: &Value,
+        expectations_before: &Value,
         sync_result: Option<SyncError>,
         idle: bool,
     ) -> Result<(), String> {
         let out = &step["out"];
-        let none = json!([]);
+        let empty = json!([]);
         let calls = normalize_calls(std::mem::take(&mut self.api.calls));
-        check_eq("calls", &calls, out.get("calls").unwrap_or(&none))?;
-        check_eq("expectations", &self.expectations(), &out["expectations"])?;
+        check_eq("calls", &calls, out.get("calls").unwrap_or(&empty))?;
+        check_eq("expectations", &self.render_expectations(), &out["expectations"])?;
         if let Some(recorded) = out.get("expectationsBefore") {
-            check_eq("expectationsBefore", before, recorded)?;
+            check_eq("expectationsBefore", expectations_before, recorded)?;
         }
         check_eq(
             "queueLen",
@@ -354,15 +362,15 @@ impl Simulation {
         check_eq("idle", &idle.into(), out.get("idle").unwrap_or(&false.into()))?;
         let mut operations = Vec::new();
         let mut events: Vec<Value> = Vec::new();
-        let mut reported = Vec::new();
+        let mut logged_errors = Vec::new();
         if op(&step["in"]) == "work" && !idle {
-            let key = self.emitted.iter().rev().find_map(|event| match event {
+            let key = self.controller_events.iter().rev().find_map(|event| match event {
                 ControllerEvent::Forgot(key) | ControllerEvent::AddedRateLimited { key, .. } => Some(*key),
                 _ => None,
             });
             operations.push(json!({ "op": "get", "key": key.map(|key| self.codec.text(key)) }));
         }
-        for event in &self.emitted {
+        for event in &self.controller_events {
             match event {
                 ControllerEvent::Added(key) => {
                     operations.push(json!({ "op": "add", "key": self.codec.text(*key) }))
@@ -385,7 +393,7 @@ impl Simulation {
                     operations.push(json!({ "op": "done", "key": self.codec.text(*key) }));
                 }
                 ControllerEvent::Did(_, SyncAction::Reports(error)) | ControllerEvent::Reported(error) => {
-                    reported.push(self.error_text(error));
+                    logged_errors.push(self.error_text(error));
                 }
                 ControllerEvent::Failed(key, error) => {
                     let error = if out.get("errorAnyOf").is_some() {
@@ -393,33 +401,33 @@ impl Simulation {
                     } else {
                         self.error_text(error)
                     };
-                    reported.push(format!("sync \"{}\" failed with {error}", self.codec.text(*key)));
+                    logged_errors.push(format!("sync \"{}\" failed with {error}", self.codec.text(*key)));
                 }
                 ControllerEvent::Did(_, SyncAction::Records(event)) => events.push(self.render_event(event)),
                 _ => {}
             }
         }
-        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&none))?;
+        check_eq("queue", &operations.into(), out.get("queue").unwrap_or(&empty))?;
         check_eq(
             "events",
             &merge_duplicates(events),
-            &sorted(out.get("events").unwrap_or(&none)),
+            &sorted(out.get("events").unwrap_or(&empty)),
         )?;
-        compare_reported(&reported, &strings(out.get("reported").unwrap_or(&none)))?;
+        compare_logged_errors(&logged_errors, &strings(out.get("reported").unwrap_or(&empty)))?;
         self.compare_sync_error(step, sync_result)
     }
 
     fn compare_sync_error(&self, step: &Value, sync_result: Option<SyncError>) -> Result<(), String> {
         let out = &step["out"];
         let simulated = sync_result.as_ref().map(|error| self.error_text(error));
-        if let Some(any) = out["errorAnyOf"].as_array() {
+        if let Some(allowed_errors) = out["errorAnyOf"].as_array() {
             let is_listed = simulated
                 .as_ref()
-                .is_some_and(|simulated| any.iter().any(|text| text == simulated));
+                .is_some_and(|simulated| allowed_errors.iter().any(|text| text == simulated));
             return if is_listed {
                 Ok(())
             } else {
-                Err(format!("error {simulated:?} is not one of {any:?}"))
+                Err(format!("error {simulated:?} is not one of {allowed_errors:?}"))
             };
         }
         if op(&step["in"]) != "sync" {

@@ -7,7 +7,7 @@ use kubeloupe_formats::wire;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
-pub(super) fn created_body(
+pub(super) fn render_create_body(
     codec: &Codec,
     object: &Object,
     generate_name: Name,
@@ -26,7 +26,7 @@ pub(super) fn created_body(
         set("labels", codec.string_map(&object.meta.labels));
     }
     if !object.meta.finalizers.is_empty() {
-        set("finalizers", names(codec, &object.meta.finalizers));
+        set("finalizers", render_names(codec, &object.meta.finalizers));
     }
     if !object.meta.owner_references.is_empty() {
         let references = object.meta.owner_references.iter();
@@ -44,7 +44,7 @@ pub(super) fn created_body(
         _ => {
             let controller = controller_of(object);
             if let Some(Facts::ReplicaSet(facts)) = controller.as_deref().map(|set| &set.facts) {
-                let template = codec.template(&facts.spec.template);
+                let template = codec.render_template(&facts.spec.template);
                 if let Some(annotations) = template["metadata"].get("annotations") {
                     set("annotations", annotations.clone());
                 }
@@ -56,7 +56,7 @@ pub(super) fn created_body(
     body
 }
 
-fn names(codec: &Codec, list: &[Name]) -> Value {
+fn render_names(codec: &Codec, list: &[Name]) -> Value {
     list.iter().map(|&name| Value::from(codec.text(name))).collect()
 }
 
@@ -81,18 +81,18 @@ fn replica_set_spec(codec: &Codec, facts: &ReplicaSetFacts, with_template: bool)
         if let Some(selector) = &facts.spec.selector {
             spec["selector"] = wire::selector(&codec.cluster.names, selector);
         }
-        spec["template"] = codec.template(&facts.spec.template);
+        spec["template"] = codec.render_template(&facts.spec.template);
     }
     spec
 }
 
-pub(super) fn updated_body(codec: &Codec, object: &Object) -> Value {
+pub(super) fn render_update_body(codec: &Codec, object: &Object) -> Value {
     let (annotations, spec) = match &object.facts {
         Facts::ReplicaSet(facts) => (&facts.annotations, replica_set_spec(codec, facts, false)),
         Facts::Deployment(facts) => {
             let mut spec = json!({
                 "replicas": facts.spec.replicas,
-                "template": codec.template(&facts.spec.template),
+                "template": codec.render_template(&facts.spec.template),
             });
             if facts.spec.min_ready_seconds != 0 {
                 spec["minReadySeconds"] = facts.spec.min_ready_seconds.into();
@@ -114,7 +114,7 @@ pub(super) fn updated_body(codec: &Codec, object: &Object) -> Value {
     json!({ "metadata": meta, "spec": spec })
 }
 
-pub(super) fn status_body(codec: &Codec, object: &Object) -> Value {
+pub(super) fn render_status_body(codec: &Codec, object: &Object) -> Value {
     let mut status = Map::new();
     let mut set = |key: &str, value: i64| {
         if value != 0 {
@@ -123,34 +123,37 @@ pub(super) fn status_body(codec: &Codec, object: &Object) -> Value {
     };
     let (annotations, conditions) = match &object.facts {
         Facts::ReplicaSet(facts) => {
-            let rendered = &facts.status;
-            set("fullyLabeledReplicas", rendered.fully_labeled_replicas.into());
-            set("readyReplicas", rendered.ready_replicas.into());
-            set("availableReplicas", rendered.available_replicas.into());
-            set("observedGeneration", rendered.observed_generation);
-            status.insert("replicas".to_owned(), rendered.replicas.into());
-            if let Some(terminating) = rendered.terminating_replicas {
+            let set_status = &facts.status;
+            set("fullyLabeledReplicas", set_status.fully_labeled_replicas.into());
+            set("readyReplicas", set_status.ready_replicas.into());
+            set("availableReplicas", set_status.available_replicas.into());
+            set("observedGeneration", set_status.observed_generation);
+            status.insert("replicas".to_owned(), set_status.replicas.into());
+            if let Some(terminating) = set_status.terminating_replicas {
                 status.insert("terminatingReplicas".to_owned(), terminating.into());
             }
-            (&facts.annotations, &rendered.conditions)
+            (&facts.annotations, &set_status.conditions)
         }
         Facts::Deployment(facts) => {
-            let rendered = &facts.status;
-            set("replicas", rendered.replicas.into());
-            set("updatedReplicas", rendered.updated_replicas.into());
-            set("readyReplicas", rendered.ready_replicas.into());
-            set("availableReplicas", rendered.available_replicas.into());
-            set("unavailableReplicas", rendered.unavailable_replicas.into());
-            set("observedGeneration", rendered.observed_generation);
+            let deployment_status = &facts.status;
+            set("replicas", deployment_status.replicas.into());
+            set("updatedReplicas", deployment_status.updated_replicas.into());
+            set("readyReplicas", deployment_status.ready_replicas.into());
+            set("availableReplicas", deployment_status.available_replicas.into());
+            set(
+                "unavailableReplicas",
+                deployment_status.unavailable_replicas.into(),
+            );
+            set("observedGeneration", deployment_status.observed_generation);
             for (key, value) in [
-                ("terminatingReplicas", rendered.terminating_replicas),
-                ("collisionCount", rendered.collision_count),
+                ("terminatingReplicas", deployment_status.terminating_replicas),
+                ("collisionCount", deployment_status.collision_count),
             ] {
                 if let Some(value) = value {
                     status.insert(key.to_owned(), value.into());
                 }
             }
-            (&facts.annotations, &rendered.conditions)
+            (&facts.annotations, &deployment_status.conditions)
         }
         _ => return Value::Null,
     };

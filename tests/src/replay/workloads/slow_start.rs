@@ -15,32 +15,32 @@ pub fn replay_slow_start(recording: &Value) -> Result<usize, String> {
     }
 }
 
-fn number(recording: &Value, field: &str) -> u32 {
+fn u32_field(recording: &Value, field: &str) -> u32 {
     recording[field]
         .as_u64()
         .and_then(|number| number.try_into().ok())
         .unwrap_or(0)
 }
 
-fn fails(fault: &Value, call: u64) -> bool {
-    let listed = fault["failCalls"]
+fn call_fails(fault: &Value, call: u64) -> bool {
+    let is_listed = fault["failCalls"]
         .as_array()
         .into_iter()
         .flatten()
         .any(|number| number == call);
-    listed || fault["failFrom"].as_u64().is_some_and(|from| call >= from)
+    is_listed || fault["failFrom"].as_u64().is_some_and(|from| call >= from)
 }
 
 fn replay_direct_call(recording: &Value) -> Result<usize, String> {
     let fault = &recording["fault"];
-    let mut batches = SlowStart::new(number(recording, "count"), number(recording, "initial"));
+    let mut batches = SlowStart::new(u32_field(recording, "count"), u32_field(recording, "initial"));
     let (mut sizes, mut calls, mut failed) = (Vec::new(), 0_u64, false);
     while batches.batch() > 0 {
         let size = batches.batch();
         sizes.push(size);
         let failures = (0..size).filter(|_| {
             calls += 1;
-            fails(fault, calls)
+            call_fails(fault, calls)
         });
         let failures = u32::try_from(failures.count()).unwrap_or(u32::MAX);
         failed |= failures > 0;
@@ -72,14 +72,14 @@ fn replay_manage_replicas(recording: &Value) -> Result<usize, String> {
     if let Some(from) = fault["failFrom"].as_u64() {
         faults.push(Fault::new("create", "pods", error, from, None));
     }
-    let listed: Vec<u64> = fault["failCalls"]
+    let failing_calls: Vec<u64> = fault["failCalls"]
         .as_array()
         .into_iter()
         .flatten()
         .filter_map(Value::as_u64)
         .collect();
-    if !listed.is_empty() {
-        faults.push(Fault::listed("create", "pods", error, listed));
+    if !failing_calls.is_empty() {
+        faults.push(Fault::failing_calls("create", "pods", error, failing_calls));
     }
     let setup = json!({ "cache": { "replicasets": [set] }, "burst": 500 });
     let mut simulation = Simulation::new(&setup)?;

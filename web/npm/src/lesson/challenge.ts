@@ -118,7 +118,7 @@ export class Challenge {
       this.#fail(error);
       return;
     }
-    const hasChanged = turn.clip.beats.length > 0;
+    const hasChanged = turn.clip.keyframes.length > 0;
     if (turn.output) this.prompt?.print(turn.output, hasChanged);
     this.#enable(turn.canUndo);
     if (!hasChanged) {

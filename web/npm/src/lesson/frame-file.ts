@@ -60,7 +60,7 @@ const group = object({
 });
 const indexes = list(matching(Number.isInteger));
 const moment = { position: between(0, 2 ** 31), seconds: between(0, 1e10) };
-const beat = object({ ...size, ...moment, groups: indexes, millis: between(0, 10_000), elapses: flag });
+const keyframe = object({ ...size, ...moment, groups: indexes, millis: between(0, 10_000), elapses: flag });
 const sheet = { ...size, groups: list(group), frames: list(indexes) };
 const common = {
   title: string,
@@ -73,7 +73,7 @@ const figureFile = object({
   ...common,
   narrow: object(sheet),
   wide: object(sheet),
-  motion: optional(object({ narrow: list(list(beat)), wide: list(list(beat)) })),
+  motion: optional(object({ narrow: list(list(keyframe)), wide: list(list(keyframe)) })),
 });
 
 const index = matching((value) => Number.isInteger(value) && (value as number) >= 0);
@@ -102,7 +102,7 @@ const challenge = object({
   wait: optional(moment.seconds),
 });
 const sceneSheet = optional(
-  object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(beat, 1), 1, MAX_VARIANTS)) }),
+  object({ ...sheet, columns: oneOf(1, 2, 3), scenes: list(list(list(keyframe, 1), 1, MAX_VARIANTS)) }),
 );
 const lessonFile = object({
   ...common,
@@ -130,10 +130,11 @@ function checkDrawings(file: FrameFile, width: Width): string | undefined {
     frame.reduce((sum, index) => sum + (sizes[index] ?? Infinity), 0) <= MAX_SHAPES_PER_FRAME;
   if (sheet.frames.length !== file.frames.length || !sheet.frames.every(fits)) return `.${width}.frames`;
   if (!file.lesson) {
-    return file.motion?.[width].flat().some((beat) => !fits(beat.groups)) ? `.motion.${width}` : undefined;
+    return file.motion?.[width].flat().some((keyframe) => !fits(keyframe.groups)) ? `.motion.${width}` : undefined;
   }
   const scenes = sheet.scenes ?? [];
-  const isValid = scenes.length === file.lesson.scenes.length && scenes.flat(2).every((beat) => fits(beat.groups));
+  const isValid =
+    scenes.length === file.lesson.scenes.length && scenes.flat(2).every((keyframe) => fits(keyframe.groups));
   return isValid ? undefined : `.${width}.scenes`;
 }
 

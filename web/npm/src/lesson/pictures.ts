@@ -75,11 +75,11 @@ export class Pictures {
   /** Scales the pictures to their space. */
   fit(): void {
     const { clips, sideBySide } = this.#showing;
-    const beats = clips.flatMap(({ beats }) => beats.slice(-1));
+    const keyframes = clips.flatMap(({ keyframes }) => keyframes.slice(-1));
     const columns = this.#columns.length;
     const [width, height] = [
-      Math.max(...beats.map((beat) => beat.width)),
-      Math.max(...beats.map((beat) => beat.height)),
+      Math.max(...keyframes.map((keyframe) => keyframe.width)),
+      Math.max(...keyframes.map((keyframe) => keyframe.height)),
     ];
     if (this.#fills) {
       const across = (this.element.clientWidth - 16 - (columns - 1) * COLUMN_GAP) / columns / width;
@@ -100,7 +100,7 @@ export class Pictures {
   #showTab(tab: number): void {
     const { clips, onProgress } = this.#showing;
     this.#tab = tab;
-    const stills = clips.map(({ groups, beats }) => ({ groups, beats: blendTo(beats) }));
+    const stills = clips.map(({ groups, keyframes }) => ({ groups, keyframes: blendTo(keyframes) }));
     this.#play(stills, (progress) => progress || onProgress?.());
   }
 
@@ -115,7 +115,7 @@ export class Pictures {
     for (const [tab, element] of [...this.#tabs.children].entries()) element.ariaPressed = String(tab === this.#tab);
     this.fit();
     const start = this.#end;
-    this.#end = clips[this.#tab]?.beats.at(-1);
+    this.#end = clips[this.#tab]?.keyframes.at(-1);
     let moving = shown.length;
     this.#columns.forEach(({ element, label, stage }, column) => {
       const variant = shown[column] ?? 0;
@@ -147,14 +147,14 @@ export class Pictures {
 }
 
 /** Makes the largest group of each subject a button, and no other group, whatever the file says. */
-function withControls({ groups, beats }: Clip, subjects: readonly (string | undefined)[]): Clip {
+function withControls({ groups, keyframes }: Clip, subjects: readonly (string | undefined)[]): Clip {
   const area = (group: Group) => bounds(group).width * bounds(group).height;
-  const drawn = beats.at(-1)?.groups.flatMap((index) => groups[index] ?? []) ?? [];
+  const drawn = keyframes.at(-1)?.groups.flatMap((index) => groups[index] ?? []) ?? [];
   const candidates = drawn.filter(({ subject }) => subject !== undefined && subjects.includes(subject));
   const keys = new Map(candidates.sort((a, b) => area(a) - area(b)).map(({ subject, key }) => [subject, key]));
   const mark = (group: Group): Group => {
     const control = keys.get(group.subject) === group.key ? group.subject : undefined;
     return control || group.control || group.handle ? { ...group, control, handle: false } : group;
   };
-  return { groups: groups.map(mark), beats };
+  return { groups: groups.map(mark), keyframes };
 }

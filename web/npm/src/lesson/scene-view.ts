@@ -60,7 +60,10 @@ export class SceneView {
     const reserved = sheet.height + (script.variants?.[1] ? LABELS_HEIGHT : 0);
     view.pictures.element.style.setProperty("--sheet-height", `${reserved}px`);
     if (!challenge?.isRunning) {
-      const clips = motions.map((beats) => ({ groups: sheet.groups, beats: animates ? beats : blendTo(beats) }));
+      const clips = motions.map((keyframes) => ({
+        groups: sheet.groups,
+        keyframes: animates ? keyframes : blendTo(keyframes),
+      }));
       const options = scene.options?.filter((option) => !heading || option !== route.buttonOption) ?? [];
       const choices = options.map((option) => ({
         ...option,

@@ -1,5 +1,5 @@
 // Gives figures and lessons one form: a script of scenes, and a sheet of pictures for each width.
-import type { Beat, Sheet } from "../figure-types.js";
+import type { Keyframe, Sheet } from "../figure-types.js";
 import type { FrameFile, RichText, SceneSheet, Script, Width } from "./types.js";
 
 /** The time to blend two pictures that have no motion between them. */
@@ -30,6 +30,6 @@ export function sheetOf(file: FrameFile, width: Width): SceneSheet | undefined {
   return { ...sheet, columns: 1, scenes };
 }
 
-/** One beat that leads straight to the last picture of a motion. */
-export const blendTo = (beats: readonly Beat[], millis = BLEND_MS): Beat[] =>
-  beats.slice(-1).map((beat) => ({ ...beat, millis, elapses: false }));
+/** One keyframe that leads straight to the last picture of a motion. */
+export const blendTo = (keyframes: readonly Keyframe[], millis = BLEND_MS): Keyframe[] =>
+  keyframes.slice(-1).map((keyframe) => ({ ...keyframe, millis, elapses: false }));

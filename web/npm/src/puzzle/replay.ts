@@ -81,7 +81,7 @@ export class Replay {
     this.#isPlaying &&= played < count;
     if (this.#isPlaying) {
       const readingMs = caption.length * CHARACTER_MS[lang === "en" ? "en" : "zh"];
-      const motionMs = turn.clip.beats.reduce((sum, { millis }) => sum + millis, 0);
+      const motionMs = turn.clip.keyframes.reduce((sum, { millis }) => sum + millis, 0);
       this.#timer = window.setTimeout(() => this.#seek(played + 1), MOVE_MS + Math.max(readingMs, motionMs));
     }
     this.#onUpdate();

@@ -33,7 +33,7 @@ export class Scene {
     this.#layout = this.#measure();
     this.#shown = [program, moves];
     const turn = this.#puzzle.play(program, moves, this.#layout);
-    this.#picture.play(animates ? turn.clip : { ...turn.clip, beats: blendTo(turn.clip.beats) });
+    this.#picture.play(animates ? turn.clip : { ...turn.clip, keyframes: blendTo(turn.clip.keyframes) });
     return turn;
   }
 

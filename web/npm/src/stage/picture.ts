@@ -1,5 +1,5 @@
 // Plays motion. The app, lessons and figures all use this class.
-import type { Beat, Clip, Drawing, Group } from "../figure-types.js";
+import type { Clip, Drawing, Group, Keyframe } from "../figure-types.js";
 import { atRest, blend, type Sprite } from "./blend.js";
 import { createSvg, drawGroup, update } from "./svg.js";
 
@@ -17,7 +17,7 @@ export interface Layer {
 
 export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-const drawingOf = (clip: Clip, { width, height, groups }: Beat): Drawing => ({
+const drawingOf = (clip: Clip, { width, height, groups }: Keyframe): Drawing => ({
   width,
   height,
   groups: groups.flatMap((index) => clip.groups[index] ?? []),
@@ -44,7 +44,7 @@ export class Picture {
    * `onProgress` is called in every frame, and with `undefined` at the end.
    */
   play(clip: Clip, start?: Progress, onProgress: (progress?: Progress) => void = () => {}): void {
-    const [initial, last] = [this.#drawing, clip.beats.at(-1)];
+    const [initial, last] = [this.#drawing, clip.keyframes.at(-1)];
     if (!last) return;
     const final = drawingOf(clip, last);
     this.#drawing = final;
@@ -52,7 +52,11 @@ export class Picture {
       this.stop();
       onProgress(undefined);
     };
-    if (initial?.width !== final.width || prefersReducedMotion() || clip.beats.every(({ millis }) => millis === 0)) {
+    if (
+      initial?.width !== final.width ||
+      prefersReducedMotion() ||
+      clip.keyframes.every(({ millis }) => millis === 0)
+    ) {
       finish();
       return;
     }
@@ -63,21 +67,21 @@ export class Picture {
     let sprites: ((progress: number) => Sprite[]) | undefined;
     const tick = () => {
       const now = performance.now();
-      let beat = clip.beats[index];
-      while (beat && now - since >= beat.millis) {
-        since += beat.millis;
+      let keyframe = clip.keyframes[index];
+      while (keyframe && now - since >= keyframe.millis) {
+        since += keyframe.millis;
         sprites = undefined;
-        beat = clip.beats[++index];
+        keyframe = clip.keyframes[++index];
       }
-      if (!beat) return finish();
-      const previous = clip.beats[index - 1];
-      sprites ??= blend(previous ? drawingOf(clip, previous) : initial, drawingOf(clip, beat), beat.elapses);
-      const t = (now - since) / beat.millis;
-      this.#render(beat, sprites(t));
-      const { position, seconds } = previous ?? start ?? beat;
+      if (!keyframe) return finish();
+      const previous = clip.keyframes[index - 1];
+      sprites ??= blend(previous ? drawingOf(clip, previous) : initial, drawingOf(clip, keyframe), keyframe.elapses);
+      const t = (now - since) / keyframe.millis;
+      this.#render(keyframe, sprites(t));
+      const { position, seconds } = previous ?? start ?? keyframe;
       onProgress({
-        position: position + (beat.position - position) * t,
-        seconds: seconds + (beat.seconds - seconds) * t,
+        position: position + (keyframe.position - position) * t,
+        seconds: seconds + (keyframe.seconds - seconds) * t,
       });
       this.#frame = requestAnimationFrame(tick);
     };

@@ -1,7 +1,7 @@
 //! Translates a forecast into the painter's marks.
 
 use crate::cluster::{Catalog, Mark, Outcomes};
-use kubeloupe_core::analyse::{Fate, Verdict};
+use kubeloupe_core::analyse::{ObjectOutcome, Verdict};
 use kubeloupe_core::object::Name;
 use kubeloupe_engine::figure::Forecast;
 
@@ -16,12 +16,14 @@ pub fn forecast_of(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> Option<
             )
     });
     Some(match verdict.fate {
-        Fate::Deleted if verdict.anyway => Forecast::DeletedAnyway,
-        Fate::Deleted => Forecast::Deleted,
-        Fate::Stuck | Fate::Uncollectable | Fate::Deleting => Forecast::Stuck,
-        Fate::Orphaned if keeps_an_owner => Forecast::LosesOwner,
-        Fate::Orphaned => Forecast::Orphaned,
-        Fate::Kept | Fate::Created | Fate::Changed | Fate::Untouched => return None,
+        ObjectOutcome::Deleted if verdict.anyway => Forecast::DeletedRegardless,
+        ObjectOutcome::Deleted => Forecast::Deleted,
+        ObjectOutcome::Stuck | ObjectOutcome::Uncollectable | ObjectOutcome::Deleting => Forecast::Stuck,
+        ObjectOutcome::Orphaned if keeps_an_owner => Forecast::LosesOwner,
+        ObjectOutcome::Orphaned => Forecast::Orphaned,
+        ObjectOutcome::Kept | ObjectOutcome::Created | ObjectOutcome::Changed | ObjectOutcome::Untouched => {
+            return None;
+        }
     })
 }
 
@@ -40,7 +42,7 @@ pub fn destroys_data(catalog: &Catalog, outcomes: &Outcomes, uid: Name) -> bool 
 pub fn destroyed_volumes(outcomes: &Outcomes) -> usize {
     outcomes
         .impact
-        .caused()
+        .relevant_verdicts()
         .filter(|verdict| verdict.destroys_data())
         .count()
 }

@@ -9,7 +9,7 @@ use crate::cluster::{Catalog, ObjectId, Outcomes, Source};
 use crate::state::{DeletionSession, Frame};
 use crate::store::Stores;
 use kubeloupe_core::object::{Name, Time};
-use kubeloupe_engine::figure::{DeletionPicture, Marks, Playback, Step, Viewport};
+use kubeloupe_engine::figure::{DeletionPicture, Overlays, Playback, Step, Viewport};
 use kubeloupe_engine::picture::{Clip, Rect, Transition};
 use kubeloupe_formats::text::Lang;
 use std::rc::Rc;
@@ -138,7 +138,7 @@ impl Presenter {
         };
         // Boxes stay in place while the user draws, so a new dependent can be beside its owner.
         if self.position == 0 && position > 0 {
-            self.painter.tidy();
+            self.painter.reset_misplaced_layout();
         }
         (self.layout, self.position, self.revision, self.pending) = (layout, position, revision, motion);
         if !matches!(self.picture.content, Content::Objects | Content::Canvas) {
@@ -215,7 +215,7 @@ impl Presenter {
                 self.picture.content = Content::Canvas;
             }
         }
-        let marks = Marks {
+        let marks = Overlays {
             forecast: (position == 0).then_some(&forecast as &dyn Fn(Name) -> _),
             destroys_data: Some(&destroys_data),
             selected: self.focus.selected,
@@ -237,7 +237,7 @@ impl Presenter {
         match motion {
             Motion::Jump(transition) if inputs.frame.is_none() => stores
                 .cluster
-                .with_initial_world(|world| jump(Step::before(world), transition)),
+                .with_initial_world(|world| jump(Step::before_playback(world), transition)),
             Motion::Jump(transition) => stores
                 .playback
                 .with_run(|run| jump(Playback::step(run), transition)),
@@ -255,7 +255,7 @@ impl Playback for DeletionSession {
     }
 
     fn step(&self) -> Step<'_> {
-        Step::of(self, self.key_steps(), self.origin())
+        Step::from_run(self, self.key_steps(), self.origin())
     }
 }
 

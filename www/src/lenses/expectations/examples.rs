@@ -62,7 +62,7 @@ pub fn examples_menu(handle: &Handle, cluster: &SetList, on_more: Callback<()>, 
             }
         }
     };
-    let presets = Example::of(Lens::Expectations).map(|Example { name: slug, .. }| {
+    let presets = Example::for_lens(Lens::Expectations).map(|Example { name: slug, .. }| {
         item(
             tr!(lang, ex_preset_title, slug = slug),
             LensSource::Preset(slug.to_owned()),

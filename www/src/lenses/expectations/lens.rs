@@ -161,7 +161,7 @@ fn use_clip(motion: &Rc<Motion>, viewport: Option<Viewport>, lang: Lang) -> Opti
         ExpectationsPicture {
             viewport: viewport?,
             lang,
-            sets: 1,
+            min_replica_sets: 1,
         },
     );
     let (position, scenes) = motion.end();

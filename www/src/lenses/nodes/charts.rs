@@ -84,7 +84,7 @@ pub fn chart_data(lang: Lang, state: &NodesState) -> ChartData {
     );
     let mut plots = vec![
         plot("ready", tr!(lang, nodes_chart_ready), Unit::Percent, |zone| {
-            zone.counts.ready as f64 / zone.counts.existing.max(1) as f64
+            zone.counts.ready as f64 / zone.counts.total.max(1) as f64
         }),
         plot("state", tr!(lang, nodes_chart_state), states, |zone| {
             STATES.iter().position(|state| state.0 == zone.state).unwrap_or(0) as f64

@@ -91,7 +91,7 @@ pub fn outcome(lang: Lang, history: &NodeHistory) -> String {
             evicted.push(zone.name(lang));
         } else if history
             .zone_samples(index)
-            .any(|(_, zone)| zone.counts.ready < zone.counts.existing)
+            .any(|(_, zone)| zone.counts.ready < zone.counts.total)
         {
             spared.push(zone.name(lang));
         }

@@ -36,7 +36,7 @@ fn findings_and_forecasts_equal_those_of_the_cli() {
     use kubeloupe_formats::Source as File;
     use kubeloupe_formats::diagnosis::Findings;
     use kubeloupe_formats::dump::{Options, read_dump};
-    use kubeloupe_formats::forecast::{Forecaster, built_in, impact_json};
+    use kubeloupe_formats::forecast::{Forecaster, built_in_cluster, impact_json};
     let dumps = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/dumps/");
     for (name, questions) in [
         (
@@ -50,7 +50,7 @@ fn findings_and_forecasts_equal_those_of_the_cli() {
     ] {
         let bytes = std::fs::read(format!("{dumps}{name}")).unwrap();
         let file = File { name, bytes: &bytes };
-        let mut cluster = built_in(37);
+        let mut cluster = built_in_cluster(37);
         let dump = read_dump(&[file], &mut cluster, &Options::default()).unwrap();
         let forecaster = Forecaster::of_dump(
             cluster,
@@ -102,7 +102,7 @@ fn findings_and_forecasts_equal_those_of_the_cli() {
 
 #[test]
 fn recent_deletion_is_not_stuck() {
-    use kubeloupe_core::analyse::Fate;
+    use kubeloupe_core::analyse::ObjectOutcome;
     let dump = include_bytes!("../../../../tests/dumps/stuck-states/mid-deletion-8s.json.gz");
     let workspace = open(Inputs::one("dump", &dump[..]));
     let mut run = ImpactRun::new(workspace.forecast(&[], Cascade::Background));
@@ -110,14 +110,14 @@ fn recent_deletion_is_not_stuck() {
         .flatten()
         .next()
         .unwrap();
-    let fates: Vec<Fate> = outcomes
+    let fates: Vec<ObjectOutcome> = outcomes
         .impact
         .forecast
         .verdicts
         .iter()
         .map(|verdict| verdict.fate)
         .collect();
-    assert!(fates.contains(&Fate::Deleting) && !fates.contains(&Fate::Stuck));
+    assert!(fates.contains(&ObjectOutcome::Deleting) && !fates.contains(&ObjectOutcome::Stuck));
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn preview_starts_from_the_shown_step() {
     play_to_end(&mut workspace);
     let deleted = |workspace: &mut Workspace, from_position| {
         let (start, question) = workspace.preview_start(web, from_position).unwrap();
-        let mut run = ImpactRun::new(start.with_question(question));
+        let mut run = ImpactRun::new(start.with_query(question));
         let outcomes = std::iter::repeat_with(|| workspace.advance(&mut run, 64))
             .flatten()
             .next();

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::text::explain;
-use kubeloupe_core::analyse::{Fate, Impact};
+use kubeloupe_core::analyse::{Impact, ObjectOutcome};
 use kubeloupe_core::controllers::ControllerSet;
 use kubeloupe_formats::forecast::{Summary, impact_json};
 use std::collections::BTreeSet;
@@ -26,7 +26,7 @@ fn find(workspace: &Workspace, kind: &str, prefix: &str) -> ObjectId {
         .expect(prefix)
 }
 
-fn uids(impact: &Impact, fate: Fate) -> BTreeSet<&str> {
+fn uids(impact: &Impact, fate: ObjectOutcome) -> BTreeSet<&str> {
     let verdicts = impact.forecast.verdicts.iter().filter(|one| one.fate == fate);
     verdicts
         .map(|one| impact.cluster.names.text(one.object.meta.uid))
@@ -39,7 +39,7 @@ fn selected_controllers_decide_whether_volumes_are_destroyed() {
     let redis = find(&workspace, "StatefulSet", "redis");
     let impact = forecast(&workspace, redis, Cascade::Background).impact;
     let reasons: Vec<_> = impact
-        .caused()
+        .relevant_verdicts()
         .filter(|one| one.destroys_data())
         .map(|one| explain(Lang::En, &impact.cluster.names, main_reason(one).unwrap()))
         .collect();
@@ -70,7 +70,7 @@ fn playback_creates_the_forecast_objects_and_a_link_replays_it() {
         .map(|id| catalog.text(catalog.get(id).identity.uid))
         .collect();
     assert!(!created.is_empty());
-    assert_eq!(created, uids(&outcomes.impact, Fate::Created));
+    assert_eq!(created, uids(&outcomes.impact, ObjectOutcome::Created));
     assert!((0..workspace.run().unwrap().length()).any(|step| {
         narrate(&seek(&mut workspace, step), Lang::En, true)
             .text
@@ -98,7 +98,7 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
         let target = find(&workspace, kind, name);
         assert_eq!(workspace.source().catalog.is_implied(target), kind == "Namespace");
         let expected = forecast(&workspace, target, Cascade::Background).impact;
-        assert!(uids(&expected, Fate::Deleted).len() > 3);
+        assert!(uids(&expected, ObjectOutcome::Deleted).len() > 3);
         let text = scenario(workspace.source(), &[target], Cascade::Background).to_string();
 
         let Some(DetectedScenario::Deletion(shared)) =
@@ -120,7 +120,10 @@ fn export_gives_the_same_outcome_when_reopened_or_run() {
         };
         let mut played = open_scenario(scenario_file);
         let run = &played.open_scenario().unwrap().outcomes.impact;
-        assert_eq!(uids(run, Fate::Deleted), uids(&expected, Fate::Deleted));
+        assert_eq!(
+            uids(run, ObjectOutcome::Deleted),
+            uids(&expected, ObjectOutcome::Deleted)
+        );
         play_to_end(&mut played);
         assert_eq!(digest(&played), run.forecast.digest);
     }

@@ -5,7 +5,7 @@ use crate::cluster::{ObjectId, Outcomes};
 use crate::state::{IndexedFindings, UserAction};
 use kubeloupe_core::Set;
 use kubeloupe_core::analyse::diagnosis::Coverage;
-use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastRun, ImpactRun, Question};
+use kubeloupe_core::analyse::{Cascade, ForecastLimits, ForecastQuery, ForecastRun, ImpactRun};
 use kubeloupe_core::job::Pace;
 use kubeloupe_core::object::Name;
 use kubeloupe_core::sim::World;
@@ -46,7 +46,7 @@ impl Workspace {
 
     /// Starts a forecast. Without targets, it is the run for the baseline.
     pub fn forecast(&self, targets: &[ObjectId], cascade: Cascade) -> ForecastRun {
-        self.start.with_question(self.question(targets, cascade))
+        self.start.with_query(self.question(targets, cascade))
     }
 
     /// A forecast that deletes nothing, from the shown step or the initial state, and the question that deletes `target`.
@@ -54,7 +54,7 @@ impl Workspace {
         &mut self,
         target: ObjectId,
         from_position: bool,
-    ) -> Option<(ForecastRun, Question)> {
+    ) -> Option<(ForecastRun, ForecastQuery)> {
         UserAction::key(&self.source, target).ok()?;
         self.return_to_position();
         let start = if from_position {
@@ -117,12 +117,12 @@ impl Workspace {
         self.findings.as_ref()
     }
 
-    pub(super) fn question(&self, targets: &[ObjectId], cascade: Cascade) -> Question {
+    pub(super) fn question(&self, targets: &[ObjectId], cascade: Cascade) -> ForecastQuery {
         let catalog = &self.source.catalog;
         let keys = targets
             .iter()
             .filter_map(|&id| catalog.get(id).object.as_ref().map(|object| object.key()));
-        Question {
+        ForecastQuery {
             delete: keys.collect(),
             cascade,
         }
@@ -130,7 +130,7 @@ impl Workspace {
 }
 
 pub(super) fn without_deletion(world: World, assumed_owners: Set<Name>) -> ForecastRun {
-    let question = Question {
+    let question = ForecastQuery {
         delete: Vec::new(),
         cascade: Cascade::ApiDefault,
     };

@@ -47,7 +47,7 @@ impl RevisedForecast {
     }
 
     fn data_loss(&self, lang: Lang) -> Option<String> {
-        let verdicts = self.outcomes.impact.caused();
+        let verdicts = self.outcomes.impact.relevant_verdicts();
         let destroyed = verdicts.filter(|verdict| verdict.destroys_data()).count();
         (destroyed > 0).then(|| tr!(lang, findings_after_data_loss, count = destroyed))
     }
@@ -86,7 +86,7 @@ impl RevisionRun {
         }
         let diagnosis = self.diagnosis.get_or_insert_with(|| {
             let end = ForecastRun::from_now(self.replay.world().clone(), workspace.assumed_owners.clone());
-            DiagnosisRun::after(end, &self.original.findings)
+            DiagnosisRun::from_earlier_findings(end, &self.original.findings)
         });
         let catalog = &workspace.source().catalog;
         let indexed = IndexedFindings::new(catalog, diagnosis.advance(steps.into())?);

@@ -34,7 +34,7 @@ pub(super) const READS: &[&str] = &[
 ];
 
 /// The objects whose removal can let Argo CD finish deleting `object`.
-pub(super) fn awaited(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
+pub(super) fn awaited_keys(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<ObjectKey> {
     let objects = inventory(cx, object).map(|inventory| {
         let exempt = inventory.exemptions.into_iter().flat_map(|(_, objects)| objects);
         exempt.chain(inventory.objects).map(Object::key).collect()
@@ -45,7 +45,7 @@ pub(super) fn awaited(cx: &mut ReconcileContext<'_>, object: &Object) -> Vec<Obj
 /// What Argo CD deletes when it finalizes `object`, or `None` if the object does not have Argo CD's finalizer.
 pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> Option<Inventory<'a>> {
     let mut finalizers = object.meta.finalizers.iter();
-    let policy = match finalizers.find_map(|one| cx.text(*one).strip_prefix(FINALIZER))? {
+    let policy = match finalizers.find_map(|finalizer| cx.text(*finalizer).strip_prefix(FINALIZER))? {
         "/background" => Policy::Background,
         _ => Policy::Foreground,
     };
@@ -69,7 +69,7 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
 }
 
 /// Removes all owner references of an ApplicationSet's Applications.
-pub(super) fn release(cx: &mut ReconcileContext<'_>, applications: &[&Object]) {
+pub(super) fn orphan_applications(cx: &mut ReconcileContext<'_>, applications: &[&Object]) {
     for application in applications {
         let patch = Patch {
             owner_references: Some(OwnerPatch::Replace(List::EMPTY)),
@@ -97,33 +97,36 @@ fn application_inventory<'a>(
     };
 
     let options = items(&spec["syncPolicy"]["syncOptions"]).iter().map(text);
-    let mut default = delete_option(options);
-    let reads_default = default.and_then(|_| has_application_options(cx));
-    default = default.filter(|_| reads_default != Some(false));
+    let mut default_option = delete_option(options);
+    let supports_default_option = default_option.and_then(|_| supports_application_delete_option(cx));
+    default_option = default_option.filter(|_| supports_default_option != Some(false));
     let mut needs_approval = false;
-    let mut by_default = Vec::new();
+    let mut kept_by_default_option = Vec::new();
     inventory.objects.retain(|&object| {
         let annotations = &cx.fields(object)["metadata"]["annotations"];
-        let own = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
+        let object_option = delete_option(text(&annotations[SYNC_OPTIONS]).split(','));
         let mut policies = text(&annotations[HELM_POLICY]).split(',');
-        if own == Some("false") || cx.is(object.kind, CRD) || policies.any(|one| one.trim() == "keep") {
+        if object_option == Some("false")
+            || cx.is(object.kind, CRD)
+            || policies.any(|helm_policy| helm_policy.trim() == "keep")
+        {
             return false;
         }
-        let option = own.or(default);
+        let option = object_option.or(default_option);
         needs_approval |= option == Some("confirm") && !object.meta.is_deleting();
-        by_default.extend((option == Some("false")).then_some(object));
+        kept_by_default_option.extend((option == Some("false")).then_some(object));
         option != Some("false")
     });
-    if reads_default.is_none() && !by_default.is_empty() {
+    if supports_default_option.is_none() && !kept_by_default_option.is_empty() {
         inventory
             .exemptions
-            .push((Exemption::ApplicationOption, by_default));
+            .push((Exemption::ApplicationOption, kept_by_default_option));
     }
 
     for resource in items(&fields["status"]["resources"]) {
         if resource["requiresDeletionConfirmation"] == true {
             let key = key_of(cx, resource);
-            needs_approval |= !is_local || inventory.objects.iter().any(|one| Some(one.key()) == key);
+            needs_approval |= !is_local || inventory.objects.iter().any(|object| Some(object.key()) == key);
         }
     }
     // An approval must be newer than `deletionTimestamp`, so it counts only if the Application was already
@@ -152,31 +155,36 @@ fn managed_objects<'a>(
 ) -> Inventory<'a> {
     let resources = items(&fields["status"]["resources"]).iter();
     let mut entries: Vec<_> = resources.map(|resource| key_of(cx, resource)).collect();
-    let is_unlisted = entries.is_empty();
+    let has_no_resource_list = entries.is_empty();
 
     // The `tracking-id` annotation includes the Application's namespace only if Argo CD runs in a different namespace.
     let (namespace, name) = (application.meta.namespace, application.meta.name);
-    let qualified = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
+    let qualified_name = cx.name(&format!("{}_{}", cx.text(namespace), cx.text(name)));
     let is_outside_argo_namespace = fields["status"]["controllerNamespace"]
         .as_str()
-        .is_some_and(|own| own != cx.text(namespace));
-    let ids = &[qualified, name][..2 - usize::from(is_outside_argo_namespace)];
-    let listed: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
+        .is_some_and(|argo_namespace| argo_namespace != cx.text(namespace));
+    let ids = &[qualified_name, name][..2 - usize::from(is_outside_argo_namespace)];
+    let listed_keys: crate::Set<ObjectKey> = entries.iter().flatten().copied().collect();
     for id in ids {
         let tracked = tracked_objects(cx).get(id).into_iter().flatten();
-        entries.extend(tracked.filter(|key| !listed.contains(*key)).map(|key| Some(*key)));
+        entries.extend(
+            tracked
+                .filter(|key| !listed_keys.contains(*key))
+                .map(|key| Some(*key)),
+        );
     }
 
-    let mut inventory = Inventory::of(cx, application, policy, &entries);
-    inventory.incomplete |= is_unlisted;
+    let mut inventory = Inventory::from_entries(cx, application, policy, &entries);
+    inventory.incomplete |= has_no_resource_list;
     inventory.objects.retain(|object| {
-        object.meta.owner_references.is_empty() && tracked_by(cx, object).is_none_or(|id| ids.contains(&id))
+        object.meta.owner_references.is_empty()
+            && tracking_application(cx, object).is_none_or(|id| ids.contains(&id))
     });
     inventory
 }
 
 /// The Application that the object's tracking id names.
-fn tracked_by(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
+fn tracking_application(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
     // Most objects have no tracking id, and need not be parsed.
     let json = cx.cluster.names.fields(object.meta.uid)?;
     json.contains(TRACKING_ID).then_some(())?;
@@ -186,16 +194,16 @@ fn tracked_by(cx: &mut ReconcileContext<'_>, object: &Object) -> Option<Name> {
 }
 
 fn tracked_objects<'s>(cx: &'s mut ReconcileContext<'_>) -> &'s Map<Name, Vec<ObjectKey>> {
-    if cx.tracked.is_none() {
+    if cx.argo_tracked_objects.is_none() {
         let mut tracked: Map<Name, Vec<ObjectKey>> = Map::default();
         for object in cx.objects() {
-            if let Some(application) = tracked_by(cx, object) {
+            if let Some(application) = tracking_application(cx, object) {
                 tracked.entry(application).or_default().push(object.key());
             }
         }
-        *cx.tracked = Some(tracked);
+        *cx.argo_tracked_objects = Some(tracked);
     }
-    cx.tracked.get_or_insert_default()
+    cx.argo_tracked_objects.get_or_insert_default()
 }
 
 fn key_of(cx: &mut ReconcileContext<'_>, resource: &Value) -> Option<ObjectKey> {
@@ -208,12 +216,13 @@ fn delete_option<'t>(mut options: impl Iterator<Item = &'t str>) -> Option<&'t s
 
 /// Whether Argo CD honours `Delete=` in an Application's sync options, as it does from 3.4. `None` if Argo CD's
 /// application controller is not found or has no version label.
-fn has_application_options(cx: &ReconcileContext<'_>) -> Option<bool> {
+fn supports_application_delete_option(cx: &ReconcileContext<'_>) -> Option<bool> {
     let workloads = cx
         .list_including_deleted(STATEFUL_SET, None)
         .chain(cx.list_including_deleted(DEPLOYMENT, None));
-    let mut controllers = workloads
-        .filter(|one| cx.label(one, "app.kubernetes.io/name") == Some("argocd-application-controller"));
+    let mut controllers = workloads.filter(|workload| {
+        cx.label(workload, "app.kubernetes.io/name") == Some("argocd-application-controller")
+    });
     let version = cx.label(controllers.next()?, "app.kubernetes.io/version")?;
     let mut numbers = version.trim_start_matches('v').split('.').map(str::parse::<u32>);
     Some((numbers.next()?.ok()?, numbers.next()?.ok()?) >= (3, 4))
@@ -226,5 +235,5 @@ fn is_project_missing(cx: &ReconcileContext<'_>, project: &str) -> bool {
         && cx.list_including_deleted(PROJECT, None).next().is_some()
         && !cx
             .list(PROJECT, None)
-            .any(|one| cx.text(one.meta.name) == project)
+            .any(|app_project| cx.text(app_project.meta.name) == project)
 }

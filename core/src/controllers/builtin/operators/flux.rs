@@ -33,36 +33,38 @@ pub(super) fn inventory<'a>(cx: &mut ReconcileContext<'a>, object: &Object) -> O
     }
     let fields = cx.fields(object);
     let spec = &fields["spec"];
-    let policy = policy(cx, object, spec)?;
+    let policy = propagation_policy(cx, object, spec)?;
     if spec["kubeConfig"].is_object() {
         return Some(Inventory::empty(policy, true));
     }
     let entries = items(&fields["status"]["inventory"]["entries"]).iter();
-    let entries: Vec<_> = entries.map(|entry| key_of(cx, text(&entry["id"]))).collect();
-    let mut inventory = Inventory::of(cx, object, policy, &entries);
+    let entries: Vec<_> = entries
+        .map(|entry| parse_entry_id(cx, text(&entry["id"])))
+        .collect();
+    let mut inventory = Inventory::from_entries(cx, object, policy, &entries);
     if cx.is(object.kind, HELM_RELEASE) {
         if entries.is_empty() {
             // Without an inventory, the labels that helm-controller adds identify the release's objects.
-            inventory.objects.extend(cx.objects().filter(|one| {
-                one.meta.owner_references.is_empty()
-                    && is_labelled(cx, one, object) == Some(true)
-                    && cx.is_from_snapshot(one)
+            inventory.objects.extend(cx.objects().filter(|managed| {
+                managed.meta.owner_references.is_empty()
+                    && owner_labels_match(cx, managed, object) == Some(true)
+                    && cx.is_from_snapshot(managed)
             }));
         }
         exempt_from_uninstall(cx, &mut inventory);
     } else {
-        inventory
-            .objects
-            .retain(|one| !is_excluded(cx, one) && is_labelled(cx, one, object) != Some(false));
+        inventory.objects.retain(|managed| {
+            !is_excluded(cx, managed) && owner_labels_match(cx, managed, object) != Some(false)
+        });
     }
-    if let Some(exemption) = missing_account(cx, object, text(&spec["serviceAccountName"])) {
+    if let Some(exemption) = missing_account_exemption(cx, object, text(&spec["serviceAccountName"])) {
         inventory.exempt(exemption, &mut |_| true);
     }
     Some(inventory)
 }
 
 /// The propagation policy with which the inventory is deleted; `None` if it is left in place.
-fn policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) -> Option<Policy> {
+fn propagation_policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) -> Option<Policy> {
     if spec["suspend"] == true {
         return None;
     }
@@ -81,7 +83,7 @@ fn policy(cx: &ReconcileContext<'_>, object: &Object, spec: &Value) -> Option<Po
 }
 
 /// Parses the id of an inventory entry: `namespace_name_group_kind`, with `__` for a colon in the name.
-fn key_of(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> {
+fn parse_entry_id(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> {
     let (namespace, rest) = id.split_once('_')?;
     let (rest, kind) = rest.rsplit_once('_')?;
     let (name, group) = rest.rsplit_once('_')?;
@@ -92,13 +94,13 @@ fn key_of(cx: &mut ReconcileContext<'_>, id: &str) -> Option<ObjectKey> {
 /// Removes from `inventory` the objects that Helm leaves in place when it uninstalls a release.
 fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventory<'_>) {
     // The CRDs of a chart's `crds` directory are not part of the release, so they lack Helm's label.
-    inventory
-        .objects
-        .retain(|one| !cx.is(one.kind, CRD) || cx.label(one, "app.kubernetes.io/managed-by") == Some("Helm"));
+    inventory.objects.retain(|managed| {
+        !cx.is(managed.kind, CRD) || cx.label(managed, "app.kubernetes.io/managed-by") == Some("Helm")
+    });
     // When a dump is loaded, `managedFields` is reduced to the managers that own the resource policy annotation. If
     // none of them can be Helm, the chart did not set the annotation.
-    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |one| {
-        let fields = cx.fields(one);
+    inventory.exempt(Exemption::HelmPolicyNotFromChart, &mut |managed| {
+        let fields = cx.fields(managed);
         let owners = items(&fields["metadata"]["managedFields"]);
         let may_be_helm = |owner: &Value| {
             text(&owner["manager"]).contains("helm") || owner["manager"] == "before-first-apply"
@@ -106,14 +108,18 @@ fn exempt_from_uninstall(cx: &mut ReconcileContext<'_>, inventory: &mut Inventor
         !owners.is_empty() && !owners.iter().any(may_be_helm)
     });
     // Helm keeps every object that has the annotation, whatever its value (`filterManifestsToKeep`).
-    inventory.exempt(Exemption::HelmPolicy, &mut |one| {
-        cx.fields(one)["metadata"]["annotations"][HELM_POLICY].is_string()
+    inventory.exempt(Exemption::HelmPolicy, &mut |managed| {
+        cx.fields(managed)["metadata"]["annotations"][HELM_POLICY].is_string()
     });
 }
 
 /// Why the ServiceAccount that Flux impersonates does not exist; `None` if it exists, or if the input cannot show that
 /// it is missing.
-fn missing_account(cx: &mut ReconcileContext<'_>, object: &Object, name: &str) -> Option<Exemption> {
+fn missing_account_exemption(
+    cx: &mut ReconcileContext<'_>,
+    object: &Object,
+    name: &str,
+) -> Option<Exemption> {
     let namespace = object.meta.namespace;
     let key = cx.key_named(SERVICE_ACCOUNT, namespace, name)?;
     if name.is_empty() || cx.get(key).is_some() {
@@ -131,7 +137,7 @@ fn missing_account(cx: &mut ReconcileContext<'_>, object: &Object, name: &str) -
 
 /// Whether the name and namespace labels that Flux set on `managed` identify `owner`. Returns `None` if `managed` lacks
 /// those labels.
-fn is_labelled(cx: &ReconcileContext<'_>, managed: &Object, owner: &Object) -> Option<bool> {
+fn owner_labels_match(cx: &ReconcileContext<'_>, managed: &Object, owner: &Object) -> Option<bool> {
     let [name, namespace] = if cx.is(owner.kind, HELM_RELEASE) {
         ["helm.toolkit.fluxcd.io/name", "helm.toolkit.fluxcd.io/namespace"]
     } else {
@@ -152,6 +158,6 @@ fn is_excluded(cx: &mut ReconcileContext<'_>, managed: &Object) -> bool {
         [annotations[key].as_str(), cx.label(managed, key)]
             .iter()
             .flatten()
-            .any(|set| set.eq_ignore_ascii_case(value))
+            .any(|actual| actual.eq_ignore_ascii_case(value))
     })
 }

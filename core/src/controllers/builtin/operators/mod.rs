@@ -42,7 +42,7 @@ pub(in crate::controllers) const OPERATORS: Reconciler = Reconciler {
         if !object.meta.is_deleting() {
             return Vec::new();
         }
-        let mut keys = argo_cd::awaited(cx, object);
+        let mut keys = argo_cd::awaited_keys(cx, object);
         keys.push(object.key());
         keys
     },
@@ -123,7 +123,12 @@ impl<'a> Inventory<'a> {
 
     /// Builds the inventory of `owner` from the keys of the resources that it lists. An entry is `None` if its kind is
     /// unknown.
-    fn of(cx: &ReconcileContext<'a>, owner: &Object, policy: Policy, entries: &[Option<ObjectKey>]) -> Self {
+    fn from_entries(
+        cx: &ReconcileContext<'a>,
+        owner: &Object,
+        policy: Policy,
+        entries: &[Option<ObjectKey>],
+    ) -> Self {
         let mut inventory = Inventory::empty(policy, entries.is_empty() || entries.contains(&None));
         for &key in entries.iter().flatten() {
             if cx.last_known(key).is_none() {
@@ -131,8 +136,8 @@ impl<'a> Inventory<'a> {
                 inventory.incomplete = true;
             }
             // Skip an object that a controller has recreated during the run, because Argo CD or Flux did not apply it.
-            let applied = |one: &&Object| key != owner.key() && cx.is_from_snapshot(one);
-            inventory.objects.extend(cx.get(key).filter(applied));
+            let was_applied = |object: &&Object| key != owner.key() && cx.is_from_snapshot(object);
+            inventory.objects.extend(cx.get(key).filter(was_applied));
         }
         inventory
     }
@@ -156,23 +161,27 @@ pub fn is_operator_finalizer(finalizer: &str) -> bool {
     !matches!(
         finalizer,
         "orphan" | "foregroundDeletion" | "customresourcecleanup.apiextensions.k8s.io"
-    ) && super::owner_of(finalizer).is_none()
+    ) && super::finalizer_owner(finalizer).is_none()
 }
 
 fn sync(cx: &mut ReconcileContext<'_>, key: ObjectKey) -> Option<()> {
     let object = cx
         .get(key)
-        .filter(|one| one.meta.is_deleting() && !cx.abandoned.contains(&one.meta.uid))?;
+        .filter(|object| object.meta.is_deleting() && !cx.abandoned.contains(&object.meta.uid))?;
     if let Some(inventory) = inventory(cx, object) {
         for (exemption, objects) in &inventory.exemptions {
             if exemption.blocks() {
                 return None;
             }
             if *exemption == Exemption::ApplicationSetPolicy {
-                argo_cd::release(cx, objects);
+                argo_cd::orphan_applications(cx, objects);
             }
         }
-        for managed in inventory.objects.iter().filter(|one| !one.meta.is_deleting()) {
+        for managed in inventory
+            .objects
+            .iter()
+            .filter(|object| !object.meta.is_deleting())
+        {
             cx.delete_with(
                 Rule("CTL-25"),
                 managed,

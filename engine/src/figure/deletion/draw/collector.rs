@@ -12,7 +12,7 @@ use kubeloupe_core::object::{Name, Time};
 /// The maximum number of items that a queue's accessible description lists.
 const MAX_DESCRIBED: usize = 12;
 
-/// The `number` in [`item_key`] for an item that the graph builder or the worker is processing.
+/// The `ordinal` in [`item_key`] for an item that the graph builder or the worker is processing.
 const IN_PROGRESS: usize = 9_999;
 
 /// The rounded label that represents a queue item.
@@ -23,10 +23,10 @@ struct Chip {
     width: f64,
 }
 
-/// The key of an item's [`Group`], by which animations follow it from one drawing to the next. `number` distinguishes
+/// The key of an item's [`Group`], by which animations follow it from one drawing to the next. `ordinal` distinguishes
 /// several items for one object.
-fn item_key(lane: Lane, uid: Name, number: usize) -> String {
-    format!("{}:{}:{number}", lane.name(), uid.index())
+fn item_key(lane: Lane, uid: Name, ordinal: usize) -> String {
+    format!("{}:{}:{ordinal}", lane.name(), uid.index())
 }
 
 impl Scene<'_> {
@@ -36,32 +36,42 @@ impl Scene<'_> {
         Rect::new(panel.x + rect.x, panel.y + rect.y, rect.width, rect.height)
     }
 
-    pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
+    pub(super) fn draw_collector(&self, state: &State, drawing: &mut Drawing, foreground: &mut Drawing) {
         let layout = &self.layout.collector;
         if layout.tracks.is_empty() {
             return;
         }
-        let pen = drawing.group("collector", layout.panel.x, layout.panel.y);
-        pen.rect(
+        let group = drawing.group("collector", layout.panel.x, layout.panel.y);
+        group.rect(
             at_origin(layout.panel),
             if layout.is_column { 12.0 } else { 8.0 },
             Some(Ink::Sunk),
             None,
         );
-        if let Some(at) = layout.title_at {
-            let title = Line::new(tr!(self.lang, deletion_collector), at.x, at.y, Ink::Text);
-            pen.text(title.size(layout.font + 2.0).bold());
+        if let Some(position) = layout.title_position {
+            let title = Line::new(
+                tr!(self.lang, deletion_collector),
+                position.x,
+                position.y,
+                Ink::Text,
+            );
+            group.text(title.size(layout.font + 2.0).bold());
         }
         for track in &layout.tracks {
-            let name = Line::new(track.lane.name(), track.name_at.x, track.name_at.y, Ink::Kind);
-            pen.text(name.size(layout.font).mono());
+            let name = Line::new(
+                track.lane.name(),
+                track.name_position.x,
+                track.name_position.y,
+                Ink::Kind,
+            );
+            group.text(name.size(layout.font).mono());
         }
         self.draw_builder(state, drawing);
         self.draw_worker(state, drawing);
         for track in &layout.tracks {
-            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, front);
+            self.draw_lane(track.lane, self.in_panel(track.rect), state, drawing, foreground);
         }
-        self.draw_current_items(state, front);
+        self.draw_current_items(state, foreground);
     }
 
     /// Draws the graph builder, and the arrows from queue to queue.
@@ -72,12 +82,12 @@ impl Scene<'_> {
         };
         let is_builder_active = state.activity.graph_change.is_some();
         let active_lane = state.activity.attempt.as_ref().map(|attempt| attempt.lane);
-        let pen = drawing.group("arrows", layout.panel.x, layout.panel.y);
-        let mut arrow = |x: f64, top: f64, bottom: f64, is_active: bool| {
+        let group = drawing.group("arrows", layout.panel.x, layout.panel.y);
+        let mut draw_arrow = |x: f64, top: f64, bottom: f64, is_active: bool| {
             let stroke = Stroke::new(if is_active { Ink::Accent } else { Ink::Border }, 1.6);
-            Route::straight(Point::new(x, top + 2.0), Point::new(x, bottom - 2.0)).draw(stroke, true, pen);
+            Route::straight(Point::new(x, top + 2.0), Point::new(x, bottom - 2.0)).draw(stroke, true, group);
         };
-        arrow(
+        draw_arrow(
             builder.x + 18.0,
             builder.y + 1.0,
             builder.bottom(),
@@ -88,7 +98,7 @@ impl Scene<'_> {
             .iter()
             .filter(|track| matches!(track.lane, Lane::Delete | Lane::Orphan))
         {
-            arrow(
+            draw_arrow(
                 track.rect.x + 18.0,
                 track.rect.bottom(),
                 worker.y,
@@ -97,10 +107,17 @@ impl Scene<'_> {
         }
         let ink = if is_builder_active { Ink::Accent } else { Ink::Kind };
         let y = baseline(builder.centre().y + 1.0, layout.font);
-        pen.text(Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font));
+        group.text(Line::new(tr!(self.lang, deletion_builder), builder.x + 32.0, y, ink).size(layout.font));
     }
 
-    fn draw_lane(&self, lane: Lane, track: Rect, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
+    fn draw_lane(
+        &self,
+        lane: Lane,
+        track: Rect,
+        state: &State,
+        drawing: &mut Drawing,
+        foreground: &mut Drawing,
+    ) {
         let (layout, items) = (&self.layout.collector, &state.queues[lane as usize]);
         let names: Vec<&str> = items.iter().take(MAX_DESCRIBED).map(|item| &*item.name).collect();
         let names = names.join(self.lang.comma());
@@ -111,8 +128,8 @@ impl Scene<'_> {
             count = items.len(),
             items = names
         );
-        let pen = drawing.group(lane.name(), track.x, track.y).describe("", label);
-        pen.rect(
+        let lane_group = drawing.group(lane.name(), track.x, track.y).describe("", label);
+        lane_group.rect(
             at_origin(track),
             7.0,
             Some(Ink::Panel),
@@ -126,39 +143,47 @@ impl Scene<'_> {
         let count_width = text_width(&format!("+{}", items.len()), layout.font);
         let (mut x, mut row) = (inset, 0);
         for (index, item) in items.iter().enumerate() {
-            let end = |row: usize| match row + 1 == rows && index + 1 < items.len() {
+            let row_end = |row: usize| match row + 1 == rows && index + 1 < items.len() {
                 true => track.width - 8.0 - count_width,
                 false => track.width - inset,
             };
-            if x > inset && row + 1 < rows && x + self.chip(item, state.time, track.width).width > end(row) {
+            if x > inset
+                && row + 1 < rows
+                && x + self.chip(item, state.time, track.width).width > row_end(row)
+            {
                 (x, row) = (inset, row + 1);
             }
-            let chip = self.chip(item, state.time, end(row) - inset);
+            let chip = self.chip(item, state.time, row_end(row) - inset);
             let y = inset + row as f64 * pitch;
-            if x > inset && x + chip.width > end(row) {
-                let (more, y) = (format!("+{}", items.len() - index), y + layout.item_height / 2.0);
-                let line = Line::new(&more, track.width - 4.0, baseline(y, layout.font), Ink::Heading);
-                pen.text(line.size(layout.font).right());
+            if x > inset && x + chip.width > row_end(row) {
+                let (overflow_label, y) = (format!("+{}", items.len() - index), y + layout.item_height / 2.0);
+                let line = Line::new(
+                    &overflow_label,
+                    track.width - 4.0,
+                    baseline(y, layout.font),
+                    Ink::Heading,
+                );
+                lane_group.text(line.size(layout.font).right());
                 break;
             }
-            let number = items[..index]
+            let ordinal = items[..index]
                 .iter()
                 .filter(|other| other.uid == item.uid)
                 .count();
-            let group = front.group(item_key(lane, item.uid, number), track.x + x, track.y + y);
-            group.enter_from(self.source_of(item, lane, state));
+            let chip_group = foreground.group(item_key(lane, item.uid, ordinal), track.x + x, track.y + y);
+            chip_group.enter_from(self.animation_source(item, lane, state));
             let colours = match (lane, item.due) {
                 (Lane::Cache, _) => (Ink::Deleted, Stroke::new(Ink::Deleted, 1.0), Ink::Panel),
                 (_, Some(_)) => (Ink::Heading, Stroke::new(Ink::Kind, 1.0).dashed(3.0), Ink::Panel),
                 _ => (Ink::Text, Stroke::new(Ink::Kind, 1.0), Ink::Panel),
             };
-            self.draw_chip(&chip, colours, group);
+            self.draw_chip(&chip, colours, chip_group);
             x += chip.width + 4.0;
         }
     }
 
     /// The key of the [`Group`] at whose position a newly queued item starts its animation.
-    fn source_of(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
+    fn animation_source(&self, item: &QueueItem, lane: Lane, state: &State) -> String {
         let is_watch_event = lane == Lane::Changes && item.change != Some(GraphChangeKind::VirtualDelete);
         match (self.model.find(item.uid), &state.activity.graph_change) {
             (Some(entity), _) if is_watch_event => self.model.entities[entity].id.clone(),
@@ -174,7 +199,7 @@ impl Scene<'_> {
     /// Draws the items that the graph builder and the worker are processing.
     fn draw_current_items(&self, state: &State, drawing: &mut Drawing) {
         let layout = &self.layout.collector;
-        let mut draw = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
+        let mut draw_item = |item: &QueueItem, lane: Lane, space: Rect, title: &str| {
             let x = space.x + text_width(title, layout.font) + 10.0;
             let chip = self.chip(item, state.time, space.right() - x);
             let y = space.centre().y - layout.item_height / 2.0;
@@ -193,7 +218,7 @@ impl Scene<'_> {
                 builder.width - 32.0,
                 builder.height,
             );
-            draw(
+            draw_item(
                 event,
                 Lane::Changes,
                 self.in_panel(space),
@@ -201,7 +226,7 @@ impl Scene<'_> {
             );
         }
         if let Some((attempt, header)) = state.activity.attempt.as_ref().zip(self.worker_header()) {
-            draw(
+            draw_item(
                 &attempt.item,
                 attempt.lane,
                 header,
@@ -246,24 +271,24 @@ impl Scene<'_> {
         }
     }
 
-    fn draw_chip(&self, chip: &Chip, (ink, border, fill): (Ink, Stroke, Ink), pen: &mut Group) {
+    fn draw_chip(&self, chip: &Chip, (ink, border, fill): (Ink, Stroke, Ink), group: &mut Group) {
         let (font, height) = (self.layout.collector.font, self.layout.collector.item_height);
         let y = baseline(height / 2.0, font);
-        pen.rect(
+        group.rect(
             Rect::new(0.0, 0.0, chip.width, height),
             height / 2.0,
             Some(fill),
             Some(border),
         );
         if chip.suffix.is_empty() {
-            return pen.text(
+            return group.text(
                 Line::new(&chip.name, chip.width / 2.0, y, ink)
                     .size(font)
                     .centred(),
             );
         }
-        pen.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font));
-        pen.text(
+        group.text(Line::new(&chip.name, 0.35 * height, y, ink).size(font));
+        group.text(
             Line::new(&chip.suffix, chip.width - 0.35 * height, y, Ink::Kind)
                 .size(font)
                 .right(),

@@ -37,8 +37,8 @@ impl Scene<'_> {
         let graph = &self.layout.graph;
         let outline = |entity: usize| {
             let place = graph.places[entity];
-            let own = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
-            place.frame.map_or(own, |frame| graph.frames[frame].rect)
+            let box_rect = boxes[entity].as_ref().map_or(place.rect, |object| object.rect);
+            place.frame.map_or(box_rect, |frame| graph.frames[frame].rect)
         };
         // Merge the edges of siblings that are grouped in one frame. Hidden edges are included, so that the points at
         // which the other edges meet their boxes stay the same.
@@ -66,7 +66,7 @@ impl Scene<'_> {
             }
         }
         let obstacles: Vec<Rect> = (0..boxes.len()).map(outline).collect();
-        let routed = links.iter().enumerate().filter_map(|(index, link)| {
+        let routed_edges = links.iter().enumerate().filter_map(|(index, link)| {
             let (edge, style) = (link.edge, styles[index]?);
             let target = if edge.relation == Relation::Owns {
                 edge.from
@@ -88,7 +88,7 @@ impl Scene<'_> {
             };
             Some(RoutedEdge { edge, style, route })
         });
-        routed.collect()
+        routed_edges.collect()
     }
 
     /// Whether the layout shows an edge. A border around a Namespace's contents replaces the edges to them. The list
@@ -102,7 +102,7 @@ impl Scene<'_> {
         let [from, to] = [edge.from, edge.to].map(|entity| Some(self.model.entities[entity].uid));
         let item = state.activity.attempt.as_ref().map(|attempt| attempt.item.uid);
         !graph.is_list
-            || [from, to].contains(&self.marks.selected)
+            || [from, to].contains(&self.overlays.selected)
             || edge.relation == Relation::Owns && to == item
     }
 
@@ -110,7 +110,9 @@ impl Scene<'_> {
     fn edge_style(&self, state: &State, index: usize) -> Option<Style> {
         let (edge, lang) = (self.model.edges[index], self.lang);
         let (owner, dependent) = (&state.objects[edge.from], &state.objects[edge.to]);
-        if edge.since > state.position || [owner.presence, dependent.presence].contains(&Presence::Future) {
+        if edge.first_position > state.position
+            || [owner.presence, dependent.presence].contains(&Presence::Future)
+        {
             return None;
         }
         if edge.relation != Relation::Owns {
@@ -156,7 +158,7 @@ impl Scene<'_> {
             }
             (Some(_), _) => class,
             (None, Presence::Stored) if is_just_classified => class,
-            (None, Presence::Stored) if edge.since == state.position && state.activity.in_flight => {
+            (None, Presence::Stored) if edge.first_position == state.position && state.activity.in_flight => {
                 return None;
             }
             (None, Presence::Stored) => Some((tr!(lang, picture_removed), Ink::Orphaned)),
@@ -210,14 +212,14 @@ impl Scene<'_> {
                 .flatten()
                 .collect::<Vec<_>>()
                 .join(self.lang.comma());
-            let pen = drawing.group(self.edge_key("edge", *edge), 0.0, 0.0);
-            route.draw(style.stroke, !style.is_removed, pen.describe("", description));
+            let group = drawing.group(self.edge_key("edge", *edge), 0.0, 0.0);
+            route.draw(style.stroke, !style.is_removed, group.describe("", description));
         }
     }
 
     /// Puts each label beside or on its edge, where it overlaps the fewest boxes, labels and edges.
     pub(super) fn draw_labels(&self, edges: &[RoutedEdge], mut occupied: Vec<Rect>, drawing: &mut Drawing) {
-        let font = self.font();
+        let font = self.font_size();
         let page = self.layout.area.expanded(3.0);
         for (index, RoutedEdge { edge, style, route }) in edges.iter().enumerate() {
             let is_reference = edge.relation == Relation::Owns;
@@ -225,21 +227,21 @@ impl Scene<'_> {
                 continue;
             };
             let (width, height) = ((text_width(text, font * 1.05) + 4.0).ceil(), font + 2.0);
-            let aside = width / 2.0 + 6.0;
+            let side_offset = width / 2.0 + 6.0;
             let shifts = [
-                (-aside, 0.0),
-                (aside, 0.0),
-                (-aside - 14.0, 0.0),
-                (aside + 14.0, 0.0),
+                (-side_offset, 0.0),
+                (side_offset, 0.0),
+                (-side_offset - 14.0, 0.0),
+                (side_offset + 14.0, 0.0),
                 (0.0, 0.0),
                 (0.0, -height),
                 (0.0, height),
             ];
             let candidates = [0.42, 0.28, 0.6, 0.14, 0.78].into_iter().flat_map(|t| {
-                let at = route.point(is_reference, t);
+                let anchor = route.point(is_reference, t);
                 shifts.map(|(x, y)| {
-                    let left = (at.x + x - width / 2.0).min(page.right() - width).max(page.x);
-                    let top = (at.y + y - height / 2.0)
+                    let left = (anchor.x + x - width / 2.0).min(page.right() - width).max(page.x);
+                    let top = (anchor.y + y - height / 2.0)
                         .min(page.bottom() - height - 3.0)
                         .max(page.y);
                     Rect::new(left, top, width, height)
@@ -259,10 +261,10 @@ impl Scene<'_> {
             };
             let rect = candidates.min_by_key(cost).unwrap_or_default();
             occupied.push(rect);
-            let pen = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
-            pen.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
+            let group = drawing.group(self.edge_key("label", *edge), rect.x, rect.y);
+            group.rect(Rect::new(0.0, 0.0, width, height), 4.0, Some(Ink::Panel), None);
             let line = Line::new(text, width / 2.0, baseline(height / 2.0, font), style.stroke.ink);
-            pen.text(Line {
+            group.text(Line {
                 bold: is_reference,
                 ..line.size(font).centred()
             });

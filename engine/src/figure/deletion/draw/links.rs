@@ -17,16 +17,16 @@ impl Link {
     /// The route in the list layout: from the side of one object's tile to the facing side of the other.
     pub(super) fn route_between_tiles(&self) -> Route {
         let [from, to] = self.ends;
-        let side = |own: Rect, other: Rect| match other.right() <= own.x
-            || own.x == other.x && own.x > 2.0 * SIDE_BEND
+        let attachment = |rect: Rect, other: Rect| match other.right() <= rect.x
+            || rect.x == other.x && rect.x > 2.0 * SIDE_BEND
         {
-            true => (Point::new(own.x, own.centre().y), Point::new(-SIDE_BEND, 0.0)),
+            true => (Point::new(rect.x, rect.centre().y), Point::new(-SIDE_BEND, 0.0)),
             false => (
-                Point::new(own.right(), own.centre().y),
+                Point::new(rect.right(), rect.centre().y),
                 Point::new(SIDE_BEND, 0.0),
             ),
         };
-        let ((start, start_offset), (end, end_offset)) = (side(from, to), side(to, from));
+        let ((start, start_offset), (end, end_offset)) = (attachment(from, to), attachment(to, from));
         Route::bent(start, start_offset, end, end_offset)
     }
 }
@@ -34,19 +34,19 @@ impl Link {
 /// The x coordinate at which one end of a link meets its box. Links that meet the same side of a box are ordered by the
 /// x coordinate of their other ends.
 fn attachment_x(links: &[Link], index: usize, end: usize) -> f64 {
-    let own = links[index].ends[end];
-    let is_top = |other: Rect| other.y < own.y;
+    let rect = links[index].ends[end];
+    let is_top = |other: Rect| other.y < rect.y;
     let order = |index: usize, end: usize| (links[index].ends[1 - end].centre().x as i64, index, end);
-    let all = (0..links.len()).flat_map(|index| [(index, 0), (index, 1)]);
-    let same_side = all.filter(|&(other, other_end)| {
+    let all_ends = (0..links.len()).flat_map(|index| [(index, 0), (index, 1)]);
+    let same_side_ends = all_ends.filter(|&(other, other_end)| {
         let ends = links[other].ends;
-        ends[other_end] == own && is_top(ends[1 - other_end]) == is_top(links[index].ends[1 - end])
+        ends[other_end] == rect && is_top(ends[1 - other_end]) == is_top(links[index].ends[1 - end])
     });
-    let count = same_side.clone().count() as f64;
-    let rank = same_side
+    let count = same_side_ends.clone().count() as f64;
+    let rank = same_side_ends
         .filter(|&(other, other_end)| order(other, other_end) < order(index, end))
         .count() as f64;
-    (own.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * own.width / count).min(40.0)).round()
+    (rect.centre().x + (rank - (count - 1.0) / 2.0) * (0.8 * rect.width / count).min(40.0)).round()
 }
 
 /// The route from `edge.from` to `edge.to`. An arrow that points at the top of a box ends `badge_overhang` above the
@@ -95,9 +95,9 @@ pub(super) fn route(
         };
         return Route::straight(Point::new(start, y), Point::new(end, y));
     }
-    let lowest = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
-    let detour_y =
-        lowest.fold(from.bottom().max(to.bottom()), f64::max) + if from.x < to.x { 26.0 } else { 36.0 };
+    let obstacle_bottoms = obstacles.iter().filter(|rect| is_between(rect)).map(Rect::bottom);
+    let detour_y = obstacle_bottoms.fold(from.bottom().max(to.bottom()), f64::max)
+        + if from.x < to.x { 26.0 } else { 36.0 };
     let exit_downwards = |x: f64, rect: Rect| {
         (
             Point::new(x, rect.bottom()),

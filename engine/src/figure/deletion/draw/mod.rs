@@ -9,7 +9,7 @@ mod routes;
 mod tiles;
 mod worker;
 
-use super::Marks;
+use super::Overlays;
 use super::layout::Layout;
 use super::model::Model;
 use super::state::State;
@@ -23,7 +23,7 @@ use std::rc::Rc;
 pub(super) struct Scene<'a> {
     pub model: &'a Model,
     pub layout: Rc<Layout>,
-    pub marks: Marks<'a>,
+    pub overlays: Overlays<'a>,
     pub lang: Lang,
 }
 
@@ -31,24 +31,24 @@ impl Scene<'_> {
     pub(super) fn draw(&self, state: &State) -> Drawing {
         let layout = &*self.layout;
         let mut drawing = Drawing::new(layout.viewport.width, layout.height);
-        // Queue items and requests move, so they go into `front`, which is drawn over everything else.
-        let mut front = Drawing::default();
-        self.draw_collector(state, &mut drawing, &mut front);
-        if !self.marks.collector_only {
-            self.draw_graph(state, &mut drawing, &mut front);
+        // Queue items and requests move, so they go into `foreground`, which is drawn over everything else.
+        let mut foreground = Drawing::default();
+        self.draw_collector(state, &mut drawing, &mut foreground);
+        if !self.overlays.collector_only {
+            self.draw_graph(state, &mut drawing, &mut foreground);
         }
-        drawing.groups.append(&mut front.groups);
+        drawing.groups.append(&mut foreground.groups);
         drawing
     }
 
-    fn draw_graph(&self, state: &State, drawing: &mut Drawing, front: &mut Drawing) {
+    fn draw_graph(&self, state: &State, drawing: &mut Drawing, foreground: &mut Drawing) {
         if !self.layout.viewport.interactive {
             self.draw_header(state, drawing);
         }
         self.draw_frames(drawing);
         let boxes = self.boxes(state);
         let edges = self.edges(state, &boxes);
-        let mut occupied = self.draw_requests(state, &boxes, drawing, front);
+        let mut occupied_rects = self.draw_requests(state, &boxes, drawing, foreground);
         // The list layout has no gaps for edges, so draw them in front of the objects.
         if self.layout.graph.is_list {
             self.draw_objects(state, &boxes, drawing);
@@ -57,13 +57,13 @@ impl Scene<'_> {
             self.draw_edges(&edges, drawing);
             self.draw_objects(state, &boxes, drawing);
         }
-        occupied.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));
-        occupied.extend(self.layout.graph.frames.iter().map(|frame| frame.rect));
-        self.draw_labels(&edges, occupied, drawing);
+        occupied_rects.extend(boxes.iter().flatten().map(objects::ObjectBox::outline));
+        occupied_rects.extend(self.layout.graph.frames.iter().map(|frame| frame.rect));
+        self.draw_labels(&edges, occupied_rects, drawing);
     }
 
     /// The font size of all text in the graph except the objects' names.
-    fn font(&self) -> f64 {
+    fn font_size(&self) -> f64 {
         self.layout.graph.metrics.font
     }
 
@@ -71,7 +71,7 @@ impl Scene<'_> {
     fn draw_header(&self, state: &State, drawing: &mut Drawing) {
         let font = self.layout.collector.font;
         if self.model.has_reference_by_blocking.contains(&true) {
-            let pen = drawing.group("legend", self.layout.area.x, 0.0);
+            let group = drawing.group("legend", self.layout.area.x, 0.0);
             let (mut x, lang) = (0.0, self.lang);
             for blocks in [false, true]
                 .into_iter()
@@ -84,8 +84,8 @@ impl Scene<'_> {
                     (true, false) => tr!(lang, figure_blocking_reference),
                 };
                 let route = Route::straight(Point::new(x, 9.0), Point::new(x + 22.0, 9.0));
-                route.draw(edges::reference_stroke(Ink::Kind, blocks), true, pen);
-                pen.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font));
+                route.draw(edges::reference_stroke(Ink::Kind, blocks), true, group);
+                group.text(Line::new(text, x + 27.0, 13.0, Ink::Kind).size(font));
                 x += text_width(text, font) + 40.0;
             }
         }
@@ -98,7 +98,7 @@ impl Scene<'_> {
 
     /// Draws the border around a Namespace's contents, and the frames around grouped siblings.
     fn draw_frames(&self, drawing: &mut Drawing) {
-        let (graph, font) = (&self.layout.graph, self.font());
+        let (graph, font) = (&self.layout.graph, self.font_size());
         if let Some((_, border)) = graph.namespace {
             let stroke = Stroke::new(Ink::Border, 1.2);
             drawing
@@ -106,10 +106,10 @@ impl Scene<'_> {
                 .rect(border, 12.0, None, Some(stroke));
         }
         for (index, frame) in graph.frames.iter().enumerate() {
-            let pen = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
+            let group = drawing.group(format!("frame:{index}"), frame.rect.x, frame.rect.y);
             let inset = if graph.is_list { 1.0 } else { 8.0 };
             if !graph.is_list {
-                pen.rect(
+                group.rect(
                     at_origin(frame.rect),
                     10.0,
                     Some(Ink::Sunk),
@@ -125,7 +125,7 @@ impl Scene<'_> {
                 font,
                 frame.rect.width - 2.0 * inset - text_width(&count, font),
             );
-            pen.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font));
+            group.text(Line::new(&(kind + &count), inset, 18.0, Ink::Kind).size(font));
         }
     }
 }
@@ -149,9 +149,9 @@ fn fit_kind(kind: &str, font: f64, width: f64) -> String {
 }
 
 /// Draws centred text on a rounded background.
-fn draw_badge(pen: &mut Group, rect: Rect, text: &str, font: f64, ink: Ink, fill: Ink) {
-    pen.rect(rect, 5.0, Some(fill), None);
-    pen.text(
+fn draw_badge(group: &mut Group, rect: Rect, text: &str, font: f64, ink: Ink, fill: Ink) {
+    group.rect(rect, 5.0, Some(fill), None);
+    group.text(
         Line::new(text, rect.centre().x, baseline(rect.centre().y, font), ink)
             .size(font)
             .centred(),

@@ -13,18 +13,18 @@ pub(super) struct ObjectBox {
     /// Whether it is drawn as a small cell with only its name.
     pub is_tile: bool,
     /// The badge on the top border, with the colours of its text and background.
-    pub tag: Option<(&'static str, Ink, Ink)>,
+    pub badge: Option<(&'static str, Ink, Ink)>,
     pub tone: Tone,
     pub forecast: Option<Forecast>,
     pub rows: Vec<Row>,
-    /// The rows for which there is room.
-    shown_rows: Vec<Row>,
+    /// The rows that fit in the box.
+    visible_rows: Vec<Row>,
 }
 
 impl ObjectBox {
     /// The rectangle that covers the box and its badge.
     pub(super) fn outline(&self) -> Rect {
-        let overhang = if self.tag.is_some() && !self.is_tile {
+        let overhang = if self.badge.is_some() && !self.is_tile {
             BADGE_OVERHANG
         } else {
             0.0
@@ -41,11 +41,13 @@ impl ObjectBox {
 /// as `+2`.
 fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
     let is_finalizer = |row: &Row| matches!(row, Row::Finalizer(_));
-    let (mut kept, mut dropped) = (rows.to_vec(), 0);
-    while kept.len() > limit {
-        let first_finalizer = kept.iter().position(is_finalizer);
-        let first_countdown = kept.iter().position(|row| matches!(row, Row::Countdown(_)));
-        let least_important = (0..kept.len()).max_by_key(|&index| match kept[index] {
+    let (mut retained_rows, mut dropped_finalizers) = (rows.to_vec(), 0);
+    while retained_rows.len() > limit {
+        let first_finalizer = retained_rows.iter().position(is_finalizer);
+        let first_countdown = retained_rows
+            .iter()
+            .position(|row| matches!(row, Row::Countdown(_)));
+        let least_important = (0..retained_rows.len()).max_by_key(|&index| match retained_rows[index] {
             Row::DataLoss | Row::DataKept | Row::Warning(_) | Row::Condition(_) => 0,
             Row::Countdown(_) if first_countdown == Some(index) => 1,
             Row::Finalizer(_) if first_finalizer == Some(index) => 2,
@@ -53,16 +55,16 @@ fn limit_rows(rows: &[Row], limit: usize) -> Vec<Row> {
             Row::Finalizer(_) => 4,
             Row::Countdown(_) => 5,
         });
-        dropped += usize::from(is_finalizer(&kept.remove(least_important.unwrap_or(0))));
+        dropped_finalizers += usize::from(is_finalizer(&retained_rows.remove(least_important.unwrap_or(0))));
     }
-    if let Some(Row::Finalizer(name)) = kept
+    if let Some(Row::Finalizer(name)) = retained_rows
         .iter_mut()
         .rfind(|row| is_finalizer(row))
-        .filter(|_| dropped > 0)
+        .filter(|_| dropped_finalizers > 0)
     {
-        *name += &format!(" +{dropped}");
+        *name += &format!(" +{dropped_finalizers}");
     }
-    kept
+    retained_rows
 }
 
 impl Scene<'_> {
@@ -75,13 +77,13 @@ impl Scene<'_> {
 
     fn object_box(&self, state: &State, index: usize) -> Option<ObjectBox> {
         let (object, uid, lang) = (&state.objects[index], self.model.entities[index].uid, self.lang);
-        let forecast = self.marks.forecast.and_then(|forecast| forecast(uid));
+        let forecast = self.overlays.forecast.and_then(|forecast| forecast(uid));
         let forecast = forecast.filter(|_| object.presence == Presence::Stored);
-        let tag = match (object.presence, forecast) {
+        let badge = match (object.presence, forecast) {
             (Presence::Future, _) => return None,
             (_, Some(forecast)) => Some(match forecast {
                 Forecast::Deleted => (tr!(lang, deletion_will_be_deleted), Ink::Deleted, Ink::DeletedBg),
-                Forecast::DeletedAnyway => (tr!(lang, deletion_deleted_anyway), Ink::Heading, Ink::Sunk),
+                Forecast::DeletedRegardless => (tr!(lang, deletion_deleted_anyway), Ink::Heading, Ink::Sunk),
                 Forecast::Stuck => (tr!(lang, deletion_will_be_stuck), Ink::Stuck, Ink::StuckBg),
                 Forecast::Orphaned => (
                     tr!(lang, deletion_will_be_orphaned),
@@ -98,44 +100,45 @@ impl Scene<'_> {
                 .map(|status| (status, Ink::OnAccent, object.tone.colours().1)),
         };
         let mut rows = object.rows.clone();
-        if !rows.contains(&Row::DataLoss) && self.marks.destroys_data.is_some_and(|destroys| destroys(uid)) {
+        if !rows.contains(&Row::DataLoss) && self.overlays.destroys_data.is_some_and(|destroys| destroys(uid))
+        {
             rows.push(Row::DataLoss);
         }
         let place = self.layout.graph.places[index];
-        let shown_rows = limit_rows(&rows, place.max_rows.unwrap_or(0));
+        let visible_rows = limit_rows(&rows, place.max_rows.unwrap_or(0));
         let mut rect = place.rect;
         if place.max_rows.is_some() {
-            rect.height = self.layout.graph.metrics.height(shown_rows.len());
+            rect.height = self.layout.graph.metrics.height(visible_rows.len());
         }
         Some(ObjectBox {
             rect,
             is_tile: place.max_rows.is_none(),
-            tag,
+            badge,
             tone: object.tone,
             forecast,
             rows,
-            shown_rows,
+            visible_rows,
         })
     }
 
     pub(super) fn draw_objects(&self, state: &State, boxes: &[Option<ObjectBox>], drawing: &mut Drawing) {
         for (index, (entity, object)) in self.model.entities.iter().zip(boxes).enumerate() {
             let Some(object) = object else { continue };
-            let pen = drawing.group(&entity.id, object.rect.x, object.rect.y);
+            let group = drawing.group(&entity.id, object.rect.x, object.rect.y);
             let subject = entity.reference.to_string();
-            pen.describe(
+            group.describe(
                 &subject,
                 self.describe(&subject, state.objects[index].status, object),
             );
             if self.layout.viewport.interactive {
-                pen.control(&entity.id);
+                group.control(&entity.id);
                 if state.objects[index].presence == Presence::Stored && !object.is_tile {
-                    pen.handle();
+                    group.handle();
                 }
             }
             let (fill, mut ink) = object.tone.colours();
-            if let Some((_, marked, _)) = object.tag.filter(|_| object.forecast.is_some()) {
-                ink = marked;
+            if let Some((_, forecast_ink, _)) = object.badge.filter(|_| object.forecast.is_some()) {
+                ink = forecast_ink;
             }
             let stroke = match object.tone {
                 Tone::Gone | Tone::Virtual => Stroke::new(ink, 1.2).dashed(4.0),
@@ -152,39 +155,42 @@ impl Scene<'_> {
                 self.layout.graph.metrics.padding()
             };
             // Fill even a deleted object's box, so that a Namespace's border does not show through it.
-            pen.rect(
+            group.rect(
                 at_origin(object.rect),
                 radius,
                 fill.or(Some(Ink::Panel)),
                 Some(stroke),
             );
             if object.is_tile {
-                self.draw_tile(index, object, state.time, pen);
+                self.draw_tile(index, object, state.time, group);
             } else {
-                self.draw_box(index, object, state.time, pen);
+                self.draw_box(index, object, state.time, group);
             }
         }
     }
 
     fn describe(&self, subject: &str, status: Option<&str>, object: &ObjectBox) -> String {
-        let deleted = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
-        let tag = object.tag.map(|tag| tag.0).filter(|&tag| Some(tag) != status);
-        let words = [Some(subject), deleted, status, tag]
+        let deleted_label = (object.tone == Tone::Gone).then(|| tr!(self.lang, figure_deleted));
+        let badge = object
+            .badge
+            .map(|badge| badge.0)
+            .filter(|&badge| Some(badge) != status);
+        let labels = [Some(subject), deleted_label, status, badge]
             .into_iter()
             .flatten()
             .map(str::to_owned);
         let rows = object.rows.iter().filter_map(|row| match row {
             Row::Note(text) | Row::Condition(text) => Some(text.clone()),
             Row::Finalizer(name) => Some(format!("finalizer {name}")),
-            Row::DataLoss => Some(self.data_loss(object).to_owned()),
+            Row::DataLoss => Some(self.data_loss_label(object).to_owned()),
             Row::DataKept => Some(tr!(self.lang, deletion_data_kept).to_owned()),
             Row::Warning(warning) => Some(tr!(self.lang, deletion_warning, warning = *warning)),
             Row::Countdown(_) => None,
         });
-        words.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
+        labels.chain(rows).collect::<Vec<_>>().join(self.lang.comma())
     }
 
-    pub(super) fn data_loss(&self, object: &ObjectBox) -> &'static str {
+    pub(super) fn data_loss_label(&self, object: &ObjectBox) -> &'static str {
         match object.tone {
             Tone::Gone => tr!(self.lang, deletion_data_lost),
             _ => tr!(self.lang, deletion_data_at_risk),
@@ -203,26 +209,26 @@ impl Scene<'_> {
         fit(&Label::relative_name(name, owner), font, width)
     }
 
-    fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
+    fn draw_box(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
         let metrics = self.layout.graph.metrics;
         let (font, padding) = (metrics.font, metrics.padding());
         let (width, header) = (object.rect.width - 2.0 * padding, metrics.height(0));
         let kind = fit_kind(&self.model.entities[index].reference.kind, font, width);
-        pen.text(Line::new(&kind, padding, (0.42 * header).round(), Ink::Kind).size(font));
+        group.text(Line::new(&kind, padding, (0.42 * header).round(), Ink::Kind).size(font));
         let name = self.fit_name(index, metrics.name_font * 1.1, width);
-        let struck = object.tone == Tone::Gone;
+        let is_struck_through = object.tone == Tone::Gone;
         let ink = if matches!(object.tone, Tone::Gone | Tone::Virtual) {
             Ink::Kind
         } else {
             Ink::Text
         };
-        pen.text(Line {
-            struck,
-            bold: !struck,
+        group.text(Line {
+            struck: is_struck_through,
+            bold: !is_struck_through,
             ..Line::new(&name, padding, (0.79 * header).round(), ink).size(metrics.name_font)
         });
-        for (number, row) in object.shown_rows.iter().enumerate() {
-            let y = metrics.height(number) - 4.0;
+        for (row_index, row) in object.visible_rows.iter().enumerate() {
+            let y = metrics.height(row_index) - 4.0;
             let rect = Rect::new(padding - 4.0, y, width + 8.0, metrics.row_height() - 3.0);
             match row {
                 Row::Note(text) | Row::Condition(text) => {
@@ -231,7 +237,7 @@ impl Scene<'_> {
                         _ => text,
                     };
                     let y = baseline(rect.centre().y, font);
-                    pen.text(Line::new(&fit(text, font, width), padding, y, Ink::Heading).size(font));
+                    group.text(Line::new(&fit(text, font, width), padding, y, Ink::Heading).size(font));
                 }
                 Row::Finalizer(name) => {
                     let text = match name.split_once('/') {
@@ -239,7 +245,7 @@ impl Scene<'_> {
                         _ => name.clone(),
                     };
                     draw_badge(
-                        pen,
+                        group,
                         rect,
                         &fit(&text, font, width),
                         font,
@@ -248,12 +254,12 @@ impl Scene<'_> {
                     );
                 }
                 Row::DataLoss => {
-                    let text = fit(self.data_loss(object), font, rect.width);
-                    draw_badge(pen, rect, &text, font, Ink::OnAccent, Ink::Deleted);
+                    let text = fit(self.data_loss_label(object), font, rect.width);
+                    draw_badge(group, rect, &text, font, Ink::OnAccent, Ink::Deleted);
                 }
                 Row::DataKept => {
                     draw_badge(
-                        pen,
+                        group,
                         rect,
                         tr!(self.lang, deletion_data_kept),
                         font,
@@ -267,7 +273,7 @@ impl Scene<'_> {
                         text = tr!(self.lang, deletion_warning, warning = "event");
                     }
                     draw_badge(
-                        pen,
+                        group,
                         rect,
                         &fit(&text, font, rect.width),
                         font,
@@ -275,15 +281,15 @@ impl Scene<'_> {
                         Ink::Stuck,
                     );
                 }
-                Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, pen),
+                Row::Countdown(countdown) => self.draw_countdown(countdown, now, rect, object.tone, group),
             }
         }
-        if let Some((text, ink, fill)) = object.tag {
+        if let Some((text, ink, fill)) = object.badge {
             let text = fit(text, font, object.rect.width);
             let width = (text_width(&text, font) + 8.0).ceil();
             let x = (object.rect.width - width - 6.0).max((object.rect.width - width) / 2.0);
             draw_badge(
-                pen,
+                group,
                 Rect::new(x, -BADGE_OVERHANG, width, font + 5.0),
                 &text,
                 font,
@@ -294,26 +300,26 @@ impl Scene<'_> {
     }
 
     /// Draws a bar that shrinks as time passes, labelled with the remaining seconds.
-    fn draw_countdown(&self, countdown: &Countdown, now: Time, rect: Rect, tone: Tone, pen: &mut Group) {
-        let (font, lang) = (self.font(), self.lang);
-        pen.rect(rect, 5.0, Some(Ink::Panel), None);
+    fn draw_countdown(&self, countdown: &Countdown, now: Time, rect: Rect, tone: Tone, group: &mut Group) {
+        let (font, lang) = (self.font_size(), self.lang);
+        group.rect(rect, 5.0, Some(Ink::Panel), None);
         if let Some(fraction) = countdown.fraction_left(now) {
-            pen.opacity(0.28);
+            group.opacity(0.28);
             let width = rect.width * fraction;
-            pen.rect(Rect { width, ..rect }, 5.0, Some(tone.colours().1), None);
-            pen.opacity(1.0);
+            group.rect(Rect { width, ..rect }, 5.0, Some(tone.colours().1), None);
+            group.opacity(1.0);
         }
         let label =
             |purpose: &str, seconds: i64| tr!(lang, deletion_countdown, purpose = purpose, seconds = seconds);
         // Measure the text with a fixed number of seconds. Otherwise the label (such as "grace period") could start to
         // fit, and so appear, partway through the countdown.
-        let has_room = text_width(&label(countdown.purpose, 30), font) <= rect.width;
+        let purpose_fits = text_width(&label(countdown.purpose, 30), font) <= rect.width;
         let text = label(
-            if has_room { countdown.purpose } else { "" },
+            if purpose_fits { countdown.purpose } else { "" },
             Countdown::seconds_left(countdown.end, now),
         );
         let centre = rect.centre();
-        pen.text(
+        group.text(
             Line::new(&text, centre.x, baseline(centre.y, font), Ink::Text)
                 .size(font)
                 .centred(),

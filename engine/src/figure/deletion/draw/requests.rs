@@ -16,22 +16,22 @@ const MAX_PILLS: usize = 6;
 const OVERLAP: f64 = 5.0;
 
 impl Scene<'_> {
-    /// Draws each request beside its object, and returns the requests' rectangles. If there is no room, a request is
-    /// drawn only while it travels to the object.
+    /// Draws each request beside its object, and returns the requests' rectangles. If there is no free space, a request
+    /// is drawn only while it travels to the object.
     pub(super) fn draw_requests(
         &self,
         state: &State,
         boxes: &[Option<ObjectBox>],
         drawing: &mut Drawing,
-        front: &mut Drawing,
+        foreground: &mut Drawing,
     ) -> Vec<Rect> {
         let (font, in_flight) = (self.layout.collector.font, state.activity.in_flight);
         let mut pills = Vec::new();
         for request in state.activity.requests.iter().take(MAX_PILLS) {
             let is_from_worker =
-                request.by == Actor::GarbageCollector && self.layout.collector.worker.is_some();
-            let is_refused = request.code >= 300;
-            let verb = if is_refused {
+                request.sender == Actor::GarbageCollector && self.layout.collector.worker.is_some();
+            let is_rejected = request.code >= 300;
+            let verb = if is_rejected {
                 format!("{} {}", request.verb, request.code)
             } else {
                 request.verb.to_owned()
@@ -39,29 +39,29 @@ impl Scene<'_> {
             let name = self.sender_name(request);
             let (verb_width, height) = ((text_width(&verb, font) + 16.0).ceil(), font + 8.0);
             let target = self.layout.graph.places[request.target].rect;
-            let place = |width: f64| {
+            let candidate_rects = |width: f64| {
                 let centre = target.centre();
-                let on_target =
-                    self.within_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
+                let rect_on_target =
+                    self.clamp_to_area(centre.x - width / 2.0, centre.y - height / 2.0, width, height);
                 (
-                    on_target,
-                    self.free_spot(request.target, on_target, boxes, &pills),
+                    rect_on_target,
+                    self.find_free_rect(request.target, rect_on_target, boxes, &pills),
                 )
             };
             let name_width = (text_width(&name, font) + 14.0).ceil();
             // Omit the sender's name from a request drawn above its object, where it would cover the edges
             // and their labels.
-            let is_above = place(name_width + verb_width)
+            let is_above = candidate_rects(name_width + verb_width)
                 .1
-                .is_some_and(|spot| spot.y < target.y);
+                .is_some_and(|free_rect| free_rect.y < target.y);
             let (sender, sender_width) = if is_from_worker || is_above || !pills.is_empty() {
                 ("", 0.0)
             } else {
                 (name.as_str(), name_width)
             };
             let width = sender_width + verb_width;
-            let (on_target, spot) = place(width);
-            let Some(rect) = spot.or(in_flight.then_some(on_target)) else {
+            let (rect_on_target, free_rect) = candidate_rects(width);
+            let Some(rect) = free_rect.or(in_flight.then_some(rect_on_target)) else {
                 continue;
             };
             pills.push(rect);
@@ -74,7 +74,7 @@ impl Scene<'_> {
                 f64::midpoint(start.x, end.x),
                 f64::midpoint(start.y, end.y) + bend,
             );
-            let (ink, verb) = match is_refused && !in_flight {
+            let (ink, verb) = match is_rejected && !in_flight {
                 true => (Ink::Deleted, verb.as_str()),
                 false => (Ink::Accent, request.verb),
             };
@@ -84,10 +84,10 @@ impl Scene<'_> {
                 let route = Route::quadratic(Point::default(), relative(control), relative(end));
                 route.draw(Stroke::new(ink, 1.3).dashed(3.0), false, trail);
             }
-            let pen = front.group(format!("request:{key}"), rect.x, rect.y);
-            pen.enter_from(format!("trail:{key}")).via(control);
+            let group = foreground.group(format!("request:{key}"), rect.x, rect.y);
+            group.enter_from(format!("trail:{key}")).via(control);
             let object = self.model.entities[request.target].reference.to_string();
-            pen.describe(
+            group.describe(
                 "",
                 tr!(
                     self.lang,
@@ -99,25 +99,25 @@ impl Scene<'_> {
             );
             let y = baseline(height / 2.0, font);
             if !sender.is_empty() {
-                pen.rect(
+                group.rect(
                     Rect::new(0.0, 0.0, width, height),
                     height / 2.0,
                     Some(Ink::Panel),
                     Some(Stroke::new(ink, 1.2)),
                 );
-                pen.text(
+                group.text(
                     Line::new(sender, sender_width / 2.0 + 2.0, y, ink)
                         .size(font)
                         .centred(),
                 );
             }
-            pen.rect(
+            group.rect(
                 Rect::new(sender_width, 0.0, verb_width, height),
                 height / 2.0,
                 Some(ink),
                 None,
             );
-            pen.text(
+            group.text(
                 Line::new(verb, sender_width + verb_width / 2.0, y, Ink::OnAccent)
                     .size(font)
                     .bold()
@@ -127,14 +127,14 @@ impl Scene<'_> {
         pills
     }
 
-    fn within_area(&self, x: f64, y: f64, width: f64, height: f64) -> Rect {
+    fn clamp_to_area(&self, x: f64, y: f64, width: f64, height: f64) -> Rect {
         let area = self.layout.area;
         Rect::new(x.min(area.right() - width).max(area.x), y, width, height)
     }
 
     /// A free place next to an object's box. The place is outside the largest area that each box ever covers, so that
     /// the pill does not move when an object changes.
-    fn free_spot(
+    fn find_free_rect(
         &self,
         entity: usize,
         pill: Rect,
@@ -144,13 +144,13 @@ impl Scene<'_> {
         let (graph, Rect { width, height, .. }) = (&self.layout.graph, pill);
         let outline = |index: usize| {
             let reserved = graph.places[index].rect;
-            let with_tag = reserved.union(&Rect {
+            let rect_with_badge = reserved.union(&Rect {
                 y: reserved.y - BADGE_OVERHANG,
                 ..reserved
             });
             boxes[index]
                 .as_ref()
-                .map_or(with_tag, |object| with_tag.union(&object.rect))
+                .map_or(rect_with_badge, |object| rect_with_badge.union(&object.rect))
         };
         let others = (0..boxes.len()).filter(|&other| other != entity && boxes[other].is_some());
         let frames = graph.frames.iter().map(|frame| frame.rect);
@@ -166,17 +166,17 @@ impl Scene<'_> {
             .map_or(reserved.bottom(), |object| object.rect.bottom());
         // Off-centre places leave the edges visible.
         let offset = (0.22 * reserved.width).min(32.0);
-        let lefts = [
+        let left_edges = [
             reserved.centre().x + offset,
             reserved.centre().x - offset - width,
             pill.x,
         ];
-        let below = lefts.map(|x| self.within_area(x, bottom - OVERLAP, width, height));
-        let beside = |x: f64| [Rect::new(x, beside_y, width, height)];
+        let rects_below = left_edges.map(|x| self.clamp_to_area(x, bottom - OVERLAP, width, height));
+        let rect_beside = |x: f64| [Rect::new(x, beside_y, width, height)];
         let candidates = [
-            &beside(reserved.right() - OVERLAP)[..],
-            &below,
-            &beside(reserved.x + OVERLAP - width),
+            &rect_beside(reserved.right() - OVERLAP)[..],
+            &rects_below,
+            &rect_beside(reserved.x + OVERLAP - width),
             // A pill above the box does not touch it, so it is centred to show which box it belongs to.
             &[Rect {
                 y: reserved.y - height - 1.0,
@@ -189,12 +189,12 @@ impl Scene<'_> {
         };
         candidates.concat().into_iter().find(|&rect| {
             // A pill below a box moves down as the box grows, so its whole path must be free.
-            let lowest = if rect.y > beside_y {
+            let lowest_y = if rect.y > beside_y {
                 reserved.bottom() - OVERLAP
             } else {
                 rect.y
             };
-            let path = rect.union(&Rect { y: lowest, ..rect });
+            let path = rect.union(&Rect { y: lowest_y, ..rect });
             page.covers(&path) && occupied.iter().all(|other| !other.intersects(&path))
         })
     }
@@ -206,7 +206,7 @@ impl Scene<'_> {
             .layout
             .collector
             .worker
-            .filter(|_| request.by == Actor::GarbageCollector)
+            .filter(|_| request.sender == Actor::GarbageCollector)
         {
             let worker = self.in_panel(worker);
             return match self.layout.collector.is_column {
@@ -218,7 +218,7 @@ impl Scene<'_> {
             };
         }
         let mut incoming = model.edges.iter().filter(|edge| edge.to == request.target);
-        let related = match request.by {
+        let sender_entity = match request.sender {
             Actor::Kubelet | Actor::TaintEviction => incoming
                 .find(|edge| edge.relation == Relation::Runs)
                 .map(|edge| edge.from),
@@ -230,10 +230,12 @@ impl Scene<'_> {
             | Actor::DaemonSetController => model.owner(request.target),
             _ => None,
         };
-        match related.and_then(|entity| boxes[entity].as_ref()) {
+        match sender_entity.and_then(|entity| boxes[entity].as_ref()) {
             Some(object) => object.rect.centre(),
             // The user's commands come from the prompt below the picture.
-            None if request.by == Actor::Client => Point::new(area.centre().x, area.bottom() - pill.height),
+            None if request.sender == Actor::Client => {
+                Point::new(area.centre().x, area.bottom() - pill.height)
+            }
             None if pill.centre().x < area.centre().x + 40.0 => {
                 Point::new(area.right() - pill.width / 2.0, pill.y)
             }
@@ -242,7 +244,7 @@ impl Scene<'_> {
     }
 
     fn sender_name(&self, request: &Request) -> String {
-        let sender = match request.by {
+        let sender = match request.sender {
             Actor::Client if request.omits_policy => "client",
             Actor::Client => return "kubectl".to_owned(),
             Actor::Kubelet => return "kubelet".to_owned(),

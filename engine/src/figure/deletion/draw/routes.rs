@@ -31,18 +31,23 @@ impl Route {
 
     /// A curve whose control points are at these offsets from its ends.
     pub(super) fn bent(from: Point, from_offset: Point, to: Point, to_offset: Point) -> Self {
-        let moved = |point: Point, by: Point| Point::new(point.x + by.x, point.y + by.y);
-        Route(vec![[from, moved(from, from_offset), moved(to, to_offset), to]])
+        let translate = |point: Point, offset: Point| Point::new(point.x + offset.x, point.y + offset.y);
+        Route(vec![[
+            from,
+            translate(from, from_offset),
+            translate(to, to_offset),
+            to,
+        ]])
     }
 
     /// From the bottom of an upper box to the top of a lower one, through the gaps in the rows between them.
     pub(super) fn downwards(from: Point, to: Point, obstacles: &[Rect], area: Rect) -> Self {
         // Go straight down first, past any taller box in the upper row.
         let (left, right) = (from.x.min(to.x), from.x.max(to.x));
-        let beside = obstacles
+        let upper_row_boxes = obstacles
             .iter()
             .filter(|rect| rect.y < from.y && rect.x < right && left < rect.right());
-        let start = beside.map(Rect::bottom).fold(from.y, f64::max) + STEM_LENGTH;
+        let start = upper_row_boxes.map(Rect::bottom).fold(from.y, f64::max) + STEM_LENGTH;
         let mut points = vec![from, Point::new(from.x, start.min(to.y))];
         let mut row_top = from.y;
         while let Some(top) = obstacles
@@ -141,8 +146,8 @@ fn point_on(&[a, b, c, d]: &[Point; 4], t: f64) -> Point {
 fn nearest_gap(row: &[&Rect], x: f64, area: Rect) -> f64 {
     let starts = row.iter().map(|rect| rect.right()).chain([area.x - 6.0]);
     let gaps = starts.map(|start| {
-        let lefts = row.iter().map(|rect| rect.x).filter(|&left| left >= start);
-        let end = lefts.fold(area.right() + 6.0, f64::min);
+        let left_edges = row.iter().map(|rect| rect.x).filter(|&left| left >= start);
+        let end = left_edges.fold(area.right() + 6.0, f64::min);
         let margin = CLEARANCE.min((end - start) / 2.0);
         x.max(start + margin).min(end - margin)
     });

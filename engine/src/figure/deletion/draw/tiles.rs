@@ -8,15 +8,15 @@ use crate::picture::{Group, Ink, Line, Pen, Point, Rect, Stroke, Tone, text_widt
 use kubeloupe_core::object::Time;
 
 impl Scene<'_> {
-    /// Draws the name if there is room, and a symbol or a countdown ring for the object's state.
-    pub(super) fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, pen: &mut Group) {
-        let (font, Rect { width, height, .. }) = (self.font(), object.rect);
-        let (is_named, y) = (width > 2.0 * height, baseline(height / 2.0, font));
-        let is_gone = object.tone == Tone::Gone;
+    /// Draws the name if it fits, and a symbol or a countdown ring for the object's state.
+    pub(super) fn draw_tile(&self, index: usize, object: &ObjectBox, now: Time, group: &mut Group) {
+        let (font, Rect { width, height, .. }) = (self.font_size(), object.rect);
+        let (shows_name, y) = (width > 2.0 * height, baseline(height / 2.0, font));
+        let is_deleted = object.tone == Tone::Gone;
         let warning = object
             .rows
             .contains(&Row::DataLoss)
-            .then(|| self.data_loss(object));
+            .then(|| self.data_loss_label(object));
         let warning = warning.map(|text| {
             if text_width(text, font) + 70.0 <= width {
                 text
@@ -25,14 +25,14 @@ impl Scene<'_> {
             }
         });
         let mark_width = warning.map_or(16.0, |text| (text_width(text, font) + 8.0).ceil().max(16.0));
-        if is_named {
-            let ink = if is_gone || object.tone == Tone::Virtual {
+        if shows_name {
+            let ink = if is_deleted || object.tone == Tone::Virtual {
                 Ink::Kind
             } else {
                 Ink::Text
             };
-            pen.text(Line {
-                struck: is_gone,
+            group.text(Line {
+                struck: is_deleted,
                 ..Line::new(
                     &self.fit_name(index, font, width - mark_width - 12.0),
                     6.0,
@@ -44,30 +44,30 @@ impl Scene<'_> {
         }
         if let Some(text) = warning {
             let rect = Rect::new(width - mark_width - 3.0, 3.0, mark_width, height - 6.0);
-            return draw_badge(pen, rect, text, font, Ink::OnAccent, Ink::Deleted);
+            return draw_badge(group, rect, text, font, Ink::OnAccent, Ink::Deleted);
         }
         let centre = Point::new(width - height / 2.0, height / 2.0);
-        let remaining = object.rows.iter().find_map(|row| match row {
+        let remaining_fraction = object.rows.iter().find_map(|row| match row {
             Row::Countdown(countdown) => countdown.fraction_left(now),
             _ => None,
         });
-        let symbol = match (object.forecast, remaining, object.tone) {
-            (Some(Forecast::Deleted | Forecast::DeletedAnyway | Forecast::Replaced), ..) => "×",
+        let symbol = match (object.forecast, remaining_fraction, object.tone) {
+            (Some(Forecast::Deleted | Forecast::DeletedRegardless | Forecast::Replaced), ..) => "×",
             (Some(Forecast::Orphaned | Forecast::LosesOwner), ..) => "−",
             (Some(Forecast::Stuck), ..) => "!",
             (_, Some(fraction), tone) => {
-                pen.dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
+                group.dial(centre, 3.0, fraction, Stroke::new(tone.colours().1, 6.0));
                 return;
             }
             (_, _, Tone::Waiting | Tone::Stuck) => "…",
             (_, _, Tone::Virtual) => "?",
-            _ if is_gone && !is_named => "×",
+            _ if is_deleted && !shows_name => "×",
             _ => return,
         };
         let ink = object
-            .tag
+            .badge
             .filter(|_| object.forecast.is_some())
-            .map_or(object.tone.colours().1, |tag| tag.1);
-        pen.text(Line::new(symbol, centre.x, y, ink).size(font).bold().centred());
+            .map_or(object.tone.colours().1, |badge| badge.1);
+        group.text(Line::new(symbol, centre.x, y, ink).size(font).bold().centred());
     }
 }

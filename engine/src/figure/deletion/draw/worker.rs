@@ -16,7 +16,7 @@ struct CheckLine {
     text: String,
     /// The outcome, such as a status code.
     result: String,
-    /// Shown before `result` if there is room.
+    /// Shown before `result` if it fits.
     detail: String,
     ink: Ink,
 }
@@ -53,19 +53,21 @@ impl Scene<'_> {
             layout.font,
             state.activity.attempt.as_ref(),
         );
-        let lines = attempt.map_or_else(Vec::new, |attempt| self.lines(attempt, state.activity.in_flight));
-        let described = lines.iter().map(|line| {
-            let words = [line.verb, &line.text, &line.detail, &line.result];
-            words
+        let lines = attempt.map_or_else(Vec::new, |attempt| {
+            self.check_lines(attempt, state.activity.in_flight)
+        });
+        let descriptions = lines.iter().map(|line| {
+            let parts = [line.verb, &line.text, &line.detail, &line.result];
+            parts
                 .into_iter()
-                .filter(|word| !word.is_empty())
+                .filter(|part| !part.is_empty())
                 .collect::<Vec<_>>()
                 .join(" ")
         });
         let checks: Vec<String> = attempt
             .map(|attempt| attempt.item.name.clone())
             .into_iter()
-            .chain(described)
+            .chain(descriptions)
             .collect();
         let label = tr!(
             lang,
@@ -73,27 +75,27 @@ impl Scene<'_> {
             count = checks.len(),
             checks = checks.join(lang.comma())
         );
-        let pen = drawing.group("worker", worker.x, worker.y).describe("", label);
+        let group = drawing.group("worker", worker.x, worker.y).describe("", label);
         let border = if attempt.is_some() {
             Stroke::new(Ink::Accent, 1.8)
         } else {
             Stroke::new(Ink::Line, 1.0)
         };
-        pen.rect(at_origin(worker), 9.0, Some(Ink::Panel), Some(border));
+        group.rect(at_origin(worker), 9.0, Some(Ink::Panel), Some(border));
         let y = baseline(header.centre().y - worker.y, font);
-        pen.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font));
+        group.text(Line::new(tr!(lang, deletion_worker), header.x - worker.x, y, Ink::Kind).size(font));
         if attempt.is_none() {
-            let idle = Line::new(tr!(lang, deletion_idle), header.right() - worker.x, y, Ink::Kind);
-            pen.text(idle.size(font).right());
+            let idle_label = Line::new(tr!(lang, deletion_idle), header.right() - worker.x, y, Ink::Kind);
+            group.text(idle_label.size(font).right());
         }
 
-        let first = lines.len().saturating_sub(self.line_count());
-        for (index, line) in lines.iter().enumerate().skip(first) {
-            let top = header.bottom() - 1.0 + (index - first) as f64 * layout.line_height;
-            let pen = drawing.group(format!("check:{index}"), header.x, top);
+        let first_visible = lines.len().saturating_sub(self.line_count());
+        for (index, line) in lines.iter().enumerate().skip(first_visible) {
+            let top = header.bottom() - 1.0 + (index - first_visible) as f64 * layout.line_height;
+            let group = drawing.group(format!("check:{index}"), header.x, top);
             let (is_latest, y) = (index + 1 == lines.len(), baseline(layout.line_height / 2.0, font));
             let highlight = Rect::new(-4.0, 0.0, header.width + 8.0, layout.line_height);
-            pen.rect(highlight, 5.0, is_latest.then_some(Ink::AccentBg), None);
+            group.rect(highlight, 5.0, is_latest.then_some(Ink::AccentBg), None);
             let ink = if is_latest { Ink::Accent } else { Ink::Text };
             let indent = if line.verb.is_empty() {
                 0.0
@@ -102,28 +104,30 @@ impl Scene<'_> {
             };
             let available_width = |result: &str| header.width - indent - text_width(result, font) - 8.0;
             // A long name is shortened to make room for the detail.
-            let has_room =
-                |result: &&String| text_width(&line.text, font).min(90.0) <= available_width(result);
-            let both = [&*line.detail, &line.result]
+            let fits = |result: &&String| text_width(&line.text, font).min(90.0) <= available_width(result);
+            let detail_and_result = [&*line.detail, &line.result]
                 .into_iter()
                 .filter(|part| !part.is_empty());
-            let both = both.collect::<Vec<_>>().join(" · ");
+            let detail_and_result = detail_and_result.collect::<Vec<_>>().join(" · ");
             let is_success = line.result.starts_with('2') && !line.detail.is_empty();
-            let results = [&both, if is_success { &line.detail } else { &line.result }];
-            let result = results.into_iter().find(has_room).unwrap_or(&line.result);
+            let results = [
+                &detail_and_result,
+                if is_success { &line.detail } else { &line.result },
+            ];
+            let result = results.into_iter().find(fits).unwrap_or(&line.result);
             if !line.verb.is_empty() {
-                pen.text(Line::new(line.verb, 0.0, y, ink).size(font).mono().bold());
+                group.text(Line::new(line.verb, 0.0, y, ink).size(font).mono().bold());
             }
-            pen.text(Line::new(&fit(&line.text, font, available_width(result)), indent, y, ink).size(font));
+            group.text(Line::new(&fit(&line.text, font, available_width(result)), indent, y, ink).size(font));
             if !result.is_empty() {
-                pen.text(Line::new(result, header.width, y, line.ink).size(font).right());
+                group.text(Line::new(result, header.width, y, line.ink).size(font).right());
             }
         }
     }
 
     /// Formats an attempt's checks. The GET of an owner and its classification share a line. A request that is
     /// `in_flight` has no response yet.
-    fn lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<CheckLine> {
+    fn check_lines(&self, attempt: &Attempt, in_flight: bool) -> Vec<CheckLine> {
         let lang = self.lang;
         let mut lines: Vec<CheckLine> = Vec::new();
         for (index, (check, name)) in attempt.checks.iter().enumerate() {
@@ -148,18 +152,20 @@ impl Scene<'_> {
                     if *reason == ClassReason::CachedAbsent {
                         line.text = tr!(lang, deletion_owner, owner = name);
                         line.detail = tr!(lang, deletion_cached).to_owned();
-                    } else if let Some(get) = lines.pop_if(|last| last.verb == "GET" && last.text == *name) {
-                        (line.verb, line.detail) = (get.verb, get.result);
+                    } else if let Some(get_line) =
+                        lines.pop_if(|last| last.verb == "GET" && last.text == *name)
+                    {
+                        (line.verb, line.detail) = (get_line.verb, get_line.result);
                     }
                     if *reason == ClassReason::OtherUid {
                         line.detail = tr!(lang, deletion_other_uid).to_owned();
                     }
-                    let (word, ink) = match class {
+                    let (class_label, ink) = match class {
                         ReferenceClass::Solid => (tr!(lang, picture_solid), Ink::Kept),
                         ReferenceClass::Dangling => (tr!(lang, picture_dangling), Ink::Deleted),
                         ReferenceClass::Waiting => (tr!(lang, picture_waiting), Ink::Waiting),
                     };
-                    (line.result, line.ink) = (word.to_owned(), ink);
+                    (line.result, line.ink) = (class_label.to_owned(), ink);
                 }
                 _ => {
                     let (outcome, count) = outcome(check);

@@ -10,14 +10,14 @@ use crate::figure::deletion::model::{Entity, Model, Relation};
 use crate::picture::{Rect, text_width};
 
 /// The minimum number of siblings that are drawn as a grid of small cells (tiles) under one heading (a frame).
-const MIN_GROUP: usize = 5;
+const MIN_GROUP_SIZE: usize = 5;
 /// With more boxes and frames than this, the layered layout is not tried.
 const MAX_BLOCKS: usize = 40;
 /// The distance between a Namespace's border and its contents.
 pub(super) const BORDER_PADDING: f64 = 9.0;
-/// The width of a box that has room for a badge such as "will be deleted".
+/// The width of a box that is wide enough for a badge such as "will be deleted".
 const FORECAST_WIDTH: f64 = 112.0;
-/// Room below the last row, for a self-reference.
+/// The space below the last row, for a self-reference.
 const LOOP_HEIGHT: f64 = 34.0;
 
 /// One candidate for the sizes of the boxes.
@@ -32,10 +32,12 @@ struct Variant {
 
 /// The width of a box that shows all its text.
 pub(super) fn natural_width(entity: &Entity, metrics: Metrics) -> f64 {
-    let name = text_width(&entity.reference.name, metrics.name_font * 1.1);
-    let kind = text_width(&entity.reference.kind, metrics.font);
-    let text = name.max(kind).max(entity.row_width * metrics.font);
-    (text + 2.0 * metrics.padding()).ceil().max(metrics.min_width)
+    let name_width = text_width(&entity.reference.name, metrics.name_font * 1.1);
+    let kind_width = text_width(&entity.reference.kind, metrics.font);
+    let content_width = name_width.max(kind_width).max(entity.row_width * metrics.font);
+    (content_width + 2.0 * metrics.padding())
+        .ceil()
+        .max(metrics.min_width)
 }
 
 /// Uses the first [`Variant`] that fits the area, or else the one that needs the least height.
@@ -58,15 +60,15 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
             tile_width,
         }
     };
-    let all_rows = if viewport.interactive { 3 } else { 4 };
+    let full_row_count = if viewport.interactive { 3 } else { 4 };
     let mut variants: Vec<_> = scales
         .iter()
-        .map(|&metrics| variant(metrics, 300.0, all_rows, None))
+        .map(|&metrics| variant(metrics, 300.0, full_row_count, None))
         .collect();
     let column_width = |columns: f64| ((area.width + GAP) / columns - GAP).floor();
     let widths = [190.0, column_width(2.0).min(160.0), column_width(3.0).min(124.0)];
-    let with_height = [
-        (all_rows, None),
+    let fixed_height_reductions = [
+        (full_row_count, None),
         (2, None),
         (3, Some(260.0)),
         (1, None),
@@ -74,9 +76,9 @@ pub(super) fn place(model: &Model, area: Rect, viewport: Viewport) -> GraphLayou
         (1, Some(TILE_HEIGHT)),
     ];
     let reductions = if viewport.height.is_some() {
-        &with_height[..]
+        &fixed_height_reductions[..]
     } else {
-        &[(all_rows, None), (all_rows, Some(130.0))]
+        &[(full_row_count, None), (full_row_count, Some(130.0))]
     };
     for &(max_rows, tile_width) in reductions {
         variants.extend(widths.map(|width| variant(smallest, width, max_rows, tile_width)));
@@ -121,7 +123,7 @@ fn blocks(model: &Model, groups_siblings: bool) -> Vec<Vec<usize>> {
     for (entity, signature) in signatures.iter().enumerate() {
         let is_similar = |&other: &usize| signature.is_some() && signatures[other] == *signature;
         let siblings: Vec<usize> = (0..signatures.len()).filter(is_similar).collect();
-        if siblings.len() < MIN_GROUP {
+        if siblings.len() < MIN_GROUP_SIZE {
             blocks.push(vec![entity]);
         } else if siblings[0] == entity {
             blocks.push(siblings);
@@ -149,9 +151,9 @@ impl Variant {
                     .then(|| Grid::new(model, block, metrics, grid_width, self.tile_width.unwrap_or(0.0)))
             })
             .collect();
-        let first = |block: usize| &model.entities[blocks[block][0]];
+        let first_entity = |block: usize| &model.entities[blocks[block][0]];
         let row_count = |block| {
-            first(block)
+            first_entity(block)
                 .row_count
                 .min(self.max_rows)
                 .max(usize::from(viewport.interactive))
@@ -160,65 +162,72 @@ impl Variant {
             .map(|(block, grid)| match grid {
                 Some(grid) => (grid.width, grid.height),
                 None => (
-                    natural_width(first(block), metrics).min(self.max_width),
+                    natural_width(first_entity(block), metrics).min(self.max_width),
                     metrics.height(row_count(block)),
                 ),
             })
             .unzip();
 
         let mut block_of = vec![0; model.entities.len()];
-        for (block, members) in blocks.iter().enumerate() {
-            members.iter().for_each(|&entity| block_of[entity] = block);
+        for (block, block_entities) in blocks.iter().enumerate() {
+            block_entities.iter().for_each(|&entity| block_of[entity] = block);
         }
         // A claim that a Pod uses is placed below that Pod, not below its Namespace.
-        let has_other_source = |entity: usize| {
+        let is_used_by_pod = |entity: usize| {
             model
                 .edges
                 .iter()
                 .any(|edge| edge.to == entity && edge.relation == Relation::Uses)
         };
-        let placing = model
+        let layout_edges = model
             .edges
             .iter()
-            .filter(|edge| edge.relation != Relation::Contains || !has_other_source(edge.to));
-        let mut edges: Vec<_> = placing
+            .filter(|edge| edge.relation != Relation::Contains || !is_used_by_pod(edge.to));
+        let mut edges: Vec<_> = layout_edges
             .map(|edge| (block_of[edge.from], block_of[edge.to]))
             .collect();
         edges.dedup();
-        let goes_last: Vec<bool> = (0..blocks.len())
-            .map(|block| has_border && first(block).is_volume)
+        let sinks: Vec<bool> = (0..blocks.len())
+            .map(|block| has_border && first_entity(block).is_volume)
             .collect();
         let graph = Graph {
             widths: &widths,
             edges: &edges,
-            sinks: &goes_last,
+            sinks: &sinks,
         };
-        let arranged = graph.arrange(width);
+        let arrangement = graph.arrange(width);
 
-        let mut row_heights = vec![0.0; arranged.rows.iter().max().map_or(0, |last| last + 1)];
-        for (&row, &height) in arranged.rows.iter().zip(&heights) {
+        let mut row_heights = vec![0.0; arrangement.rows.iter().max().map_or(0, |last| last + 1)];
+        for (&row, &height) in arrangement.rows.iter().zip(&heights) {
             row_heights[row] = height.max(row_heights[row]);
         }
         // A row needs a gap below it, for edges and their labels, only if an edge crosses that gap or has both ends in
         // the row.
-        let is_linked = |row: usize| {
+        let needs_gap = |row: usize| {
             let mut ends = edges
                 .iter()
-                .map(|&(from, to)| (arranged.rows[from], arranged.rows[to]));
+                .map(|&(from, to)| (arrangement.rows[from], arrangement.rows[to]));
             viewport.interactive
                 || ends.any(|(a, b)| a.min(b) <= row && row < a.max(b) || a == row && b == row)
         };
-        let linked: Vec<bool> = (0..row_heights.len()).map(is_linked).collect();
+        let needs_gap_below: Vec<bool> = (0..row_heights.len()).map(needs_gap).collect();
         let has_loop = edges.iter().any(|edge| edge.0 == edge.1);
-        let below = if has_loop { LOOP_HEIGHT } else { inset + 2.0 };
-        let (rows, bottom) = spread_rows(metrics, row_heights, &linked, below, area, viewport);
-        let mut lefts = spread_columns(&arranged.centres, &widths, width, viewport.height.is_some());
+        let bottom_padding = if has_loop { LOOP_HEIGHT } else { inset + 2.0 };
+        let (rows, bottom) = spread_rows(
+            metrics,
+            row_heights,
+            &needs_gap_below,
+            bottom_padding,
+            area,
+            viewport,
+        );
+        let mut left_edges = spread_columns(&arrangement.centres, &widths, width, viewport.height.is_some());
         for block in (0..blocks.len()).filter(|&block| grids[block].is_none()) {
-            let growth = (natural_width(first(block), metrics) - widths[block]) / 2.0;
+            let growth = (natural_width(first_entity(block), metrics) - widths[block]) / 2.0;
             let growth = growth
-                .min(max_growth(block, &lefts, &widths, &arranged.rows, width))
+                .min(max_growth(block, &left_edges, &widths, &arrangement.rows, width))
                 .max(0.0);
-            lefts[block] -= growth;
+            left_edges[block] -= growth;
             widths[block] += 2.0 * growth;
         }
 
@@ -231,23 +240,23 @@ impl Variant {
             rows,
             bottom,
         };
-        for (block, members) in blocks.iter().enumerate() {
-            let (y, max_rows) = layout.rows[arranged.rows[block]];
+        for (block, block_entities) in blocks.iter().enumerate() {
+            let (y, max_rows) = layout.rows[arrangement.rows[block]];
             let rect = Rect::new(
-                (area.x + inset + lefts[block]).round(),
+                (area.x + inset + left_edges[block]).round(),
                 y,
                 widths[block],
                 heights[block],
             );
             let Some(grid) = &grids[block] else {
-                layout.places[members[0]] = Place {
+                layout.places[block_entities[0]] = Place {
                     rect,
                     max_rows: Some(max_rows),
                     frame: None,
                 };
                 continue;
             };
-            for (index, &entity) in members.iter().enumerate() {
+            for (index, &entity) in block_entities.iter().enumerate() {
                 layout.places[entity] = Place {
                     rect: grid.tile(rect, index),
                     max_rows: None,
@@ -256,12 +265,12 @@ impl Variant {
             }
             layout.frames.push(Frame {
                 rect,
-                kind: first(block).reference.kind.clone(),
-                count: Some(members.len()),
+                kind: first_entity(block).reference.kind.clone(),
+                count: Some(block_entities.len()),
             });
         }
         layout.namespace = namespace_border(model, &layout);
-        Some((layout, arranged.wraps))
+        Some((layout, arrangement.wraps))
     }
 }
 
@@ -283,18 +292,20 @@ pub(super) fn namespace_border(model: &Model, layout: &GraphLayout) -> Option<(u
         .iter()
         .map(|&entity| outline(entity))
         .reduce(|a, b| a.union(&b))?;
-    let own = outline(namespace);
+    let namespace_rect = outline(namespace);
     // The border starts behind the Namespace's box.
-    let top = own.y + layout.metrics.height(0) / 2.0;
+    let top = namespace_rect.y + layout.metrics.height(0) / 2.0;
     let border = Rect {
         y: top,
         height: content.bottom() + BORDER_PADDING - top,
         ..content.expanded(BORDER_PADDING)
     };
-    let is_above = inside
+    let is_above_contents = inside
         .iter()
-        .all(|&entity| entity == namespace || outline(entity).y > own.y);
-    let is_only = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
-    (is_only && is_above && outside.iter().all(|&entity| !outline(entity).intersects(&border)))
-        .then_some((namespace, border))
+        .all(|&entity| entity == namespace || outline(entity).y > namespace_rect.y);
+    let is_only_namespace = model.entities.iter().filter(|entity| entity.is_namespace).count() == 1;
+    (is_only_namespace
+        && is_above_contents
+        && outside.iter().all(|&entity| !outline(entity).intersects(&border)))
+    .then_some((namespace, border))
 }

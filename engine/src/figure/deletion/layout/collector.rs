@@ -35,7 +35,7 @@ impl CollectorParts {
             .queues
             .iter_mut()
             .zip(self.lanes)
-            .filter(|(_, shown)| !shown)
+            .filter(|(_, is_shown)| !is_shown)
         {
             items.clear();
         }
@@ -44,7 +44,7 @@ impl CollectorParts {
         }
     }
 
-    fn shown(self, lanes: &[Lane]) -> Vec<Lane> {
+    fn visible_lanes(self, lanes: &[Lane]) -> Vec<Lane> {
         lanes
             .iter()
             .copied()
@@ -58,7 +58,7 @@ impl CollectorParts {
 pub(in crate::figure::deletion) struct Track {
     pub lane: Lane,
     /// The left end of the baseline on which the lane's name is drawn.
-    pub name_at: Point,
+    pub name_position: Point,
     pub rect: Rect,
 }
 
@@ -72,8 +72,8 @@ pub(in crate::figure::deletion) struct CollectorLayout {
     pub item_height: f64,
     /// The height of a line of text in the worker's box.
     pub line_height: f64,
-    /// Where the title is, if there is room for it.
-    pub title_at: Option<Point>,
+    /// The position of the title, if it fits.
+    pub title_position: Option<Point>,
     pub tracks: Vec<Track>,
     /// The graph builder's place, between `graphChanges` and the other queues. Only the column layout has it.
     pub builder: Option<Rect>,
@@ -124,7 +124,7 @@ impl CollectorLayout {
     }
 
     fn place_rows(&mut self, content: Rect) {
-        let is_roomy = content.height >= 560.0 || self.parts.collector_only;
+        let is_spacious = content.height >= 560.0 || self.parts.collector_only;
         let padding = if content.height > 0.0 { 7.0 } else { 4.0 };
         (self.item_height, self.line_height) = (self.font + 6.0, self.font + 5.0);
         let (width, indent) = (
@@ -134,7 +134,7 @@ impl CollectorLayout {
         let mut y = padding;
         for lane in [Lane::Changes, Lane::Delete, Lane::Orphan, Lane::Cache] {
             if lane == Lane::Cache && self.parts.has_worker() {
-                let lines = if is_roomy { 4.0 } else { 2.0 };
+                let lines = if is_spacious { 4.0 } else { 2.0 };
                 let worker = Rect::new(
                     padding,
                     y,
@@ -146,8 +146,12 @@ impl CollectorLayout {
             }
             if self.parts.lanes[lane as usize] {
                 let rect = Rect::new(padding + indent, y, width - indent, self.item_height + 4.0);
-                let name_at = Point::new(padding, rect.centre().y + 4.0);
-                self.tracks.push(Track { lane, name_at, rect });
+                let name_position = Point::new(padding, rect.centre().y + 4.0);
+                self.tracks.push(Track {
+                    lane,
+                    name_position,
+                    rect,
+                });
                 y = rect.bottom() + 2.0;
             }
         }
@@ -162,7 +166,7 @@ impl CollectorLayout {
         // A height of 0 means that the height is unlimited, so skip the tightest spacings.
         let min_step = if space.height > 0.0 { 0 } else { 3 };
         for step in (min_step..=10).rev() {
-            self.place_column_with(space, f64::from(step) / 10.0);
+            self.place_column_with_spacing(space, f64::from(step) / 10.0);
             if self.panel.height <= space.height {
                 break;
             }
@@ -171,8 +175,8 @@ impl CollectorLayout {
     }
 
     /// `spacing` is 0 for the most compact column, and 1 for the most spacious.
-    fn place_column_with(&mut self, space: Rect, spacing: f64) {
-        let interpolate = |compact: f64, generous: f64| (compact + (generous - compact) * spacing).round();
+    fn place_column_with_spacing(&mut self, space: Rect, spacing: f64) {
+        let interpolate = |compact: f64, spacious: f64| (compact + (spacious - compact) * spacing).round();
         let (padding, name_height) = (interpolate(7.0, 18.0), self.font + interpolate(5.0, 10.0));
         (self.item_height, self.line_height) = (
             self.font + interpolate(6.0, 14.0),
@@ -182,7 +186,7 @@ impl CollectorLayout {
         let (parts, item_height) = (self.parts, self.item_height);
         let mut tracks = Vec::new();
         let mut add_tracks = |lanes: &[Lane], top: f64, item_rows: f64| {
-            let lanes = parts.shown(lanes);
+            let lanes = parts.visible_lanes(lanes);
             let height = item_rows * (item_height + 3.0) + interpolate(3.0, 9.0);
             let orphan_width = (0.42 * width).max(15.0 * MONO_WIDTH * self.font).ceil();
             for &lane in &lanes {
@@ -193,7 +197,7 @@ impl CollectorLayout {
                 };
                 tracks.push(Track {
                     lane,
-                    name_at: Point::new(x, top + name_height - 6.0),
+                    name_position: Point::new(x, top + name_height - 6.0),
                     rect: Rect::new(x, top + name_height, width, height),
                 });
             }
@@ -204,7 +208,7 @@ impl CollectorLayout {
             }
         };
         let mut y = padding + self.font;
-        self.title_at = Some(Point::new(padding, y - 1.0));
+        self.title_position = Some(Point::new(padding, y - 1.0));
         y = add_tracks(&[Lane::Changes], y + interpolate(2.0, 10.0), 1.0);
         let builder = Rect::new(padding, y, width, item_height + interpolate(4.0, 12.0));
         y = add_tracks(&[Lane::Delete, Lane::Orphan], builder.bottom() - 2.0, 2.0);

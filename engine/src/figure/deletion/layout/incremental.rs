@@ -10,15 +10,14 @@ use crate::picture::Rect;
 const CLEARANCES: [f64; 2] = [48.0, GAP];
 const MAX_WIDTH: f64 = 240.0;
 
-/// Adapts the previous layout to `model`. Returns `None` if most objects are new, or if there is no room for one of
-/// them.
+/// Adapts the previous layout to `model`. Returns `None` if most objects are new, or if one of them does not fit.
 pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<GraphLayout> {
     let old = &previous.graph;
-    let namespaces = |entities: &[Entity]| entities.iter().filter(|entity| entity.is_namespace).count();
-    if !old.frames.is_empty() || namespaces(&previous.entities) != namespaces(&model.entities) {
+    let namespace_count = |entities: &[Entity]| entities.iter().filter(|entity| entity.is_namespace).count();
+    if !old.frames.is_empty() || namespace_count(&previous.entities) != namespace_count(&model.entities) {
         return None;
     }
-    let mut unused: Vec<_> = previous.entities.iter().zip(&old.places).collect();
+    let mut unmatched_places: Vec<_> = previous.entities.iter().zip(&old.places).collect();
     let mut places: Vec<Option<Place>> = vec![None; model.entities.len()];
     for by_uid in [true, false] {
         for (entity, place) in model
@@ -34,20 +33,20 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
                     old.reference == entity.reference
                 }
             };
-            *place = unused
+            *place = unmatched_places
                 .iter()
                 .position(|(old, _)| is_same(old))
-                .map(|index| *unused.swap_remove(index).1);
+                .map(|index| *unmatched_places.swap_remove(index).1);
         }
     }
-    let kept = places.iter().flatten().count();
-    if kept == 0 || 2 * kept < model.entities.len().max(previous.entities.len()) {
+    let reused_count = places.iter().flatten().count();
+    if reused_count == 0 || 2 * reused_count < model.entities.len().max(previous.entities.len()) {
         return None;
     }
     for (index, entity) in model.entities.iter().enumerate() {
         let width = natural_width(entity, old.metrics).min(MAX_WIDTH);
         let mut place = match places[index].take() {
-            // A box grows around its centre if a longer name needs it and there is room.
+            // A box grows around its centre if a longer name needs it and the space is free.
             Some(place) => {
                 let growth = ((width - place.rect.width) / 2.0).ceil().max(0.0);
                 let rect = Rect {
@@ -75,12 +74,12 @@ pub(super) fn update(previous: &Layout, model: &Model, area: Rect) -> Option<Gra
 }
 
 fn is_free(rect: Rect, clearance: f64, places: &[Option<Place>], area: Rect) -> bool {
-    let is_apart = |other: Rect| {
+    let is_clear_of = |other: Rect| {
         other.y != rect.y || other.right() + clearance <= rect.x || rect.right() + clearance <= other.x
     };
     area.x <= rect.x
         && rect.right() <= area.right()
-        && places.iter().flatten().all(|other| is_apart(other.rect))
+        && places.iter().flatten().all(|other| is_clear_of(other.rect))
 }
 
 /// The free place that is nearest to the preferred one: below the object's owner, or else above its dependent, or
@@ -93,30 +92,33 @@ fn find_place(
     layout: &GraphLayout,
     area: Rect,
 ) -> Option<Place> {
-    let beside = |other: usize, rows: isize| {
+    let position_near = |other: usize, row_offset: isize| {
         let rect = places[other]?.rect;
         let row = layout.rows.iter().position(|row| row.0 == rect.y)?;
-        Some((rect.centre().x, row.saturating_add_signed(rows)))
+        Some((rect.centre().x, row.saturating_add_signed(row_offset)))
     };
     let mut edges = model.edges.iter();
     let below_owner = edges
         .clone()
         .filter(|edge| edge.to == entity)
-        .find_map(|edge| beside(edge.from, 1));
+        .find_map(|edge| position_near(edge.from, 1));
     let (x, row) = below_owner
-        .or_else(|| edges.find_map(|edge| beside(edge.to, -1).filter(|_| edge.from == entity)))
+        .or_else(|| edges.find_map(|edge| position_near(edge.to, -1).filter(|_| edge.from == entity)))
         .unwrap_or((area.centre().x, 0));
     let mut best: Option<(f64, Place)> = None;
     for (index, &(y, max_rows)) in layout.rows.iter().enumerate() {
-        for (crowding, clearance) in CLEARANCES.into_iter().enumerate() {
+        for (clearance_rank, clearance) in CLEARANCES.into_iter().enumerate() {
             let neighbours = places.iter().flatten().map(|other| other.rect);
-            let lefts = neighbours.flat_map(|other| [other.right() + clearance, other.x - clearance - width]);
-            for left in lefts.chain([(x - width / 2.0).min(area.right() - width).max(area.x).floor()]) {
+            let left_edges =
+                neighbours.flat_map(|other| [other.right() + clearance, other.x - clearance - width]);
+            for left in left_edges.chain([(x - width / 2.0).min(area.right() - width).max(area.x).floor()]) {
                 let rect = Rect::new(left, y, width, 0.0);
                 let cost = (rect.centre().x - x).abs()
                     + 900.0 * index.abs_diff(row) as f64
-                    + 300.0 * crowding as f64;
-                if is_free(rect, clearance, places, area) && best.is_none_or(|(lowest, _)| cost < lowest) {
+                    + 300.0 * clearance_rank as f64;
+                if is_free(rect, clearance, places, area)
+                    && best.is_none_or(|(lowest_cost, _)| cost < lowest_cost)
+                {
                     let place = Place {
                         rect,
                         max_rows: Some(max_rows),

@@ -35,24 +35,34 @@ impl Graph<'_> {
         for node in order {
             components[find_root(&mut parents, node)].push(node);
         }
-        let (connected, single): (Vec<_>, Vec<_>) = components.into_iter().partition(|nodes| nodes.len() > 1);
+        let (connected, isolated): (Vec<_>, Vec<_>) =
+            components.into_iter().partition(|nodes| nodes.len() > 1);
         let mut result = Arrangement {
             rows: vec![0; count],
             centres: vec![0.0; count],
             wraps: false,
         };
         // Where the free part of each row starts.
-        let mut free = vec![0.0; count + 1];
-        for nodes in connected.iter().chain(&single).filter(|nodes| !nodes.is_empty()) {
+        let mut free_starts = vec![0.0; count + 1];
+        for nodes in connected
+            .iter()
+            .chain(&isolated)
+            .filter(|nodes| !nodes.is_empty())
+        {
             let rows = self.rows(nodes, &levels, width, &mut result.wraps);
-            let used = self.align(&rows, width, &mut result.centres);
-            let start = |top: usize| free[top..top + rows.len()].iter().copied().fold(0.0, f64::max);
-            let fits = |&top: &usize| start(top) == 0.0 || start(top) + used <= width;
+            let used_width = self.align(&rows, width, &mut result.centres);
+            let start = |top: usize| {
+                free_starts[top..top + rows.len()]
+                    .iter()
+                    .copied()
+                    .fold(0.0, f64::max)
+            };
+            let fits = |&top: &usize| start(top) == 0.0 || start(top) + used_width <= width;
             let top = (0..=count - rows.len()).find(fits).unwrap_or(0);
             let left = start(top);
             result.wraps |= top > 0 && nodes.len() > 1;
             for (index, row) in rows.iter().enumerate() {
-                free[top + index] = left + used + GAP;
+                free_starts[top + index] = left + used_width + GAP;
                 for &node in row {
                     result.rows[node] = top + index;
                     result.centres[node] += left;
@@ -75,7 +85,7 @@ impl Graph<'_> {
             ranks[node] = rank;
         }
         let ranks = &ranks;
-        let below = |node: usize| {
+        let children = |node: usize| {
             let edges = self
                 .edges
                 .iter()
@@ -84,12 +94,12 @@ impl Graph<'_> {
         };
         let mut levels = vec![0; count];
         for &node in finished.iter().rev() {
-            for child in below(node) {
+            for child in children(node) {
                 levels[child] = levels[child].max(levels[node] + 1);
             }
         }
         for node in (0..count).filter(is_root) {
-            levels[node] = below(node).map(|child| levels[child] - 1).min().unwrap_or(0);
+            levels[node] = children(node).map(|child| levels[child] - 1).min().unwrap_or(0);
         }
         for node in (0..count).filter(|&node| self.sinks[node]) {
             levels[node] = count;
@@ -128,11 +138,11 @@ impl Graph<'_> {
                 rest = [leaves, owners].concat();
             }
             while !rest.is_empty() {
-                let fitting = (1..=rest.len())
+                let fitting_count = (1..=rest.len())
                     .rfind(|&count| self.row_width(&rest[..count]) <= width)
                     .unwrap_or(1);
-                let balanced = rest.len().div_ceil(rest.len().div_ceil(fitting));
-                rows.push(rest.drain(..balanced).collect());
+                let balanced_count = rest.len().div_ceil(rest.len().div_ceil(fitting_count));
+                rows.push(rest.drain(..balanced_count).collect());
             }
         }
         rows
@@ -154,7 +164,7 @@ impl Graph<'_> {
                 };
                 for &node in &rows[index] {
                     let ends = self.edges.iter().flat_map(|&(from, to)| [(from, to), (to, from)]);
-                    let neighbours = ends.filter(|(own, other)| *own == node && others.contains(other));
+                    let neighbours = ends.filter(|(source, other)| *source == node && others.contains(other));
                     let xs: Vec<f64> = neighbours.map(|(_, other)| centres[other]).collect();
                     if !xs.is_empty() {
                         centres[node] = xs.iter().sum::<f64>() / xs.len() as f64;
@@ -174,19 +184,20 @@ impl Graph<'_> {
         let left = sides(-1.0)
             .map(|(node, offset)| centres[node] + offset)
             .fold(f64::MAX, f64::min);
-        let used = sides(1.0)
+        let used_width = sides(1.0)
             .map(|(node, offset)| centres[node] + offset - left)
             .fold(0.0, f64::max);
         for row in &rows {
             let mut start = 0.0;
             for (index, &node) in row.iter().enumerate() {
-                let preferred = (centres[node] - left) * (width / used).min(1.0) - self.widths[node] / 2.0;
+                let preferred =
+                    (centres[node] - left) * (width / used_width).min(1.0) - self.widths[node] / 2.0;
                 let x = preferred.min(width - self.row_width(&row[index..])).max(start);
                 centres[node] = x + self.widths[node] / 2.0;
                 start = x + self.widths[node] + GAP;
             }
         }
-        used.min(width)
+        used_width.min(width)
     }
 
     /// Removes overlaps with the least movement, and keeps the order. Nodes that touch move as one cluster.

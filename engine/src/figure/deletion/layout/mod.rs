@@ -89,7 +89,7 @@ pub(super) struct GraphLayout {
     pub frames: Vec<Frame>,
     /// The border around a Namespace's contents, with the Namespace's index in `places`.
     pub namespace: Option<(usize, Rect)>,
-    /// Whether this is a list by kind, which has room only for the edges of a few objects.
+    /// Whether this is a list by kind, which shows only the edges of a few objects.
     pub is_list: bool,
     /// The top of each row of boxes, and the most text rows that each of its boxes shows.
     rows: Vec<(f64, usize)>,
@@ -150,11 +150,11 @@ impl Layout {
 /// Uses the most detailed layout that fits: boxes, boxes with grouped siblings, or a list of tiles.
 fn place_graph(model: &Model, area: Rect, viewport: Viewport) -> GraphLayout {
     /// A graph with at most this many objects is always drawn with boxes and edges, even if the picture then scrolls.
-    const ALWAYS_BOXES: usize = 12;
+    const MAX_OBJECTS_ALWAYS_IN_BOXES: usize = 12;
     let graph = boxes::place(model, area, viewport);
     if viewport.height.is_none()
         || graph.bottom <= area.bottom() + 0.5
-        || model.entities.len() <= ALWAYS_BOXES
+        || model.entities.len() <= MAX_OBJECTS_ALWAYS_IN_BOXES
     {
         return graph;
     }

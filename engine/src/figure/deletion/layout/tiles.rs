@@ -27,27 +27,27 @@ pub(super) struct Grid {
 impl Grid {
     pub(super) fn new(
         model: &Model,
-        members: &[usize],
+        entities: &[usize],
         metrics: Metrics,
         max_width: f64,
         max_tile_width: f64,
     ) -> Self {
-        let names = members
+        let name_widths = entities
             .iter()
             .map(|&entity| text_width(&model.entities[entity].reference.name, metrics.font));
-        let max_tile_width = if members.len() < MIN_SQUARES {
+        let max_tile_width = if entities.len() < MIN_SQUARES {
             max_tile_width.max(MIN_COLUMN_WIDTH)
         } else {
             max_tile_width
         };
-        let inner = max_width - 2.0 * GRID_PADDING;
-        let tile_width = (names.fold(60.0, f64::max) + 28.0)
+        let inner_width = max_width - 2.0 * GRID_PADDING;
+        let tile_width = (name_widths.fold(60.0, f64::max) + 28.0)
             .ceil()
             .min(max_tile_width)
-            .min(inner);
-        let fitting = (((inner + GAP) / (tile_width + GAP)) as usize).max(1);
-        let rows = members.len().div_ceil(fitting);
-        let columns = members.len().div_ceil(rows);
+            .min(inner_width);
+        let max_columns = (((inner_width + GAP) / (tile_width + GAP)) as usize).max(1);
+        let rows = entities.len().div_ceil(max_columns);
+        let columns = entities.len().div_ceil(rows);
         Grid {
             width: columns as f64 * (tile_width + GAP) - GAP + 2.0 * GRID_PADDING,
             height: HEADING_HEIGHT + rows as f64 * (TILE_HEIGHT + GAP) - GAP + GRID_PADDING,
@@ -77,8 +77,8 @@ pub(super) fn list(model: &Model, area: Rect) -> GraphLayout {
         .into_iter()
         .flat_map(|max_named| (min_columns..=max_columns).map(move |columns| (columns, max_named)));
     match variants.find_map(|(columns, max_named)| {
-        let spare = area.bottom() - List::place(model, area, columns, max_named).bottom;
-        (spare >= 0.0).then_some((columns, max_named, area.y + (spare / 2.0).floor()))
+        let spare_height = area.bottom() - List::place(model, area, columns, max_named).bottom;
+        (spare_height >= 0.0).then_some((columns, max_named, area.y + (spare_height / 2.0).floor()))
     }) {
         Some((columns, max_named, y)) => List::place(model, Rect { y, ..area }, columns, max_named),
         None => List::place(model, area, max_columns, 8),
@@ -126,8 +126,8 @@ impl List<'_> {
         let (inside, outside): (Vec<usize>, Vec<usize>) =
             others.partition(|&entity| model.is_in(entity, namespace));
         let top = area.y + BADGE_OVERHANG + 6.0;
-        let first = list.add_box(namespace, 0, top) - top;
-        let mut bottom = list.add_section(&inside, top, first) + BORDER_PADDING;
+        let namespace_box_height = list.add_box(namespace, 0, top) - top;
+        let mut bottom = list.add_section(&inside, top, namespace_box_height) + BORDER_PADDING;
         list.layout.namespace = Some((namespace, Rect::new(area.x, area.y, area.width, bottom - area.y)));
         if outside.len() <= columns {
             let top = bottom + BADGE_OVERHANG + 6.0;
@@ -169,11 +169,11 @@ impl List<'_> {
     /// Lists objects by kind in columns of similar height. The first column starts `indent` lower. Returns the
     /// bottom.
     fn add_section(&mut self, entities: &[usize], top: f64, indent: f64) -> f64 {
-        let kinds = by_kind(self.model, entities);
-        let known_frames = self.layout.frames.len();
+        let kinds = group_by_kind(self.model, entities);
+        let initial_frame_count = self.layout.frames.len();
         let mut height = indent.max(HEADING_HEIGHT + TILE_HEIGHT);
         while !self.fill_columns(&kinds, top, indent, height) {
-            self.layout.frames.truncate(known_frames);
+            self.layout.frames.truncate(initial_frame_count);
             height += 12.0;
         }
         let bottoms = entities
@@ -185,13 +185,13 @@ impl List<'_> {
     /// Returns whether everything fits in columns of this height.
     fn fill_columns(&mut self, kinds: &[Vec<usize>], top: f64, indent: f64, height: f64) -> bool {
         let (mut column, mut y) = (0, indent);
-        for members in kinds {
-            let squares = (((self.column_width + GAP) / (TILE_HEIGHT + GAP)) as usize).max(1);
-            let (per_line, width) = match members.len() > self.max_named {
-                true => (squares, TILE_HEIGHT),
+        for entities in kinds {
+            let squares_per_line = (((self.column_width + GAP) / (TILE_HEIGHT + GAP)) as usize).max(1);
+            let (per_line, width) = match entities.len() > self.max_named {
+                true => (squares_per_line, TILE_HEIGHT),
                 false => (1, self.column_width),
             };
-            for (index, line) in members.chunks(per_line).enumerate() {
+            for (index, line) in entities.chunks(per_line).enumerate() {
                 let heading = if index == 0 { HEADING_HEIGHT } else { 0.0 };
                 let starts_column = y + heading + TILE_HEIGHT > height;
                 if starts_column {
@@ -204,8 +204,8 @@ impl List<'_> {
                 if index == 0 || starts_column {
                     self.layout.frames.push(Frame {
                         rect: Rect::new(x, top + y, self.column_width, HEADING_HEIGHT),
-                        kind: self.model.entities[members[0]].reference.kind.clone(),
-                        count: (index == 0).then_some(members.len()),
+                        kind: self.model.entities[entities[0]].reference.kind.clone(),
+                        count: (index == 0).then_some(entities.len()),
                     });
                     y += HEADING_HEIGHT;
                 }
@@ -221,8 +221,8 @@ impl List<'_> {
 }
 
 /// Groups objects by kind. Workloads come first, from owners to Pods and their storage.
-fn by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
-    const FIRST: [&str; 9] = [
+fn group_by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
+    const LEADING_KINDS: [&str; 9] = [
         "Deployment",
         "ReplicaSet",
         "StatefulSet",
@@ -234,18 +234,18 @@ fn by_kind(model: &Model, entities: &[usize]) -> Vec<Vec<usize>> {
         "PersistentVolume",
     ];
     let kind = |entity: usize| model.entities[entity].reference.kind.as_str();
-    let mut kinds: Vec<&str> = FIRST.to_vec();
+    let mut kinds: Vec<&str> = LEADING_KINDS.to_vec();
     for &entity in entities {
         if !kinds.contains(&kind(entity)) {
             kinds.push(kind(entity));
         }
     }
-    let members = |own: &&str| {
+    let entities_of_kind = |kind_name: &&str| {
         entities
             .iter()
             .copied()
-            .filter(|&entity| kind(entity) == *own)
+            .filter(|&entity| kind(entity) == *kind_name)
             .collect()
     };
-    kinds.iter().map(members).collect()
+    kinds.iter().map(entities_of_kind).collect()
 }

@@ -13,12 +13,12 @@ impl Replay {
 
     /// Serves a call as the recorder's in-memory API does, and appends it to the call log.
     pub(super) fn serve(&mut self, call: &HistoryCall) -> HistoryResponse {
-        let sets = format!("{}s", self.kind.to_lowercase());
+        let set_resource = format!("{}s", self.kind.to_lowercase());
         let set_name = text(&self.set["metadata"]["name"]);
         let (verb, resource, subresource, name) = match call {
-            HistoryCall::GetParent => ("get", sets.as_str(), None, &set_name),
+            HistoryCall::GetParent => ("get", set_resource.as_str(), None, &set_name),
             HistoryCall::WriteCount(_) | HistoryCall::WriteStatus { .. } => {
-                ("update", sets.as_str(), Some("status"), &set_name)
+                ("update", set_resource.as_str(), Some("status"), &set_name)
             }
             HistoryCall::Adopt { name, .. } | HistoryCall::Release { name, .. } => {
                 ("patch", "controllerrevisions", None, name)
@@ -29,64 +29,64 @@ impl Replay {
             HistoryCall::Delete(name) => ("delete", "controllerrevisions", None, name),
             HistoryCall::LabelPod { name, .. } => ("patch", "pods", None, name),
         };
-        let mut logged = json!({ "verb": verb, "resource": resource, "name": name });
+        let mut log_entry = json!({ "verb": verb, "resource": resource, "name": name });
         if let Some(subresource) = subresource {
-            logged["subresource"] = subresource.into();
+            log_entry["subresource"] = subresource.into();
         }
         match call {
             HistoryCall::Adopt { uid, .. } => {
                 let (kind, set_uid) = (&self.kind, text(&self.set["metadata"]["uid"]));
-                logged["patch"] = format!(
+                log_entry["patch"] = format!(
                     r#"{{"metadata":{{"ownerReferences":[{{"apiVersion":"apps/v1","kind":"{kind}","name":"{set_name}","uid":"{set_uid}","controller":true,"blockOwnerDeletion":true}}],"uid":"{uid}"}}}}"#
                 )
                 .into();
-                logged["patchType"] = "strategic".into();
+                log_entry["patchType"] = "strategic".into();
             }
             HistoryCall::Release { uid, .. } => {
                 let set_uid = text(&self.set["metadata"]["uid"]);
-                logged["patch"] = format!(
+                log_entry["patch"] = format!(
                     r#"{{"metadata":{{"uid":"{uid}","ownerReferences":[{{"$patch":"delete","uid":"{set_uid}"}}]}}}}"#
                 )
                 .into();
-                logged["patchType"] = "strategic".into();
+                log_entry["patchType"] = "strategic".into();
             }
             HistoryCall::LabelPod { hash, .. } => {
-                logged["patch"] =
+                log_entry["patch"] =
                     format!(r#"{{"metadata":{{"labels":{{"controller-revision-hash":"{hash}"}}}}}}"#).into();
-                logged["patchType"] = "merge".into();
+                log_entry["patchType"] = "merge".into();
             }
-            HistoryCall::Create(revision) => logged["body"] = self.created_body(revision),
-            HistoryCall::Update(revision) => logged["body"] = self.updated_body(revision),
+            HistoryCall::Create(revision) => log_entry["body"] = self.created_body(revision),
+            HistoryCall::Update(revision) => log_entry["body"] = self.updated_body(revision),
             HistoryCall::WriteCount(count) => {
                 let mut status = self.live_set["status"].clone();
                 status["collisionCount"] = (*count).into();
                 let meta = &self.live_set["metadata"];
                 let meta = json!({ "resourceVersion": meta["resourceVersion"], "uid": meta["uid"] });
-                logged["body"] = json!({ "metadata": meta, "status": status });
+                log_entry["body"] = json!({ "metadata": meta, "status": status });
             }
             _ => {}
         }
         let fault = self.injected_fault(verb, resource, subresource, name);
         let outcome = match fault {
             Some(error) => Err(error),
-            None => self.apply(call, &logged),
+            None => self.apply(call, &log_entry),
         };
         let response = match outcome {
             Ok((code, result, response)) => {
-                logged["code"] = code.into();
+                log_entry["code"] = code.into();
                 if let Some(result) = result {
-                    logged["result"] = result;
+                    log_entry["result"] = result;
                 }
                 response
             }
             Err(error) => {
-                let (code, message, failure) = failure(&error, resource, name);
-                logged["code"] = code.into();
-                logged["error"] = message.into();
+                let (code, message, failure) = error_details(&error, resource, name);
+                log_entry["code"] = code.into();
+                log_entry["error"] = message.into();
                 HistoryResponse::Refused(failure)
             }
         };
-        self.calls.push(logged);
+        self.calls.push(log_entry);
         response
     }
 
@@ -119,9 +119,9 @@ impl Replay {
     fn apply(
         &mut self,
         call: &HistoryCall,
-        logged: &Value,
+        log_entry: &Value,
     ) -> Result<(u16, Option<Value>, HistoryResponse), String> {
-        let index = |live: &[Value], name: &str| {
+        let find_index = |live: &[Value], name: &str| {
             live.iter()
                 .position(|revision| revision["metadata"]["name"] == name)
                 .ok_or_else(|| "NotFound".to_owned())
@@ -149,25 +149,25 @@ impl Replay {
                 ))
             }
             HistoryCall::Get(name) => {
-                let index = index(&self.live, name)?;
-                let revision = &self.live[index];
+                let index = find_index(&self.live_revisions, name)?;
+                let revision = &self.live_revisions[index];
                 let response = HistoryResponse::Revision(self.parse_revision(revision));
                 Ok((200, Some(get_result(&revision["metadata"])), response))
             }
             HistoryCall::Create(revision) => {
-                if index(&self.live, &revision.name).is_ok() {
+                if find_index(&self.live_revisions, &revision.name).is_ok() {
                     return Err("AlreadyExists".to_owned());
                 }
                 let version = self.next_version();
-                self.created += 1;
-                let mut object = logged["body"].clone();
-                let uid = format!("new-{:04}", self.created);
+                self.created_count += 1;
+                let mut object = log_entry["body"].clone();
+                let uid = format!("new-{:04}", self.created_count);
                 object["metadata"]["uid"] = uid.clone().into();
                 object["metadata"]["resourceVersion"] = version.clone().into();
                 object["metadata"]["namespace"] = "ns".into();
                 object["metadata"]["creationTimestamp"] = "2000-01-01T00:00:00Z".into();
                 let response = HistoryResponse::Revision(self.parse_revision(&object));
-                self.live.push(object);
+                self.live_revisions.push(object);
                 Ok((
                     201,
                     Some(json!({ "resourceVersion": version, "uid": uid })),
@@ -175,26 +175,28 @@ impl Replay {
                 ))
             }
             HistoryCall::Update(revision) => {
-                let index = index(&self.live, &revision.name)?;
-                let mut object = logged["body"].clone();
-                if object["metadata"]["resourceVersion"] != self.live[index]["metadata"]["resourceVersion"] {
+                let index = find_index(&self.live_revisions, &revision.name)?;
+                let mut object = log_entry["body"].clone();
+                if object["metadata"]["resourceVersion"]
+                    != self.live_revisions[index]["metadata"]["resourceVersion"]
+                {
                     return Err("Conflict".to_owned());
                 }
                 let version = self.next_version();
                 object["metadata"]["resourceVersion"] = version.clone().into();
                 let response = HistoryResponse::Revision(self.parse_revision(&object));
-                self.live[index] = object;
+                self.live_revisions[index] = object;
                 Ok((200, Some(json!({ "resourceVersion": version })), response))
             }
             HistoryCall::Adopt { name, uid } | HistoryCall::Release { name, uid } => {
-                let index = index(&self.live, name)?;
-                if self.live[index]["metadata"]["uid"] != *uid {
+                let index = find_index(&self.live_revisions, name)?;
+                if self.live_revisions[index]["metadata"]["uid"] != *uid {
                     return Err("Invalid".to_owned());
                 }
                 let version = self.next_version();
-                let patch: Value = serde_json::from_str(logged["patch"].as_str().unwrap_or_default())
+                let patch: Value = serde_json::from_str(log_entry["patch"].as_str().unwrap_or_default())
                     .map_err(|error| error.to_string())?;
-                let meta = &mut self.live[index]["metadata"];
+                let meta = &mut self.live_revisions[index]["metadata"];
                 if matches!(call, HistoryCall::Adopt { .. }) {
                     meta["ownerReferences"] = patch["metadata"]["ownerReferences"].clone();
                 } else if let Some(meta) = meta.as_object_mut() {
@@ -208,8 +210,8 @@ impl Replay {
                 ))
             }
             HistoryCall::Delete(name) => {
-                let index = index(&self.live, name)?;
-                self.live.remove(index);
+                let index = find_index(&self.live_revisions, name)?;
+                self.live_revisions.remove(index);
                 Ok((200, None, HistoryResponse::Done))
             }
             HistoryCall::WriteStatus {
@@ -259,7 +261,11 @@ impl Replay {
         let was_updated = self.calls.iter().any(|call| {
             call["verb"] == "update" && call["name"] == revision.name.as_str() && call["code"] == 200
         });
-        let objects = if was_updated { &self.live } else { &self.cached };
+        let objects = if was_updated {
+            &self.live_revisions
+        } else {
+            &self.cached_revisions
+        };
         let mut body = objects.iter().find(has_name).cloned().unwrap_or_default();
         body["metadata"]["labels"] = json!(revision.labels);
         body["revision"] = revision.number.into();
@@ -285,8 +291,9 @@ impl Replay {
     }
 }
 
-fn failure(error: &str, resource: &str, name: &str) -> (u16, String, FailureReason) {
-    let qualified = if resource == "pods" {
+/// Returns the status code, message and reason for the name of an error, such as `NotFound`.
+fn error_details(error: &str, resource: &str, name: &str) -> (u16, String, FailureReason) {
+    let group_resource = if resource == "pods" {
         resource.to_owned()
     } else {
         format!("{resource}.apps")
@@ -295,35 +302,35 @@ fn failure(error: &str, resource: &str, name: &str) -> (u16, String, FailureReas
     match error {
         "NotFound" => (
             404,
-            format!("{qualified} \"{name}\" not found"),
+            format!("{group_resource} \"{name}\" not found"),
             FailureReason::NotFound,
         ),
         "AlreadyExists" => (
             409,
-            format!("{qualified} \"{name}\" already exists"),
+            format!("{group_resource} \"{name}\" already exists"),
             FailureReason::AlreadyExists,
         ),
         "Conflict" => (
             409,
             format!(
-                "Operation cannot be fulfilled on {qualified} \"{name_in_message}\": the object has been modified"
+                "Operation cannot be fulfilled on {group_resource} \"{name_in_message}\": the object has been modified"
             ),
             FailureReason::Conflict,
         ),
         "Invalid" => (
             422,
-            format!("{qualified} \"{name}\" is invalid"),
+            format!("{group_resource} \"{name}\" is invalid"),
             FailureReason::Invalid,
         ),
         "Forbidden" => (
             403,
-            format!("{qualified} \"{name}\" is forbidden: exceeded quota"),
+            format!("{group_resource} \"{name}\" is forbidden: exceeded quota"),
             FailureReason::Other,
         ),
         "NamespaceTerminating" => (
             403,
             format!(
-                "{qualified} \"{name}\" is forbidden: unable to create new content in namespace ns because it is being terminated"
+                "{group_resource} \"{name}\" is forbidden: unable to create new content in namespace ns because it is being terminated"
             ),
             FailureReason::Other,
         ),

@@ -5,8 +5,8 @@ mod objects;
 
 use super::{as_i32, check_eq};
 use kubeloupe_core::workloads::history::{
-    CannotAdopt, HistoryContext, HistoryError, Parent, Revision, adopt_orphans, choose, clean_up, construct,
-    list, next_status, truncate,
+    CannotAdopt, HistoryContext, HistoryError, Parent, Revision, adopt_orphans, clean_up,
+    completed_revision_names, construct, list, select_revisions, truncate,
 };
 use serde_json::{Value, json};
 
@@ -16,8 +16,8 @@ pub fn replay_history(recording: &Value) -> Result<usize, String> {
     let mut replay = Replay::new(recording);
     let mut calls = 0;
     for (number, round) in rounds.iter().enumerate() {
-        let at = |difference| format!("round {number}: {difference}");
-        calls += replay.round(recording, round).map_err(at)?;
+        let add_context = |difference| format!("round {number}: {difference}");
+        calls += replay.replay_round(recording, round).map_err(add_context)?;
         replay.refresh();
     }
     Ok(calls)
@@ -29,9 +29,9 @@ struct Replay {
     /// The StatefulSet or DaemonSet in the controller's cache.
     set: Value,
     /// The ControllerRevisions in the controller's cache.
-    cached: Vec<Value>,
+    cached_revisions: Vec<Value>,
     /// The ControllerRevisions in the API.
-    live: Vec<Value>,
+    live_revisions: Vec<Value>,
     /// The StatefulSet or DaemonSet in the API.
     live_set: Value,
     pods: Vec<Value>,
@@ -41,7 +41,7 @@ struct Replay {
     /// The latest resourceVersion.
     version: u64,
     /// The number of objects created, from which new UIDs are derived.
-    created: u64,
+    created_count: u64,
 }
 
 fn array_or_empty(value: &Value) -> Vec<Value> {
@@ -58,8 +58,8 @@ impl Replay {
         Replay {
             kind: recording["controller"].as_str().unwrap_or_default().to_owned(),
             set: recording["set"].clone(),
-            cached,
-            live,
+            cached_revisions: cached,
+            live_revisions: live,
             live_set: recording.get("liveSet").unwrap_or(&recording["set"]).clone(),
             pods: array_or_empty(&recording["pods"]),
             faults: array_or_empty(&recording["faults"])
@@ -68,21 +68,21 @@ impl Replay {
                 .collect(),
             calls: Vec::new(),
             version: 1000,
-            created: 0,
+            created_count: 0,
         }
     }
 
     /// Refreshes the caches from the API between rounds, which are the recorded syncs. A cached StatefulSet is not
     /// refreshed.
     fn refresh(&mut self) {
-        self.cached = self.live.clone();
+        self.cached_revisions = self.live_revisions.clone();
         if self.kind == "DaemonSet" {
             self.set = self.live_set.clone();
         }
         self.calls.clear();
     }
 
-    fn round(&mut self, recording: &Value, round: &Value) -> Result<usize, String> {
+    fn replay_round(&mut self, recording: &Value, round: &Value) -> Result<usize, String> {
         let template = self.template()?;
         let parent = self.parent(&template);
         check_eq(
@@ -110,45 +110,46 @@ impl Replay {
         round: &Value,
         parent: &Parent,
     ) -> Result<usize, String> {
-        let listed = list(parent, &self.revisions());
+        let revisions = list(parent, &self.revisions());
         let semantic_comparison = recording["gates"]["StatefulSetSemanticRevisionComparison"] != false;
         let pods = self.labelled_pods();
         let full_sync = recording.get("through").is_some();
-        let chosen = self.run(|calls| {
+        let choice_result = self.run_phase(|calls| {
             if full_sync {
-                adopt_orphans(parent, &listed, calls)?;
+                adopt_orphans(parent, &revisions, calls)?;
             }
-            choose(parent, &listed, semantic_comparison, calls)
+            select_revisions(parent, &revisions, semantic_comparison, calls)
         });
-        let error = chosen.as_ref().err().map(|error| self.error_text(error));
-        let chosen = chosen.ok();
+        let error = choice_result.as_ref().err().map(|error| self.error_text(error));
+        let choice = choice_result.ok();
         if full_sync {
-            if let Some(chosen) = &chosen {
-                self.write_stateful_set_status(chosen.collision_count, next_status(chosen));
+            if let Some(choice) = &choice {
+                self.write_stateful_set_status(choice.collision_count, completed_revision_names(choice));
             }
         } else {
-            let named = |revision: &Revision| json!({ "name": revision.name, "revision": revision.number });
+            let revision_json =
+                |revision: &Revision| json!({ "name": revision.name, "revision": revision.number });
             let field = |name: &str| round.get(name).cloned().unwrap_or(Value::Null);
-            let current = chosen
+            let current = choice
                 .as_ref()
-                .map_or(Value::Null, |chosen| named(&chosen.current));
-            let update = chosen
+                .map_or(Value::Null, |choice| revision_json(&choice.current));
+            let update = choice
                 .as_ref()
-                .map_or(Value::Null, |chosen| named(&chosen.update));
+                .map_or(Value::Null, |choice| revision_json(&choice.update));
             check_eq("current", current, field("current"))?;
             check_eq("update", update, field("update"))?;
-            if let Some(chosen) = &chosen {
+            if let Some(choice) = &choice {
                 check_eq(
                     "count",
-                    Some(chosen.collision_count),
+                    Some(choice.collision_count),
                     as_i32(&round["collisionCount"]),
                 )?;
             }
         }
         let mut truncate_error = None;
         // A sync that fails to adopt or choose revisions returns before it truncates the history.
-        if !full_sync || chosen.is_some() {
-            let outcome = self.run(|calls| truncate(parent, &listed, chosen.as_ref(), &pods, calls));
+        if !full_sync || choice.is_some() {
+            let outcome = self.run_phase(|calls| truncate(parent, &revisions, choice.as_ref(), &pods, calls));
             truncate_error = outcome.err().map(|error| self.error_text(&error));
         }
         check_eq("error", error.as_deref(), round["error"].as_str())?;
@@ -163,7 +164,7 @@ impl Replay {
     fn sync_daemon_set(&mut self, round: &Value, parent: &Parent) -> Result<usize, String> {
         let cached = self.revisions();
         let pods = self.labelled_pods();
-        let history = self.run(|calls| construct(parent, &cached, &pods, calls));
+        let history = self.run_phase(|calls| construct(parent, &cached, &pods, calls));
         self.compare_error(history.as_ref().err(), &round["error"])?;
         let compared = compare_calls(&self.calls, &round["calls"], Some("controllerrevisions"))?;
         let live_count = self.live_set["status"].get("collisionCount").cloned();
@@ -188,14 +189,14 @@ impl Replay {
         old.sort_unstable();
         check_eq("old", json!(old), round["old"].clone())?;
         self.calls.clear();
-        let outcome = self.run(|calls| clean_up(parent, &history.old, &pods, calls));
+        let outcome = self.run_phase(|calls| clean_up(parent, &history.old, &pods, calls));
         let error = outcome.err().map(|error| self.error_text(&error));
         check_eq("cleanupError", error.as_deref(), round["cleanupError"].as_str())?;
         Ok(compared + compare_calls(&self.calls, &round["cleanupCalls"], None)?)
     }
 
     /// Runs one phase of a sync to completion, serving its API calls.
-    fn run<T>(
+    fn run_phase<T>(
         &mut self,
         phase: impl Fn(&mut HistoryContext<'_>) -> Result<T, HistoryError>,
     ) -> Result<T, HistoryError> {
@@ -243,11 +244,11 @@ impl Replay {
 
     fn error_text(&self, error: &HistoryError) -> String {
         let call_error = |number: usize| {
-            let mut phase = self
+            let mut phase_calls = self
                 .calls
                 .iter()
                 .filter(|call| call.get("earlierPhase").is_none());
-            phase.nth(number).map_or(String::new(), |call| {
+            phase_calls.nth(number).map_or(String::new(), |call| {
                 call["error"].as_str().unwrap_or_default().to_owned()
             })
         };
@@ -268,14 +269,17 @@ impl Replay {
             HistoryError::CannotAdopt(cause) => {
                 let cause = match cause {
                     CannotAdopt::JustDeleted(_) => {
-                        let at = self.live_set["metadata"]["deletionTimestamp"]
+                        let deleted_at = self.live_set["metadata"]["deletionTimestamp"]
                             .as_str()
                             .unwrap_or_default();
-                        let at = at.replace('T', " ").replace('Z', " +0000 UTC");
-                        format!("ns/{name} has just been deleted at {at}")
+                        let deleted_at = deleted_at.replace('T', " ").replace('Z', " +0000 UTC");
+                        format!("ns/{name} has just been deleted at {deleted_at}")
                     }
-                    CannotAdopt::Gone { got, wanted } => format!(
-                        "can't recheck DeletionTimestamp: original {kind} ns/{name} is gone: got uid {got}, wanted {wanted}"
+                    CannotAdopt::Gone {
+                        got: actual_uid,
+                        wanted: expected_uid,
+                    } => format!(
+                        "can't recheck DeletionTimestamp: original {kind} ns/{name} is gone: got uid {actual_uid}, wanted {expected_uid}"
                     ),
                     CannotAdopt::Get(call) => {
                         format!("can't recheck DeletionTimestamp: {}", call_error(*call))
@@ -302,17 +306,18 @@ fn compare_calls(
     let recorded = array_or_empty(recorded);
     if let Some(resource) = unordered_resource {
         let verbs: Vec<Value> = simulated.iter().map(|call| call["verb"].clone()).collect();
-        let mut from = 0;
-        while from < simulated.len() {
-            let run = verbs[from..]
+        let mut start = 0;
+        while start < simulated.len() {
+            let run_length = verbs[start..]
                 .iter()
-                .take_while(|verb| **verb == verbs[from])
+                .take_while(|verb| **verb == verbs[start])
                 .count();
-            if simulated[from]["resource"] == resource && (verbs[from] == "delete" || verbs[from] == "patch")
+            if simulated[start]["resource"] == resource
+                && (verbs[start] == "delete" || verbs[start] == "patch")
             {
-                simulated[from..from + run].sort_by_key(|call| text(&call["name"]));
+                simulated[start..start + run_length].sort_by_key(|call| text(&call["name"]));
             }
-            from += run;
+            start += run_length;
         }
     }
     for (number, (simulated, recorded)) in simulated.iter().zip(&recorded).enumerate() {

@@ -23,7 +23,7 @@ impl Replay {
         prepare(&template, Form::Stored, RECORDED_MINOR).map_err(|error| format!("{error:?}"))
     }
 
-    fn integers(&self) -> Integers {
+    fn integer_encoding(&self) -> Integers {
         if self.kind == "StatefulSet" {
             Integers::Float64
         } else {
@@ -43,7 +43,7 @@ impl Replay {
             selector: string_map(&spec["selector"]["matchLabels"]),
             annotations: string_map(&meta["annotations"]),
             template_labels: string_map(&spec["template"]["metadata"]["labels"]),
-            data: revision_data(template, self.integers()).into(),
+            data: revision_data(template, self.integer_encoding()).into(),
             template_hash: template.hash(count).encoded(),
             collision_count: count,
             current_revision: text(&status["currentRevision"]),
@@ -54,7 +54,7 @@ impl Replay {
     }
 
     pub(super) fn revisions(&self) -> Vec<Revision> {
-        self.cached
+        self.cached_revisions
             .iter()
             .map(|revision| self.parse_revision(revision))
             .collect()
@@ -93,7 +93,7 @@ impl Replay {
         }
         let template: Template = template_of(&Value::Object(template)).ok()?;
         let prepared = prepare(&template, Form::Manifest, RECORDED_MINOR).ok()?;
-        Some(revision_data(&prepared, self.integers()).into())
+        Some(revision_data(&prepared, self.integer_encoding()).into())
     }
 
     /// Returns the pods that the set owns and selects.

@@ -6,7 +6,7 @@ use crate::components::FateMark;
 use crate::store::{use_forecast, use_stores};
 use crate::text::{format_time, outcome_name, policy_description, policy_name};
 use crate::ui::{Icon, Segment, Segments, Shape, use_lang};
-use kubeloupe_core::analyse::{Cascade, Fate};
+use kubeloupe_core::analyse::{Cascade, ObjectOutcome};
 use kubeloupe_formats::forecast::{
     Summary, assumptions, headline, outage_title, outages, stopped_objects, warnings,
 };
@@ -129,7 +129,7 @@ fn ending(lang: Lang, outcomes: &Outcomes, totals: &Totals) -> String {
     let deleted = forecast
         .verdicts
         .iter()
-        .filter(|verdict| verdict.fate == Fate::Deleted && targets.contains(&verdict.object.key()));
+        .filter(|verdict| verdict.fate == ObjectOutcome::Deleted && targets.contains(&verdict.object.key()));
     match deleted.clone().filter_map(|verdict| verdict.at).max() {
         _ if totals.rejected => tr!(lang, policy_rejected).to_owned(),
         _ if totals.deleted_later > 0 => tr!(lang, policy_deleted_later, count = totals.deleted_later),

@@ -141,7 +141,7 @@ fn dot(world: &World, form: DotForm) -> String {
 fn compare(world: &World, name: &str, text: &str, lang: Lang) -> String {
     match read(name, text, &Limits::default()) {
         Ok(real) => {
-            let simulated = DotGraph::of(&world.cluster().names, &dot_nodes(world.gc().graph()));
+            let simulated = DotGraph::from_nodes(&world.cluster().names, &dot_nodes(world.gc().graph()));
             diff(&real, &simulated).text(lang)
         }
         Err(error) => describe_error(&error, lang),

@@ -59,7 +59,9 @@ fn data_loss(outcomes: &Outcomes, lang: Lang) -> Vec<(&'static str, String)> {
         [&summary.built_in, &summary.if_finalized].map(|totals| totals.volumes_destroyed.len());
     if now + later > 0 {
         // Users know a volume by the name of its claim.
-        let destroyed = impact.caused().filter(|verdict| verdict.destroys_data());
+        let destroyed = impact
+            .relevant_verdicts()
+            .filter(|verdict| verdict.destroys_data());
         let claims = destroyed.filter_map(|verdict| {
             let why = verdict.why.iter().find(|why| why.rule.is_reconciler_rule())?;
             let claim = why.refs.first()?;

@@ -1,7 +1,7 @@
 //! Counts the effects of a deletion.
 
 use crate::cluster::{Mark, Outcomes};
-use kubeloupe_core::analyse::{Fate, Reason};
+use kubeloupe_core::analyse::{ObjectOutcome, Reason};
 use kubeloupe_formats::text::Lang;
 
 /// The outcomes of the targets and of the objects that the deletion affects, as `kubeloupe forecast` counts them.
@@ -29,15 +29,18 @@ impl Totals {
                     .why
                     .first()
                     .is_some_and(|step| step.reason == Reason::Refused);
-            } else if !matches!(verdict.fate, Fate::Kept | Fate::Untouched) {
+            } else if !matches!(verdict.fate, ObjectOutcome::Kept | ObjectOutcome::Untouched) {
                 totals.unrelated += 1;
             }
         }
         let later = impact.if_finalized.iter();
         totals.deleted_later = later
-            .filter(|verdict| verdict.fate == Fate::Deleted && impact.is_relevant(verdict))
+            .filter(|verdict| verdict.fate == ObjectOutcome::Deleted && impact.is_relevant(verdict))
             .count();
-        totals.volumes = impact.caused().filter(|verdict| verdict.destroys_data()).count();
+        totals.volumes = impact
+            .relevant_verdicts()
+            .filter(|verdict| verdict.destroys_data())
+            .count();
         totals
     }
 

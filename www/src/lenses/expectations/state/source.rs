@@ -21,7 +21,7 @@ pub fn scenario_file(
     let (name, text) = match source {
         LensSource::Scenario(file) => return Ok(file.clone()),
         LensSource::Preset(slug) => {
-            let preset = Example::of(Lens::Expectations).find(|preset| preset.name == slug);
+            let preset = Example::for_lens(Lens::Expectations).find(|preset| preset.name == slug);
             let preset = preset.ok_or_else(|| tr!(lang, share_unknown_preset, name = slug))?;
             (preset.name, preset.text.to_owned())
         }

@@ -69,8 +69,8 @@ fn assert_export_matches(lens: &mut Comparison) -> usize {
 
 #[test]
 fn presets_meet_their_expectations_and_match_the_scenario_runner() {
-    for slug in
-        kubeloupe_engine::examples::Example::of(crate::state::Lens::Expectations).map(|preset| preset.name)
+    for slug in kubeloupe_engine::examples::Example::for_lens(crate::state::Lens::Expectations)
+        .map(|preset| preset.name)
     {
         let mut lens = play(slug, END);
         assert!(assert_export_matches(&mut lens) > 0, "{slug}");

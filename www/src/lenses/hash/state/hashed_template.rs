@@ -92,7 +92,7 @@ impl VersionHash {
             label,
             sum,
             is_verified: prepared.certainty() == Certainty::Certain,
-            depends_on_zone: prepared.depends_on_zone(),
+            depends_on_zone: prepared.depends_on_time_zone(),
             unknown: prepared.unknown.clone(),
             gated: prepared.gated.clone(),
         }

@@ -169,7 +169,7 @@ impl WorkloadReader {
         match Workload::new(object, text, self.lang) {
             Ok(workload) => self.workloads.push(Rc::new(Workload {
                 lineage,
-                newer_cluster: self.templates.newer_cluster(),
+                newer_cluster: self.templates.unsupported_kubelet_minor(),
                 ..workload
             })),
             Err(reason) => drop(self.skip_reason.get_or_insert(reason)),

@@ -30,7 +30,7 @@ impl Settings {
     pub fn of(minor: u32) -> Self {
         let switches = Switches::of_minor(minor);
         Settings {
-            flags: NodeFlags::of(switches),
+            flags: NodeFlags::defaults_for(switches),
             taint_during_pass: None,
             breaker: switches.has(Switch::NodeLeaseCircuitBreaker),
         }

@@ -146,7 +146,7 @@ pub async fn simulate(
                     let report = if done {
                         NodeReport::finish(run)
                     } else {
-                        NodeReport::so_far(run)
+                        NodeReport::in_progress(run)
                     };
                     if let Some(report) = report {
                         send(Msg::Reported(*side, request.clone(), Report(report.into())));

@@ -228,7 +228,7 @@ fn limits_are_enforced_and_stated() {
         for language in Lang::ALL {
             let message = RejectionReason::Limit(limit).message(language);
             assert!(
-                message.contains(&kubeloupe_formats::catalogue::grouped(limit.max() as u64)),
+                message.contains(&kubeloupe_formats::catalogue::format_thousands(limit.max() as u64)),
                 "{message}"
             );
         }

@@ -3,7 +3,7 @@ use super::subject::Subject;
 use crate::cluster::{Mark, ObjectStatus, Outcomes, main_reason};
 use crate::components::{FateMark, RuleLink};
 use crate::text::{explain, format_time, kind_and_name, outcome_sentence};
-use kubeloupe_core::analyse::{Fate, Verdict, WaitsFor};
+use kubeloupe_core::analyse::{ObjectOutcome, Verdict, WaitsFor};
 use kubeloupe_core::apiserver::Cluster;
 use kubeloupe_formats::text::{Lang, assumption};
 use yew::prelude::*;
@@ -46,7 +46,11 @@ pub fn section(subject: &Subject<'_>, outcomes: Option<&Outcomes>) -> Html {
 
 /// The reason for a verdict, in one sentence.
 pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String {
-    if let Some(first) = verdict.waits_for.first().filter(|_| verdict.fate == Fate::Stuck) {
+    if let Some(first) = verdict
+        .waits_for
+        .first()
+        .filter(|_| verdict.fate == ObjectOutcome::Stuck)
+    {
         let dependents = verdict
             .waits_for
             .iter()
@@ -65,11 +69,12 @@ pub fn short_reason(lang: Lang, cluster: &Cluster, verdict: &Verdict) -> String 
         return tr!(lang, waits_sentence, blocker = blocker);
     }
     let step = match verdict.fate {
-        Fate::Uncollectable if verdict.why.is_empty() => return tr!(lang, reason_cycle).to_owned(),
+        ObjectOutcome::Uncollectable if verdict.why.is_empty() => return tr!(lang, reason_cycle).to_owned(),
         // An object remains for the last of its reasons.
-        Fate::Stuck | Fate::Uncollectable | Fate::Deleting | Fate::Kept => {
-            verdict.why.iter().rfind(|step| step.of.is_none())
-        }
+        ObjectOutcome::Stuck
+        | ObjectOutcome::Uncollectable
+        | ObjectOutcome::Deleting
+        | ObjectOutcome::Kept => verdict.why.iter().rfind(|step| step.of.is_none()),
         _ => main_reason(verdict),
     };
     step.map(|step| explain(lang, &cluster.names, step))

@@ -149,7 +149,7 @@ actions:
   - {at: 30s, fault: {nodeOutage: {node: zone-a-01}}}";
     let state = file(text);
     assert_eq!(
-        [5, 15, 25].map(|time| state.zone_at(0, time).counts.existing),
+        [5, 15, 25].map(|time| state.zone_at(0, time).counts.total),
         [3, 2, 3]
     );
     assert_eq!(state.totals()[2], 1);

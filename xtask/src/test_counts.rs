@@ -1,15 +1,15 @@
 /// Test counts, parsed from the output of a stage's test runners.
 #[derive(Default)]
-pub(crate) struct Tally {
+pub(crate) struct TestCounts {
     pub(crate) passed: u64,
     pub(crate) failed: u64,
     /// The runners' summary lines, which are repeated at the end of the run.
     pub(crate) summary_lines: Vec<String>,
 }
 
-impl Tally {
+impl TestCounts {
     /// Reads one line of a runner's output: cargo's and wasm-bindgen's `test result: …`, or one of Node's `ℹ pass N`.
-    pub(crate) fn observe(&mut self, line: &str) {
+    pub(crate) fn record_line(&mut self, line: &str) {
         let line = without_colours(line);
         let line = line.trim();
         if let Some(counts) = line.strip_prefix("test result: ") {
@@ -19,11 +19,11 @@ impl Tally {
                 self.summary_lines.push(line.to_owned());
             }
         } else if let Some(counts) = line.strip_prefix("ℹ ") {
-            let mut words = counts.split_whitespace();
+            let mut tokens = counts.split_whitespace();
             let count = |number: Option<&str>| number.and_then(|number| number.parse().ok()).unwrap_or(0);
-            match words.next() {
-                Some("pass") => self.add(count(words.next()), 0),
-                Some("fail" | "cancelled") => self.add(0, count(words.next())),
+            match tokens.next() {
+                Some("pass") => self.add(count(tokens.next()), 0),
+                Some("fail" | "cancelled") => self.add(0, count(tokens.next())),
                 Some("tests" | "skipped" | "todo") => {}
                 _ => return,
             }
@@ -37,8 +37,8 @@ impl Tally {
     }
 }
 
-fn count_before(text: &str, word: &str) -> u64 {
-    let before = text.split(word).next().unwrap_or_default();
+fn count_before(text: &str, label: &str) -> u64 {
+    let before = text.split(label).next().unwrap_or_default();
     let digits = before
         .rsplit(|character: char| !character.is_ascii_digit())
         .next()
@@ -58,12 +58,12 @@ fn without_colours(line: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::Tally;
+    use super::TestCounts;
 
-    fn tally(lines: &[&str]) -> (u64, u64, usize) {
-        let mut tally = Tally::default();
-        lines.iter().for_each(|line| tally.observe(line));
-        (tally.passed, tally.failed, tally.summary_lines.len())
+    fn count_lines(lines: &[&str]) -> (u64, u64, usize) {
+        let mut counts = TestCounts::default();
+        lines.iter().for_each(|line| counts.record_line(line));
+        (counts.passed, counts.failed, counts.summary_lines.len())
     }
 
     #[test]
@@ -74,7 +74,7 @@ mod tests {
             "test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out",
             "test result: ok. 0 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out; finished in 0.00s",
         ];
-        assert_eq!(tally(&lines), (15, 2, 2));
+        assert_eq!(count_lines(&lines), (15, 2, 2));
     }
 
     #[test]
@@ -89,6 +89,6 @@ mod tests {
             "ℹ skipped 0",
             "ℹ duration_ms 31",
         ];
-        assert_eq!(tally(&lines), (3, 2, 5));
+        assert_eq!(count_lines(&lines), (3, 2, 5));
     }
 }

@@ -16,9 +16,9 @@ use crate::input::source::FileSkipReason;
 use crate::limits::Limits;
 use kubeloupe_core::object::Names;
 
-/// Everything read so far. Despite its name, this type is unrelated to the garbage collector.
+/// The drafts, notes and other data that have been read from the sources so far.
 #[derive(Default)]
-pub(crate) struct Collector {
+pub(crate) struct Accumulator {
     pub(crate) drafts: Vec<Draft>,
     pub(crate) notes: Vec<Note>,
     /// If true, shared uids are repaired: an object that several API groups serve is kept once, and different objects
@@ -30,27 +30,28 @@ pub(crate) struct Collector {
     pub(super) graphs: Vec<Graph>,
     pub(super) templates: TemplateSample,
     /// The current document, if it is being read field by field.
-    pub(super) open: Option<PartialDocument>,
+    pub(super) partial_document: Option<PartialDocument>,
     /// The number of Nodes read. It is only counted if [`Options::nodes`](super::Options::nodes) is set.
-    pub(super) nodes: usize,
+    pub(super) node_count: usize,
     /// The names of the sources, in order. The last is the current one.
     pub(super) sources: Vec<String>,
-    pub(super) source: SourceNotes,
+    pub(super) source_notes: SourceNotes,
     pub(super) pages: Vec<Page>,
     /// The watch events, each with the index of its object.
     pub(crate) watch_events: Vec<(usize, WatchEvent)>,
-    document: u32,
+    /// The number of the current document in its source.
+    document_number: u32,
     /// The newest timestamp in the input, in nanoseconds since 1970.
-    pub(crate) newest: Option<i64>,
+    pub(crate) newest_timestamp: Option<i64>,
     /// The number of lists read, including empty ones.
-    lists: u64,
+    list_count: u64,
     /// The number of skipped values, and how many of them have no note of their own.
-    skipped: u64,
-    more_skipped: u64,
+    skipped_count: u64,
+    skipped_without_note: u64,
     /// For each reason to skip a file: the first such file, and the count.
     skipped_files: Vec<(FileSkipReason, String, u64)>,
     /// The indexes of the first note and of the first draft that may still need a line number.
-    located: (usize, usize),
+    first_without_line: (usize, usize),
 }
 
 /// A dump of the garbage collector's graph that was found in a source.
@@ -65,28 +66,37 @@ pub struct Graph {
 /// How many skipped values get a note of their own. Further ones are only counted.
 const MAX_SKIPPED_NOTES: u64 = 1_000;
 
-impl Collector {
+impl Accumulator {
     /// Creates drafts from the garbage collector's graphs if the input has no objects. Otherwise the graphs are only
     /// kept for comparison.
-    pub(super) fn take_from_graphs(&mut self, names: &mut Names, limits: &Limits) -> Result<(), LoadError> {
+    pub(super) fn add_drafts_from_graphs(
+        &mut self,
+        names: &mut Names,
+        limits: &Limits,
+    ) -> Result<(), LoadError> {
         if !self.drafts.is_empty() {
             return Ok(());
         }
         for graph in &self.graphs {
             let text = String::from_utf8_lossy(&graph.text);
-            let read = dot::read(&graph.source, &text, limits)?;
-            self.drafts.extend(dot_objects::drafts(&read, names, self.newest));
-            self.notes.push(dot_objects::note(&graph.source, &read));
+            let dot_graph = dot::read(&graph.source, &text, limits)?;
+            self.drafts.extend(dot_objects::drafts_from_graph(
+                &dot_graph,
+                names,
+                self.newest_timestamp,
+            ));
+            self.notes
+                .push(dot_objects::graph_note(&graph.source, &dot_graph));
         }
         Ok(())
     }
 
     pub(crate) fn begin_source(&mut self, name: &str) {
         self.sources.push(name.to_owned());
-        self.located = (self.notes.len(), self.drafts.len());
-        self.source = SourceNotes::default();
-        self.document = 0;
-        self.open = None;
+        self.first_without_line = (self.notes.len(), self.drafts.len());
+        self.source_notes = SourceNotes::default();
+        self.document_number = 0;
+        self.partial_document = None;
     }
 
     pub(crate) fn source_name(&self) -> &str {
@@ -97,29 +107,29 @@ impl Collector {
         Checkpoint {
             objects: self.drafts.len(),
             pending: 0,
-            nodes: self.nodes,
+            nodes: self.node_count,
             graphs: self.graphs.len(),
-            lists: self.lists,
+            lists: self.list_count,
             pages: self.pages.len(),
             notes: self.notes.len(),
-            skipped: self.skipped,
-            more_skipped: self.more_skipped,
-            newest: self.newest,
+            skipped: self.skipped_count,
+            skipped_without_note: self.skipped_without_note,
+            newest_timestamp: self.newest_timestamp,
         }
     }
 
     pub(crate) fn restore(&mut self, checkpoint: &Checkpoint) {
         self.drop_drafts(checkpoint.objects);
-        self.nodes = checkpoint.nodes;
+        self.node_count = checkpoint.nodes;
         self.graphs.truncate(checkpoint.graphs);
-        self.lists = checkpoint.lists;
+        self.list_count = checkpoint.lists;
         self.pages.truncate(checkpoint.pages);
         self.notes.truncate(checkpoint.notes);
-        self.located.0 = self.located.0.min(checkpoint.notes);
-        self.skipped = checkpoint.skipped;
-        self.more_skipped = checkpoint.more_skipped;
-        self.newest = checkpoint.newest;
-        self.source.forget_from(checkpoint.notes);
+        self.first_without_line.0 = self.first_without_line.0.min(checkpoint.notes);
+        self.skipped_count = checkpoint.skipped;
+        self.skipped_without_note = checkpoint.skipped_without_note;
+        self.newest_timestamp = checkpoint.newest_timestamp;
+        self.source_notes.forget_from(checkpoint.notes);
     }
 
     pub(crate) fn skip_file(&mut self, error: LoadError) {
@@ -134,26 +144,27 @@ impl Collector {
         }
         let key = |draft: &Draft| (draft.kind, draft.meta.namespace, draft.meta.name, draft.meta.uid);
         let keys: Vec<_> = self.drafts.iter().map(key).collect();
-        let mut remains = watch::remaining(&keys, &std::mem::take(&mut self.watch_events)).into_iter();
-        self.drafts.retain(|_| remains.next() == Some(true));
+        let mut keep_flags =
+            watch::remaining_after(&keys, &std::mem::take(&mut self.watch_events)).into_iter();
+        self.drafts.retain(|_| keep_flags.next() == Some(true));
     }
 
     pub(crate) fn begin_document(&mut self, number: u32) {
-        self.document = number;
+        self.document_number = number;
     }
 
-    pub(crate) fn list_seen(&mut self) {
-        self.lists += 1;
+    pub(crate) fn count_list(&mut self) {
+        self.list_count += 1;
     }
 
     /// Whether a list was read, even an empty one.
     pub(crate) fn has_list(&self) -> bool {
-        self.lists > 0
+        self.list_count > 0
     }
 
     /// Whether a list, an object or a graph was read after `start`.
-    pub(super) fn found_since(&self, start: &Checkpoint) -> bool {
-        self.lists > start.lists || self.drafts.len() > start.objects || self.graphs.len() > start.graphs
+    pub(super) fn has_read_data_since(&self, start: &Checkpoint) -> bool {
+        self.list_count > start.lists || self.drafts.len() > start.objects || self.graphs.len() > start.graphs
     }
 
     pub(super) fn origin(&self, item: u32) -> Origin {
@@ -161,7 +172,7 @@ impl Collector {
             source: u32::try_from(self.sources.len())
                 .unwrap_or(u32::MAX)
                 .saturating_sub(1),
-            document: self.document,
+            document: self.document_number,
             item,
             line: 0,
         }
@@ -180,75 +191,88 @@ impl Collector {
         }
     }
 
-    pub(super) fn skip(&mut self, origin: Origin, why: Skipped) {
-        self.skipped += 1;
-        if self.skipped > MAX_SKIPPED_NOTES {
-            self.more_skipped += 1;
+    pub(super) fn skip(&mut self, origin: Origin, reason: Skipped) {
+        self.skipped_count += 1;
+        if self.skipped_count > MAX_SKIPPED_NOTES {
+            self.skipped_without_note += 1;
             return;
         }
         let item = origin.item.checked_sub(1);
         self.notes.push(Note::Skipped {
             place: self.place(origin),
             item,
-            why,
+            why: reason,
         });
     }
 
-    /// Removes the [`Note::Skipped`] entries from index `notes` on, because their parent value is skipped as a whole.
-    pub(super) fn remove_skipped_notes(&mut self, notes: usize) {
+    /// Removes the [`Note::Skipped`] entries from index `first_note` on, because their parent value is skipped as a
+    /// whole.
+    pub(super) fn remove_skipped_notes(&mut self, first_note: usize) {
         let is_skipped = |note: &&Note| matches!(note, Note::Skipped { .. });
-        self.skipped -= self.notes.iter().skip(notes).filter(is_skipped).count() as u64;
-        let later = self.notes.split_off(notes);
+        self.skipped_count -= self.notes.iter().skip(first_note).filter(is_skipped).count() as u64;
+        let tail = self.notes.split_off(first_note);
         self.notes
-            .extend(later.into_iter().filter(|note| !is_skipped(&note)));
-        self.located.0 = self.located.0.min(notes);
+            .extend(tail.into_iter().filter(|note| !is_skipped(&note)));
+        self.first_without_line.0 = self.first_without_line.0.min(first_note);
     }
 
-    /// Removes the drafts from index `drafts` on, with their watch events.
-    pub(super) fn drop_drafts(&mut self, drafts: usize) {
-        self.drafts.truncate(drafts);
-        while self.watch_events.pop_if(|(index, _)| *index >= drafts).is_some() {}
-        self.located.1 = self.located.1.min(drafts);
+    /// Removes the drafts from index `first_draft` on, with their watch events.
+    pub(super) fn drop_drafts(&mut self, first_draft: usize) {
+        self.drafts.truncate(first_draft);
+        while self
+            .watch_events
+            .pop_if(|(index, _)| *index >= first_draft)
+            .is_some()
+        {}
+        self.first_without_line.1 = self.first_without_line.1.min(first_draft);
     }
 
     /// Counts a file that was not opened.
-    pub(crate) fn note_skipped_file(&mut self, name: String, why: FileSkipReason) {
-        match self.skipped_files.iter_mut().find(|(known, ..)| *known == why) {
+    pub(crate) fn note_skipped_file(&mut self, name: String, reason: FileSkipReason) {
+        match self
+            .skipped_files
+            .iter_mut()
+            .find(|(existing_reason, ..)| *existing_reason == reason)
+        {
             Some((.., count)) => *count += 1,
-            None => self.skipped_files.push((why, name, 1)),
+            None => self.skipped_files.push((reason, name, 1)),
         }
     }
 
     /// Adds the summary notes for skipped values and files.
     pub(crate) fn add_summary_notes(&mut self) {
-        if self.more_skipped > 0 {
-            self.notes.push(Note::MoreSkipped(self.more_skipped));
+        if self.skipped_without_note > 0 {
+            self.notes.push(Note::MoreSkipped(self.skipped_without_note));
         }
         let skipped_files = std::mem::take(&mut self.skipped_files);
-        let note = |(why, first, count)| Note::FilesPassedOver { why, first, count };
+        let note = |(reason, first, count)| Note::FilesPassedOver {
+            why: reason,
+            first,
+            count,
+        };
         self.notes.extend(skipped_files.into_iter().map(note));
     }
 
     pub(super) fn observe_timestamp(&mut self, unix_ns: i64) {
-        self.newest = self.newest.max(Some(unix_ns));
+        self.newest_timestamp = self.newest_timestamp.max(Some(unix_ns));
     }
 
     /// Whether a line number is still missing from a note, or from a draft that may get a note later. Each note and
     /// draft is examined only once.
     pub(super) fn needs_line(&mut self) -> bool {
-        let (notes, drafts) = self.located;
-        let any_lacks_line = self.notes.iter().skip(notes).any(lacks_line)
-            || self.drafts.iter().skip(drafts).any(Draft::is_incomplete);
+        let (first_note, first_draft) = self.first_without_line;
+        let any_lacks_line = self.notes.iter().skip(first_note).any(lacks_line)
+            || self.drafts.iter().skip(first_draft).any(Draft::is_incomplete);
         if !any_lacks_line {
-            self.located = (self.notes.len(), self.drafts.len());
+            self.first_without_line = (self.notes.len(), self.drafts.len());
         }
         any_lacks_line
     }
 
     /// Sets the line number of the notes and drafts that have none.
     pub(super) fn set_line(&mut self, line: u64) {
-        let (notes, drafts) = self.located;
-        for note in self.notes.iter_mut().skip(notes) {
+        let (first_note, first_draft) = self.first_without_line;
+        for note in self.notes.iter_mut().skip(first_note) {
             if lacks_line(note)
                 && let Note::Skipped { place, .. } = note
             {
@@ -256,12 +280,12 @@ impl Collector {
             }
         }
         let line = u32::try_from(line).unwrap_or(u32::MAX);
-        for draft in self.drafts.iter_mut().skip(drafts) {
+        for draft in self.drafts.iter_mut().skip(first_draft) {
             if draft.origin.line == 0 {
                 draft.origin.line = line;
             }
         }
-        self.located = (self.notes.len(), self.drafts.len());
+        self.first_without_line = (self.notes.len(), self.drafts.len());
     }
 }
 

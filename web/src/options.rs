@@ -13,9 +13,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The options that all commands share: the language and the Kubernetes version, and the settings for dumps and
 /// scenarios.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = Question)]
 #[derive(Clone, Debug)]
-pub struct Question {
+pub struct CommandOptions {
     pub(crate) controllers: ControllerSet,
     pub(crate) now: Option<Epoch>,
     pub(crate) lang: Lang,
@@ -24,8 +24,8 @@ pub struct Question {
     pub(crate) seed: Option<u64>,
 }
 
-#[wasm_bindgen]
-impl Question {
+#[wasm_bindgen(js_class = Question)]
+impl CommandOptions {
     /// `language` is `en` or `zh`. `kubernetes` is the version to simulate, such as `1.37`. `switches` (`NAME=on`) and
     /// `gates` (`NAME=true`) override that version's defaults.
     #[wasm_bindgen(constructor)]
@@ -36,7 +36,7 @@ impl Question {
         gates: Option<Vec<String>>,
     ) -> Result<Self, JsValue> {
         let lang = Lang::of_tag(language);
-        Ok(Question {
+        Ok(CommandOptions {
             lang,
             version: parse_version_choice(kubernetes.as_deref(), switches, gates, lang)?,
             controllers: ControllerSet::all(),
@@ -47,7 +47,8 @@ impl Question {
     }
 
     /// The controllers that run on a dump or a live cluster. `*`, the default, is all of them.
-    pub fn controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
+    #[wasm_bindgen(js_name = controllers)]
+    pub fn set_controllers(&mut self, names: Vec<String>) -> Result<(), JsValue> {
         self.controllers =
             ControllerSet::from_names(names.iter().map(String::as_str)).map_err(|unknown| {
                 invalid_option("controllers", unknown, ControllerSet::known_names(), self.lang)
@@ -56,14 +57,16 @@ impl Question {
     }
 
     /// The time at which a dump was taken, in RFC 3339 format. By default it is the dump's newest timestamp.
-    pub fn now(&mut self, time: &str) -> Result<(), JsValue> {
+    #[wasm_bindgen(js_name = now)]
+    pub fn set_now(&mut self, time: &str) -> Result<(), JsValue> {
         let invalid = || js_error(&tr!(self.lang, error_invalid_time, value = time), "option");
         self.now = Some(Epoch::parse(time).ok_or_else(invalid)?);
         Ok(())
     }
 
     /// Overrides the scenario's schedule (`fair`, `random` or `manual`) and seed.
-    pub fn schedule(&mut self, schedule: Option<String>, seed: Option<u64>) -> Result<(), JsValue> {
+    #[wasm_bindgen(js_name = schedule)]
+    pub fn set_schedule(&mut self, schedule: Option<String>, seed: Option<u64>) -> Result<(), JsValue> {
         self.schedule = match schedule.as_deref() {
             None => None,
             Some("fair") => Some(Schedule::Fair),

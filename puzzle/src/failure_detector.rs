@@ -1,7 +1,7 @@
 //! Decides whether a state has failed.
 //!
-//! Some failures happen in one move, and `operator` records them. The others are unfinished work, which is normal for a
-//! while. It is a failure only if the operator never finishes it.
+//! Some failures happen in one move, and the `operator` module records them. The others are unfinished work, which is
+//! normal for a while. It is a failure only if the operator never finishes it.
 
 use crate::failure::Failure;
 use crate::moves::Game;
@@ -9,51 +9,49 @@ use crate::state::State;
 use kubeloupe_core::Map;
 use kubeloupe_core::object::Name;
 
-/// Finds failures. It caches where each state ends up if only [`Game::fair_move`] is played.
+/// Finds failures. It caches the cycle that each state reaches if only [`Game::fair_move`] is played.
 #[derive(Default)]
-pub(crate) struct Judge {
-    endings: Map<Vec<u8>, Ending>,
+pub(crate) struct FailureDetector {
+    final_cycles: Map<Vec<u8>, FinalCycle>,
 }
 
-/// The cycle of states that fair moves reach from a state. If no move is left, the cycle is that last state.
+/// The cycle of states that repeating [`Game::fair_move`] reaches. If no move is left, the cycle is the last state.
 #[derive(Clone, Copy)]
-struct Ending {
+struct FinalCycle {
     /// The work that is unfinished in that cycle.
     unfinished: Option<Failure>,
     /// Whether the starting state is part of the cycle.
     is_in_cycle: bool,
 }
 
-impl Judge {
+impl FailureDetector {
     pub(crate) fn failure(&mut self, game: Game<'_>, state: &State) -> Option<Failure> {
         if state.failure.is_some() {
             return state.failure;
         }
         let unfinished = unfinished_work(game, state)?;
-        let ending = self.ending(game, state);
+        let cycle = self.final_cycle(game, state);
         // A leak is reported as soon as it is certain. Other work is reported once the operator has given up or repeats
         // itself, so that a replay shows why.
-        let is_certain_leak = unfinished.is_leak() && ending.unfinished == Some(unfinished);
-        ending
-            .unfinished
-            .filter(|_| ending.is_in_cycle || is_certain_leak)
+        let is_certain_leak = unfinished.is_leak() && cycle.unfinished == Some(unfinished);
+        cycle.unfinished.filter(|_| cycle.is_in_cycle || is_certain_leak)
     }
 
-    fn ending(&mut self, game: Game<'_>, start: &State) -> Ending {
+    fn final_cycle(&mut self, game: Game<'_>, start: &State) -> FinalCycle {
         let mut state = start.clone();
         let mut path: Vec<(Vec<u8>, Option<Failure>)> = Vec::new();
         // The length of the path at the last state that had a watch event in transit.
         let mut last_write = None;
         let (unfinished, cycle_start) = loop {
             let key = state.key(&game.level.cluster);
-            match self.endings.get(&key) {
-                Some(&known) if path.is_empty() => return known,
-                Some(known) => break (known.unfinished, path.len()),
+            match self.final_cycles.get(&key) {
+                Some(&cached) if path.is_empty() => return cached,
+                Some(cached) => break (cached.unfinished, path.len()),
                 // The search reports this failure when it reaches the state.
                 None if state.failure.is_some() => break (None, path.len()),
                 None => {}
             }
-            if let Some(index) = path.iter().position(|(earlier, _)| *earlier == key) {
+            if let Some(index) = path.iter().position(|(earlier_key, _)| *earlier_key == key) {
                 let unfinished = path[index].1;
                 let repeats_work =
                     last_write > Some(index) || path[index..].iter().any(|step| step.1 != unfinished);
@@ -75,15 +73,15 @@ impl Judge {
             }
         };
         for (index, (key, _)) in path.into_iter().enumerate() {
-            self.endings.insert(
+            self.final_cycles.insert(
                 key,
-                Ending {
+                FinalCycle {
                     unfinished,
                     is_in_cycle: index >= cycle_start,
                 },
             );
         }
-        Ending {
+        FinalCycle {
             unfinished,
             is_in_cycle: cycle_start == 0,
         }

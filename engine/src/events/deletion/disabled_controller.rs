@@ -6,7 +6,7 @@ use kubeloupe_core::object::{Facts, Name, Object};
 use kubeloupe_core::sim::World;
 
 /// Returns the controller's name as it is written in a scenario's `controllers`.
-pub(crate) fn switched_off_controller(world: &World, object: &Object) -> Option<&'static str> {
+pub(crate) fn awaited_disabled_controller(world: &World, object: &Object) -> Option<&'static str> {
     let (config, names) = (world.config(), &world.cluster().names);
     if !object.meta.is_deleting() {
         return None;
@@ -14,24 +14,24 @@ pub(crate) fn switched_off_controller(world: &World, object: &Object) -> Option<
     if matches!(object.facts, Facts::Pod(_)) && !object.meta.grace_period_is_zero() && !config.kubelet {
         return Some("kubelet");
     }
-    let is_off = |name| !config.selected().is_some_and(|selected| selected.contains(name));
+    let is_disabled = |name| !config.selected().is_some_and(|selected| selected.contains(name));
     let is_scripted = |finalizer: Name| {
         config
             .finalizer_controllers
             .iter()
-            .any(|known| known.0 == finalizer)
+            .any(|controller| controller.0 == finalizer)
     };
     finalizers(object)
         .filter(|&finalizer| !is_scripted(finalizer))
         .find_map(|finalizer| {
-            let (controller, is_off) = match names.text(finalizer) {
+            let (controller, is_controller_disabled) = match names.text(finalizer) {
                 "foregroundDeletion" | "orphan" => ("garbagecollector", !config.garbage_collector),
                 "kubernetes" => ("namespace", !config.namespace_controller),
-                CLAIM_PROTECTION => ("pvc-protection", is_off("pvc-protection")),
-                "kubernetes.io/pv-protection" => ("pv-protection", is_off("pv-protection")),
-                "batch.kubernetes.io/job-tracking" => ("job", is_off("job")),
+                CLAIM_PROTECTION => ("pvc-protection", is_disabled("pvc-protection")),
+                "kubernetes.io/pv-protection" => ("pv-protection", is_disabled("pv-protection")),
+                "batch.kubernetes.io/job-tracking" => ("job", is_disabled("job")),
                 _ => return None,
             };
-            is_off.then_some(controller)
+            is_controller_disabled.then_some(controller)
         })
 }
