@@ -291,3 +291,25 @@ fn name_collision_increments_the_collision_count() {
         }
     }
 }
+
+/// Upstream's `UpdateStatefulSet` passes the current and update revisions to `truncateHistory` after a status error too.
+#[test]
+fn failed_status_write_keeps_the_current_and_update_revisions() {
+    let set = |image| workload_yaml("StatefulSet", image, 0);
+    // The controller sees `db:2` at 15 s, when the stored set is newer, so its status write conflicts.
+    let lag = "{ lagEvents: { kind: StatefulSet, by: 5s } }".to_owned();
+    let text = scenario_yaml(
+        "StatefulSet",
+        &[
+            ("0s", "create", set("db:1")),
+            ("5s", "fault", lag),
+            ("10s", "update", set("db:2")),
+            ("14s", "update", set("db:3")),
+        ],
+    );
+    let (state, result) = run(&text.replace("until: quiescent", "until: 18s"));
+    let calls = controller_calls(&result);
+    assert!(calls.iter().any(|call| call.ends_with(" 409")), "{calls:?}");
+    assert!(!calls.iter().any(|call| call.starts_with("delete")), "{calls:?}");
+    assert_eq!(state.revision_numbers(), [1, 2]);
+}

@@ -40,26 +40,20 @@ pub(super) fn sync_stateful_set(
     let parent = &input.parent;
     let revisions = list(parent, &input.revisions);
     adopt_orphans(parent, &revisions, cx)?;
-    let mut selection_result = select_revisions(parent, &revisions, semantic_comparison, cx);
-    if let Err(HistoryError::Pending) = selection_result {
-        return Err(HistoryError::Pending);
-    }
-    if let Ok(selection) = &selection_result {
-        *selected = Some(selection.update.clone());
-        match write_status(input, selection, cx) {
-            Err(HistoryError::Pending) => return Err(HistoryError::Pending),
-            Err(error) => selection_result = Err(error),
-            Ok(()) => {}
+    let selection = select_revisions(parent, &revisions, semantic_comparison, cx);
+    let result = match &selection {
+        Ok(selection) => {
+            *selected = Some(selection.update.clone());
+            write_status(input, selection, cx)
         }
+        Err(error) => Err(error.clone()),
+    };
+    if result == Err(HistoryError::Pending) {
+        return result;
     }
-    let truncate_result = truncate(
-        parent,
-        &revisions,
-        selection_result.as_ref().ok(),
-        &input.pods,
-        cx,
-    );
-    selection_result.map(drop).and(truncate_result)
+    // Truncation also runs after an error, and spares the selected revisions even if the status write failed.
+    let truncate_result = truncate(parent, &revisions, selection.as_ref().ok(), &input.pods, cx);
+    result.and(truncate_result)
 }
 
 fn write_status(
