@@ -208,7 +208,8 @@ impl Kubelets {
     ) -> HeartbeatSummary {
         let mut summary = HeartbeatSummary::default();
         for name in self.take_due(now, only_node, limit) {
-            let Some(kubelet) = self.nodes.get_mut(&name) else {
+            // A deleted node leaves its entry in `due`, so a node that was re-created has a second one.
+            let Some(kubelet) = self.nodes.get_mut(&name).filter(|kubelet| kubelet.next <= now) else {
                 continue;
             };
             kubelet.next = now + self.renew_interval;

@@ -1,7 +1,7 @@
 //! Lease renewals and status reports of kubelets.
 
 use super::{CONTROLLERS, change_times, changes, read, read_generated, run, scenario};
-use kubeloupe_core::object::{Facts, Name};
+use kubeloupe_core::object::{Facts, Name, Time};
 use kubeloupe_formats::scenario::{RunOptions, ScenarioRun, run_scenario};
 
 #[test]
@@ -194,4 +194,18 @@ fn a_lease_interval_above_the_grace_period_makes_a_healthy_node_unknown() {
             changes_readiness
         );
     }
+}
+
+#[test]
+fn recreated_node_has_one_heartbeat_per_interval() {
+    let actions = "actions:
+- {at: 1s, delete: {kind: Node, name: a}}
+- {at: 1s, create: {apiVersion: v1, kind: Node, metadata: {name: a}}}
+- {at: 1m, delete: {kind: Pod, namespace: d, name: absent}}";
+    let scenario = read(&scenario(&format!("{CONTROLLERS}\n{actions}\nuntil: 1m"), &["a"]));
+    let mut run = ScenarioRun::new(&scenario, RunOptions::default());
+    while !run.advance(10_000) {}
+    let nodes = run.world().nodes().expect("the node controllers run");
+    let kubelets = nodes.kubelets().expect("there are kubelets");
+    assert_eq!(kubelets.due_at(Time(i64::MAX)).count(), 1);
 }
