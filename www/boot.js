@@ -894,7 +894,10 @@ var SceneView = class {
     const reserved = sheet2.height + (script.variants?.[1] ? LABELS_HEIGHT : 0);
     view.pictures.element.style.setProperty("--sheet-height", `${reserved}px`);
     if (!challenge2?.isRunning) {
-      const clips = motions.map((keyframes) => ({ groups: sheet2.groups, keyframes: animates ? keyframes : blendTo(keyframes) }));
+      const clips = motions.map((keyframes) => ({
+        groups: sheet2.groups,
+        keyframes: animates ? keyframes : blendTo(keyframes)
+      }));
       const options = scene2.options?.filter((option2) => !heading || option2 !== route2.buttonOption) ?? [];
       const choices = options.map((option2) => ({
         ...option2,
